@@ -117,9 +117,7 @@ test('long names that differ at their end look different', () => {
 
 test('the legend explains shared messengers, but not those for one message', () => {
   const says = (/** @type {string} */ text) =>
-    ['waits for the messenger', 'rides back'].map((words) =>
-      draw(sceneOf(text)).text.includes(words),
-    );
+    ['unsent', 'rides back'].map((words) => draw(sceneOf(text)).text.includes(words));
   assert.deepEqual(says(SEVEN), [true, true]);
   assert.deepEqual(says(`${SEVEN}&messengers=each`), [false, false]);
 });

@@ -79,8 +79,8 @@
  *   a scenario that has too many messages to simulate, if the core can compute it directly
  * @property {(run: Run) => Iterable<number>} [prepare] does the long work that the stage needs before
  *   it can show a run, in slices. It yields the completed fraction after each
- * @property {(run: Run, tick: number) => string | null} [timeText] names a moment in the algorithm's
- *   own terms; null for milliseconds
+ * @property {(run: Run, tick: number, event?: number) => string | null} [timeText] names a moment
+ *   in the algorithm's own terms; null for milliseconds
  * @property {SpeedAt} [speedAt] lets the uneventful parts of a run pass quickly
  * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one
  *   sentence, such as how many nodes have decided. The sentence is shown above the stage once it

@@ -10,6 +10,16 @@
 export const isLockstep = ({ settings }) => settings.messengers === 'lockstep';
 
 /**
+ * Whether a run is in lockstep without timed faults or a time limit. Only its rounds matter then,
+ * so the page shows no milliseconds.
+ * @param {Header} header
+ */
+export function hasOnlyRounds(header) {
+  const { schedule, until, churn } = header.settings;
+  return isLockstep(header) && !/-(at|by)-/.test(schedule) && !until && !Number(churn);
+}
+
+/**
  * The round at a tick. The last round includes its end, at which the generals decide.
  * @param {Header} header
  * @param {number} tick

@@ -27,6 +27,7 @@ import { nodePhraseFor, nodesPhrase } from './names.js';
 import { letterLabel, valueMarkup, plainText } from './values.js';
 import { eventText } from './events.js';
 import { defineView, withSubmittedValue, withInputValue } from './view.js';
+import { hasOnlyRounds } from '../trace/lockstep.js';
 import { MS, tickOf } from '../trace/time.js';
 import { linkButton } from './buttons.js';
 
@@ -411,7 +412,11 @@ export function messageFaultMenu(store, run, message, commands) {
  */
 export function faultText(run, { event, ms, text }) {
   if (event === null || ms === null) return text;
-  return t('fault-at', { event: plainText(eventText(run, event)).replace(/\.$/, ''), ms });
+  return t(hasOnlyRounds(run.trace.header) ? 'fault-at.round' : 'fault-at', {
+    event: plainText(eventText(run, event)).replace(/\.$/, ''),
+    ms,
+    round: run.trace.events.round[event],
+  });
 }
 
 /**

@@ -135,8 +135,10 @@ export function timeText(tick) {
  * Names a moment of a run: in the terms of its algorithm, or else by its time.
  * @param {import('../trace/run.js').Run} run
  * @param {number} tick
+ * @param {number} [event] the event at that tick, if the text is about one
  */
-export const timeInRun = (run, tick) => run.ui.timeText?.(run, tick) ?? timeText(tick);
+export const timeInRun = (run, tick, event) =>
+  run.ui.timeText?.(run, tick, event) ?? timeText(tick);
 
 /**
  * The short label of a node: its custom name, or else its number.

@@ -8,6 +8,7 @@ import { listEdges } from '../trace/run.js';
 import { truncate } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
 import { decodeValue, paramKeysWithRole } from '../trace/scenario.js';
+import { hasOnlyRounds } from '../trace/lockstep.js';
 import { faultText } from '../ui/fault-menus.js';
 import { settingLabel, optionLabel } from '../store/setting-labels.js';
 import { nodesPhrase, nodePhrase, timeText } from '../ui/names.js';
@@ -149,8 +150,9 @@ export function comparisonCaption(state, side) {
   const name = t(side === 0 ? 'comparison-side.before' : 'comparison-side.after');
   const { verdict, label } = summaryBadge(badges(run, now));
   const hasEnded = now >= ticks;
+  const endKey = hasOnlyRounds(run.trace.header) ? 'comparison-ended.untimed' : 'comparison-ended';
   return {
-    name: hasEnded ? t('comparison-ended', { name, time: timeText(ticks) }) : name,
+    name: hasEnded ? t(endKey, { name, time: timeText(ticks) }) : name,
     title: comparisonTitles(runs, ...settings)[side],
     verdict,
     label,

@@ -145,7 +145,7 @@ function eventRow(store, run, event, match) {
       @click=${() => store.dispatch({ type: 'seek', now: tick })}>
       <span class="event-sign value-${letter?.[0]}">${letter && shapeIcon(letter)}</span>
       <span class="event-dated">
-        <span class="event-when">${timeInRun(run, tick)}</span>
+        <span class="event-when">${timeInRun(run, tick, event)}</span>
         <span class="event-text">${coloredText(eventTextWithOutput(run, event))}</span>
       </span>
     </button>

@@ -80,6 +80,8 @@ function slider(state, store, move) {
   const percent = (/** @type {number} */ tick) => `${(100 * toFraction(tick)).toFixed(3)}%`;
   const x = percent(state.now);
   const round = run && roundText(run.trace.header, state.now);
+  const time = run?.ui.timeText?.(run, state.now);
+  const moment = time ? round || time : [timeText(state), round].filter(Boolean).join(', ');
   const story = listedEntries(displayedStory(state, run));
   const lines = story.map(
     ({ tick, failure }) => svg`<line class="mark" ?data-wrong=${failure && tick <= state.now}
@@ -87,7 +89,7 @@ function slider(state, store, move) {
   );
   return html`<div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.now}
-      aria-valuetext=${[run?.ui.timeText?.(run, state.now) ?? timeText(state), round].filter(Boolean).join(', ')} aria-disabled=${!isReady}
+      aria-valuetext=${moment} aria-disabled=${!isReady}
       @pointerdown=${(/** @type {PointerEvent} */ event) => beginDrag(store, move, event)}
       @pointermove=${(/** @type {PointerEvent} */ event) => {
         const track = /** @type {Element} */ (event.currentTarget);

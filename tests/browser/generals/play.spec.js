@@ -101,7 +101,7 @@ test('in lockstep, Page Down plays one round on the stage and in the execution g
     for (const { key, now, round, discs } of presses) {
       await view.press(key);
       await expect.poll(() => shown(page)).toEqual({ now, drawn: [] });
-      await expect(slider).toHaveAttribute('aria-valuetext', new RegExp(`Round ${round} of 3`));
+      await expect(slider).toHaveAttribute('aria-valuetext', `Round ${round} of 3`);
       await expect(graph.locator('[data-message]')).toHaveCount(discs);
       await expect(graph.locator('[data-table]').getByText(/attack|retreat/)).toHaveCount(
         round === 3 ? 2 : 0,

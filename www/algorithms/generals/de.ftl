@@ -275,9 +275,8 @@ stage-conflict-or-lie = eine Lüge oder ungleiche Befehle
     .short = Verrat
 stage-conflict-or-false = eine Lüge, ungleiche Befehle oder geändert
     .short = { stage-false.short }
-stage-mixed = mehrere Nachrichten, mit beiden Befehlen
-    .short = mehrere Nachrichten
-stage-queued = wartet auf den Boten
+stage-mixed = beide Befehle
+stage-queued = ungesendet
 stage-returning = reitet zurück
 stage-bricks = 1 Block = { $count } Stimmen
 
@@ -381,8 +380,8 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
     .agreed =
         { $commander ->
             [obeyed] Die loyalen Leutnants entscheiden sich für { $value }, wie der Befehlshaber wollte.
-            [disobeyed] Die loyalen Leutnants entscheiden sich für { $value }, aber der Befehlshaber will
-                { $order }. Die Übereinstimmung betrifft nur die Leutnants.
+            [disobeyed] Die loyalen Leutnants entscheiden sich für { $value }.
+                Die Übereinstimmung betrifft nur die Leutnants.
             [traitor] Die loyalen Leutnants entscheiden sich für { $value }. Der Befehlshaber war ein
                 Verräter.
             [turned] Die loyalen Leutnants entscheiden sich für { $value }. Der Befehlshaber wurde im
@@ -394,13 +393,12 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
 story-order = Der Befehlshaber schickte an { $nodes } den Befehl { $value }.
     .all = Der Befehlshaber befahl allen { $value }.
     .split = Der Befehlshaber gab verschiedene Befehle.
+    .part = An { $nodes }: { $value }.
 story-relay =
-    Runde { $round }{ $isLockstep ->
-        [true] :
-       *[false] {" "}beginnt:
-    } { $round ->
-        [2] Die Generäle sagen einander, was ihnen der Befehlshaber gesagt hat.
-       *[other] Die Generäle geben die Berichte der Runde davor weiter.
+    { $round ->
+        [2] Runde 2: Die Generäle geben ihre Befehle weiter.
+        [3] Runde 3: Die Generäle geben die Berichte weiter.
+       *[other] Runde { $round } beginnt.
     }
 story-vote =
     { CAPITALIZE($node) } zählte { $a } für { $attack } und { $r } für { $retreat }, { $isTie ->
@@ -416,8 +414,8 @@ story-vote =
 
 ## Signed messages
 
-stage-signature = eine Signatur
-    .chain = Angriff:0:1 ist signiert von 0, dann von 1
+stage-signature = Signatur
+    .chain = A:0:1 ist signiert von 0, dann 1
 stage-forgery = abgelehnte Fälschung
     .rejected = hat eine Fälschung abgelehnt
 stage-set = V: angenommene Befehle
@@ -451,7 +449,10 @@ sm-story-order = Der Befehlshaber signierte den Befehl { $value } und schickte i
     .all = Der Befehlshaber signierte den Befehl { $value } und schickte ihn an alle.
     .split = Der Befehlshaber signierte zwei verschiedene Befehle.
 sm-story-relay =
-    Runde { $round }: Leutnants mit einem neuen Befehl signieren ihn und geben ihn weiter.
+    { $round ->
+        [2] Runde 2: Leutnants mit einem neuen Befehl signieren ihn und geben ihn weiter.
+       *[other] Runde { $round } beginnt.
+    }
 story-signed =
     .collusion =
         { CAPITALIZE($node) } nahm die Lüge { $chain } an, denn Verräter können füreinander signieren.

@@ -274,9 +274,8 @@ stage-conflict-or-lie = a lie, or two different orders
     .short = treason
 stage-conflict-or-false = a lie, two different orders, or changed
     .short = { stage-false.short }
-stage-mixed = several messages, with both orders
-    .short = several messages
-stage-queued = waits for the messenger
+stage-mixed = both orders
+stage-queued = unsent
 stage-returning = rides back
 stage-bricks = 1 block = { $count } votes
 
@@ -389,7 +388,7 @@ story-generals = Watch whether the loyal generals decide the same.
     .agreed =
         { $commander ->
             [obeyed] The loyal lieutenants decide to { $value }, as the commander wanted.
-            [disobeyed] The loyal lieutenants decide to { $value }, but the commander wants to { $order }.
+            [disobeyed] The loyal lieutenants decide to { $value }.
                 Agreement concerns only the lieutenants.
             [traitor] The loyal lieutenants decide to { $value }. The commander was a traitor.
             [turned] The loyal lieutenants decide to { $value }. The commander became a traitor during the run.
@@ -399,13 +398,12 @@ story-generals = Watch whether the loyal generals decide the same.
 story-order = The commander ordered { $nodes } to { $value }.
     .all = The commander ordered all to { $value }.
     .split = The commander gave different orders.
+    .part = To { $nodes }: { $value }.
 story-relay =
-    Round { $round }{ $isLockstep ->
-        [true] :
-       *[false] {" "}begins:
-    } { $round ->
-        [2] the generals tell each other what the commander told them.
-       *[other] the generals pass on the reports of the round before.
+    { $round ->
+        [2] Round 2: the generals pass on their orders.
+        [3] Round 3: the generals pass on the reports.
+       *[other] Round { $round } begins.
     }
 story-vote =
     { CAPITALIZE($node) } counted { $a } for { $attack } and { $r } for { $retreat }, { $isTie ->
@@ -421,12 +419,12 @@ story-vote =
 
 ## Signed messages. $chain is a message such as “attack:0:2”, and $set is “V = {attack}”.
 
-stage-signature = a signature
-    .chain = attack:0:1 is signed by 0, then by 1
-stage-forgery = a rejected forgery
+stage-signature = signature
+    .chain = A:0:1 is signed by 0, then 1
+stage-forgery = rejected forgery
     .rejected = has rejected a forgery
-stage-set = V: the accepted orders
-    .shapes = beside a tent: the accepted orders
+stage-set = V: accepted orders
+    .shapes = beside a tent: accepted orders
 sm-event-send = { CAPITALIZE($node) } sent { $chain } to { $peer }.
 sm-event-arrive = { CAPITALIZE($node) } received { $chain }, with valid signatures.
 event-add_order = { CAPITALIZE($node) } added { $value } to its set V.
@@ -453,7 +451,11 @@ sm-story-wrong =
 sm-story-order = The commander signed { $value } and sent it to { $nodes }.
     .all = The commander signed { $value } and sent it to all.
     .split = The commander signed two different orders.
-sm-story-relay = Round { $round }: lieutenants with a new order sign it and pass it on.
+sm-story-relay =
+    { $round ->
+        [2] Round 2: lieutenants with a new order sign it and pass it on.
+       *[other] Round { $round } begins.
+    }
 story-signed =
     .collusion = { CAPITALIZE($node) } accepted the lie { $chain }, because traitors can sign for each other.
     .proof =

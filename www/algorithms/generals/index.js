@@ -15,7 +15,7 @@ import { manyRuns } from './many-runs.js';
 import { COMMANDER, isOral, isSigned, heldOrder } from './orders.js';
 import * as inboxView from './inbox-view.js';
 import { forgeriesAt, ordersAt, orderSetText } from './signatures.js';
-import { event, roundOf, status, story } from './story.js';
+import { event, roundOf, status, story, timeText } from './story.js';
 import { world } from './worlds/parts.js';
 import './pen-styles.js';
 
@@ -55,6 +55,7 @@ export default {
   status,
   excerptText: branchText,
   roundOf,
+  timeText,
   eventWording: event,
   details,
   diagram: () => graph.mount,

@@ -5,7 +5,7 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { eventKind, readCell } from '../../trace/decode.js';
-import { isLockstep, lockstepRound } from '../../trace/lockstep.js';
+import { hasOnlyRounds, isLockstep, lockstepRound } from '../../trace/lockstep.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
 import { runningHonestNodes } from '../../trace/votes.js';
@@ -103,6 +103,17 @@ export function roundOf(run, event) {
 }
 
 /**
+ * Names a moment by its round. An event has its own, because two rounds share the tick between them.
+ * @type {NonNullable<AlgorithmUi['timeText']>}
+ */
+export function timeText(run, tick, event) {
+  const { header } = run.trace;
+  if (!hasOnlyRounds(header)) return null;
+  const current = lockstepRound(header, Math.min(tick, header.ticks))?.round ?? 0;
+  return t('story-moment', { round: (event && tick > 0 && roundOf(run, event)) || current });
+}
+
+/**
  * Whether an event is about a message that a fault has added to a run in lockstep. Such a message
  * begins no round, and may be sent before its own.
  * @type {(run: Run, event: number) => boolean}
@@ -120,18 +131,18 @@ function relayEntries(run) {
     .events('send', 'withhold')
     .filter((event) => !isOutsideLockstep(run, event));
   const sends = groupBy(regularSends, (one) => events.round[one]);
-  const falseRelays = run.index.lies.filter((id) => messages.round[id] > 1);
+  const isRepeated = (/** @type {number} */ id, /** @type {number} */ before) =>
+    [messages.from, messages.round, messages.value].every(
+      (column) => column[id] === column[before],
+    );
+  const falseRelays = run.index.lies.filter(
+    (id, i, lies) => messages.round[id] > 1 && !isRepeated(id, lies[i - 1]),
+  );
   return [
     ...orderEntries(run),
     ...[...sends]
       .filter(([round]) => round > 1)
-      .map(([round, [first]]) =>
-        eventEntry(
-          run,
-          first,
-          tFor(header, 'story-relay', { round, isLockstep: isLockstep(header) }),
-        ),
-      ),
+      .map(([round, [first]]) => eventEntry(run, first, tFor(header, 'story-relay', { round }))),
     ...lieEntries(run, falseRelays).map((one, i) => ({
       ...one,
       round: messages.round[falseRelays[i]],
@@ -187,10 +198,11 @@ function orderEntries(run) {
   // If a fault alters the order of a loyal commander, the fault's own entry reports that.
   const said = (/** @type {number} */ id) =>
     messages[run.index.deviates(id) ? 'value' : 'held'][id];
-  const texts = Array.from(groupBy(orders, said), ([value, ids]) => {
+  const groups = groupBy(orders, said);
+  const texts = Array.from(groups, ([value, ids]) => {
     const to = ids.map((id) => messages.to[id]);
     const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
-    return tFor(header, id, {
+    return tFor(header, groups.size > 1 ? 'story-order.part' : id, {
       nodes: nodesPhrase(header, to),
       value: valueText(header, value),
     });
@@ -301,7 +313,6 @@ function endText(run) {
   return t('story-generals.agreed', {
     commander: hasRelays(run) ? classifyCommander(run, loyal[0]) : 'none',
     value: valueMarkup(header, loyal[0]),
-    order: valueMarkup(header, generalsReport(run).order ?? null),
   });
 }
 

@@ -101,3 +101,4 @@ fault-at =
         [0] { $event }, von Anfang an
        *[other] { $event }, bei { $ms } ms
     }
+    .round = { $event }, in Runde { $round }

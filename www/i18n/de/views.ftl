@@ -44,6 +44,7 @@ comparison-side =
     .before = Vorher
     .after = Nachher
 comparison-ended = { $name } · zu Ende bei { $time }
+    .untimed = { $name } · zu Ende
 comparison-same = Dieselben Einstellungen
 comparison-setting = { $fact }: { $value }
 comparison-none = keine

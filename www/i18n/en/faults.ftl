@@ -103,3 +103,4 @@ fault-at =
         [0] { $event }, from the start
        *[other] { $event }, at { $ms } ms
     }
+    .round = { $event }, in round { $round }

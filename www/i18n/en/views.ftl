@@ -44,6 +44,7 @@ comparison-side =
     .before = Before
     .after = After
 comparison-ended = { $name } · ended at { $time }
+    .untimed = { $name } · ended
 comparison-same = The same settings
 comparison-setting = { $fact }: { $value }
 comparison-none = none

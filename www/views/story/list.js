@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { noRunNote } from '../placeholder.js';
 import { t } from '../../i18n/index.js';
 import { selectAction, sideBySideRuns } from '../../store/state.js';
-import { isLockstep } from '../../trace/lockstep.js';
+import { hasOnlyRounds, isLockstep } from '../../trace/lockstep.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { defineView, isHovered } from '../../ui/view.js';
@@ -21,7 +21,7 @@ export const entryText = ({ text, failure }) =>
   html`${failure ? html`<b class="wrong">${coloredText(failure)}</b>` : nothing} ${coloredText(text)}`;
 
 /**
- * The round of an entry, or its time if it has no round. Runs that are shown side by side share
+ * The round of an entry, or else its time if that matters. Runs that are shown side by side share
  * their time, but not their rounds.
  * @param {Store} store
  * @param {Entry} entry
@@ -30,6 +30,7 @@ export const entryText = ({ text, failure }) =>
 function momentText(store, { tick, round }, earlier) {
   if (round !== undefined) return t('story-moment', { round });
   const run = store.run();
+  if (run && hasOnlyRounds(run.trace.header)) return '';
   if (
     !run?.index.votes.hasRounds ||
     run.ui.hasPerNodeRounds ||

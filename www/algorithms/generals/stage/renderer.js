@@ -512,18 +512,17 @@ function legend(frame) {
       showsOrderSets(frame) &&
         forgeryEvents(frame.trace).length > 0 &&
         legendEntry(t('stage-forgery'), (pen) => drawSeal(pen, true)),
-      isMixed &&
-        legendEntry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),
-      isRiding && legendEntry(t('stage-queued'), scrolls, { width: 16, optional: true }),
-      isRiding && legendEntry(t('stage-returning'), returning, { width: 30, optional: true }),
+      isMixed && legendEntry(t('stage-mixed'), lineSymbol('trail.u', 10)),
+      isRiding && legendEntry(t('stage-queued'), scrolls, { width: 16 }),
+      isRiding && legendEntry(t('stage-returning'), returning, { width: 30 }),
     ],
     captions: [
-      figure !== 'disc' && bricks,
       branch !== null &&
         frame.now < header.ticks &&
         t('stage-branch', { m: branch.m, node: nodePhrase(header, branch.commander) }),
       showsOrderSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
       isSigned(frame) && buildArrows(frame).length > 0 && t('stage-signature.chain'),
+      figure !== 'disc' && bricks,
     ],
   };
 }

@@ -1,6 +1,7 @@
 // Generals in lockstep: the current round, and messages that miss their round.
 
 import { fact, sentence, take } from '../oracle.js';
+import { aboutMessage } from '../shared/details.js';
 import { happened } from '../shared/events.js';
 import { assumptionOracles } from '../shared/story.js';
 import { depthOf } from './votes.js';
@@ -12,6 +13,15 @@ const NAME_HEIGHT = 12;
 
 /** @param {RunRecord} run */
 export const isLockstep = ({ settings }) => settings.messengers === 'lockstep';
+
+/**
+ * Whether a run is in lockstep, and neither a fault nor a limit depends on the time.
+ * @param {RunRecord} run
+ */
+export const isUntimed = (run) =>
+  isLockstep(run) &&
+  !/\d[mu]?s\b/.test(`${run.settings.schedule} ${run.settings.until}`) &&
+  !Number(run.settings.churn);
 
 /**
  * The ticks of a round: the slowest delivery, and a twentieth of the delay.
@@ -63,6 +73,10 @@ export const oracles = [
         }
       }
     },
+  ),
+  aboutMessage(
+    '[Ready to send|Sent|Arrived]: round {number}',
+    ({ round }, { run }, said) => isUntimed(run) && said === round,
   ),
   sentence('This round has no messages.', ({ run, tick }) => {
     const round = roundAt(run, tick);

@@ -246,13 +246,13 @@ const pictures = [
   sentence('[the order|orders] with {number} signature[s|]', ({ run, mark }, count) =>
     run.messages.every(({ round, path }) => round !== mark?.data.round || path.length === count),
   ),
-  sentence('a rejected forgery', ({ run }) =>
+  sentence('rejected forgery', ({ run }) =>
     run.nodes.some((node) => hasRejectedForgery(run, run.end, node)),
   ),
   ...labels(
-    'a signature',
-    'attack:0:1 is signed by 0, then by 1',
-    '[V|beside a tent]: the accepted orders',
+    'signature',
+    'A:0:1 is signed by 0, then 1',
+    '[V|beside a tent]: accepted orders',
     'valid orders',
     '0: commander',
   ),

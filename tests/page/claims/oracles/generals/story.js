@@ -3,7 +3,7 @@
 import { areCounts, areNodes, fact, isTime, labels, sentence } from '../oracle.js';
 import { happened, isSent, ofNode, ofPair, valueSent } from '../shared/events.js';
 import { assumptionOracles, isLieReported, untilViolation } from '../shared/story.js';
-import { isLockstep, roundLength } from './lockstep.js';
+import { isLockstep, isUntimed, roundLength } from './lockstep.js';
 import {
   COMMANDER,
   decisionOf,
@@ -110,11 +110,15 @@ const rounds = [
       : isLabelled(context, 1) && areNodes(nodes, orderedTo(context, value)),
   ),
   sentence(
+    'To {nodes}: {value}.',
+    (context, nodes, value) => isLabelled(context, 1) && areNodes(nodes, orderedTo(context, value)),
+  ),
+  sentence(
     'The commander gave different orders.',
     (context) => new Set(ordersIn(context).map(({ value }) => value)).size > 1,
   ),
   sentence(
-    'Round {number}[ begins|]: [the generals tell each other what the commander told them|the generals pass on the reports of the round before].',
+    'Round {number}[ begins|: the generals pass on their orders|: the generals pass on the reports].',
     (context, round) =>
       isLabelled(context, round) &&
       context.run
@@ -171,11 +175,15 @@ const rounds = [
   ),
 
   fact(
-    'a label names the round of a message or a decision, and else the time',
+    'a label names the round of a message or a decision, and else the time if that matters',
     ({ story }, run, expect) => {
       for (const { label = '', tick, text } of story) {
         if (!label.startsWith('round'))
-          expect(label === 'start' ? tick === 0 : isTime(label, tick), true, text);
+          expect(
+            isUntimed(run) ? label === '' : label === 'start' ? tick === 0 : isTime(label, tick),
+            true,
+            text,
+          );
         else if (!/ordered|decided/.test(text))
           expect(
             run.events.some(
@@ -229,11 +237,10 @@ const end = [
       context.run.correct.includes(COMMANDER),
   ),
   sentence(
-    'The loyal lieutenants decide to {value}, but the commander wants to {value}.[ Agreement concerns only the lieutenants.|]',
-    (context, value, order) =>
+    'The loyal lieutenants decide to {value}. Agreement concerns only the lieutenants.',
+    (context, value) =>
       allDecide(context, value) &&
-      order === orderOf(context.run) &&
-      order !== value &&
+      value !== orderOf(context.run) &&
       context.run.correct.includes(COMMANDER),
   ),
   sentence('The loyal lieutenants decide to {value}.', allDecide),

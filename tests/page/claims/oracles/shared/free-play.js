@@ -51,6 +51,7 @@ export const oracles = [
       expect(meant.some(says), true, `node ${node}, round ${round}, ${subject}: ${text}`);
     }
   }),
+  sentence('After · ended', ({ run, tick, view }) => view === 'comparison' && tick >= run.end),
   sentence(
     'After[ · ended at {time}|]',
     ({ run, tick, view }, time) =>

@@ -259,7 +259,7 @@ export const oracles = [
     const [first] = lies.sort((a, b) => a.departed - b.departed);
     const report = story.find(
       ({ text }) =>
-        / lied: |commander (ordered|signed|is a traitor)/i.test(text) &&
+        / lied: |commander (ordered|gave|signed|is a traitor)/i.test(text) &&
         (first.from === 0 || / lied: /.test(text)),
     );
     expect(report !== undefined && report.tick <= first.ended, true, `message ${first.id}`);
