@@ -10,7 +10,7 @@ import { valueNames } from '../../trace/votes.js';
 import { choiceButtons } from '../../ui/setting-fields.js';
 import { letterLabel } from '../../ui/values.js';
 import { computePositions } from '../../views/stage/dots/arrangements.js';
-import { hasRoundTable } from './stage-choice.js';
+import { isSmallVote } from './stage-choice.js';
 
 /** @import { EditedRun, RunAtPlayhead } from '../../store/fault-schedule.js' */
 
@@ -74,5 +74,5 @@ export const actions = ({ run, editRun, pickButton }, node) => {
         : setInputs(newest.run, newest.scenario, [node], values[value]),
     );
   return html`${valueChoice(run, t('neighbours-input'), inputs[node], choose)}
-    ${hasRoundTable(run) ? pickButton(TOGGLE_EDGES_ACTION, node) : nothing}`;
+    ${isSmallVote(run) ? pickButton(TOGGLE_EDGES_ACTION, node) : nothing}`;
 };

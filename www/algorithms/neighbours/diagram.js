@@ -10,7 +10,7 @@ import { defineView, paint, pointerPosition, measurePictureArea } from '../../ui
 import { withLegend } from '../../views/stage/legend.js';
 import { buildScene } from '../../views/stage/scene.js';
 import { stageFigure } from '../../views/stage/view.js';
-import { hasRoundTable } from './stage-choice.js';
+import { isSmallVote } from './stage-choice.js';
 import {
   COUNTS_WIDTH,
   currentRound,
@@ -57,7 +57,7 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const left = labelWidth(roundCount);
   // Only small votes get a column that counts each round's values. For larger votes the stage
   // already shows these counts as a bar or chart.
-  const hasCounts = hasRoundTable(run);
+  const hasCounts = isSmallVote(run);
   const freeWidth = Math.max(60, width - left - (hasCounts ? COUNTS_WIDTH + 6 : 14));
   const stride = Math.ceil((n * COLUMN_WIDTH_MIN) / freeWidth);
   const nodes = range(0, n, stride);

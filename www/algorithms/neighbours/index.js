@@ -13,7 +13,7 @@ import { neighbourStatesText } from './field/neighbour-panel.js';
 import { layOutInSlices } from './field/force-layout.js';
 import { networkRenderer } from './field/network.js';
 import { fieldRenderer } from './field/renderer.js';
-import { hasRoundTable, isDrawnAsNetwork, isDrawnAsField } from './stage-choice.js';
+import { isSmallVote, isDrawnAsNetwork, isDrawnAsField } from './stage-choice.js';
 import { manyRuns } from './many-runs.js';
 import { discRenderer, neighbourRenderer } from './stage/renderer.js';
 import { explainValue } from './reason.js';
@@ -66,7 +66,7 @@ export default {
   changesWithSize,
   renderer(scene) {
     if (isDrawnAsField(scene)) return isDrawnAsNetwork(scene) ? networkRenderer : fieldRenderer;
-    return hasRoundTable(scene) ? neighbourRenderer : discRenderer;
+    return isSmallVote(scene) ? neighbourRenderer : discRenderer;
   },
   prepare: (run) => (isDrawnAsNetwork(run) ? layOutInSlices(run.trace.header) : []),
   timeText: turnText,

@@ -1,12 +1,10 @@
-// Chooses the pictures of a vote by its size: discs with a table of rounds (stage/), plain discs, or a
+// Chooses the pictures of a vote by its size: discs with their votes (stage/), plain discs, or a
 // field of squares or dots (field/).
 
 /** @import { Run } from '../../trace/run.js' */
 
-/**
- * The maximum number of nodes for the table of rounds. With more, its columns would be too narrow.
- */
-export const COLUMNS_MAX = 60;
+/** With more nodes than this, single votes and edges are too small to read or to touch. */
+export const SMALL_VOTE_MAX = 60;
 /**
  * The maximum number of nodes to draw as discs with edges. With more, the edges would hide the
  * nodes.
@@ -23,10 +21,10 @@ const NETWORK_MAX = { nodes: 2000, edges: 20_000 };
 export const hasLocalRounds = ({ trace }) => trace.header.algorithm === 'ben-or';
 
 /**
- * Whether the stage has the table of nodes by rounds.
+ * Whether the stage explains single votes, and lets the user edit edges.
  * @param {Pick<Run, 'trace'>} run
  */
-export const hasRoundTable = ({ trace: { header } }) => header.n <= COLUMNS_MAX;
+export const isSmallVote = ({ trace: { header } }) => header.n <= SMALL_VOTE_MAX;
 
 /**
  * Returns true if the vote has so many nodes that the stage draws each as a small square or dot.
@@ -34,7 +32,7 @@ export const hasRoundTable = ({ trace: { header } }) => header.n <= COLUMNS_MAX;
  */
 export const isDrawnAsField = ({ trace: { header } }) =>
   header.algorithm === 'neighbours' &&
-  header.n > (header.settings.graph === 'grid' ? COLUMNS_MAX : DISCS_MAX);
+  header.n > (header.settings.graph === 'grid' ? SMALL_VOTE_MAX : DISCS_MAX);
 
 /**
  * Whether a field has a force layout with edges, instead of squares in the order of their ids.

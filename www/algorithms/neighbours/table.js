@@ -85,10 +85,7 @@ export function layOutTable(scene, { width, height }) {
   // Assume the narrow row labels of a short run here. Otherwise the table could jump from beside
   // the network to below it when an added fault changes the number of rounds.
   const margins = labelWidth(0) + 20;
-  const isBeside =
-    height < TABLE_BELOW_HEIGHT_MIN &&
-    width >= TABLE_BESIDE_WIDTH_MIN &&
-    margins + 12 * n <= 0.56 * width;
+  const isBeside = height < TABLE_BELOW_HEIGHT_MIN && width >= TABLE_BESIDE_WIDTH_MIN;
   const tableWidth = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
   const hasCounts =
     hasLocalRounds(scene) && tableWidth - labelWidth(0) - COUNTS_WIDTH >= COLUMN_WIDTH.min * n;

@@ -9,7 +9,7 @@ import { withNote } from '../../ui/fault-menus.js';
 import { customNames, nodeLabel } from '../../ui/names.js';
 import { defineView } from '../../ui/view.js';
 import { toggleEdges, valueChoice } from './actions.js';
-import { COLUMNS_MAX, hasRoundTable, isDrawnAsField } from './stage-choice.js';
+import { SMALL_VOTE_MAX, isSmallVote, isDrawnAsField } from './stage-choice.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -39,8 +39,8 @@ export const mount = defineView(({ store }, { commands }) => ({
     const isEditable = lesson ? allowsNodeActions(state) : !comparison;
     if (run?.trace.header.algorithm !== 'neighbours' || !isEditable) return nothing;
     if (editPreview?.clickedEdge) return removeButton(run, commands, editPreview.clickedEdge);
-    const hint = t(hasRoundTable(run) ? 'neighbours-drag' : 'neighbours-no-drag', {
-      max: COLUMNS_MAX,
+    const hint = t(isSmallVote(run) ? 'neighbours-drag' : 'neighbours-no-drag', {
+      max: SMALL_VOTE_MAX,
     });
     if (!isDrawnAsField(run)) return html`<p class="stage-tools drag-hint">${hint}</p>`;
     const choose = (/** @type {number} */ value) =>

@@ -35,15 +35,20 @@ import { drawPatches, edgeStyles, regionEntries } from './regions.js';
 /** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
 /** @typedef {{node: number, turn: Turn}} Focus */
 
-/** If the table would leave the network less room than this, in px, it is left out. */
-const NETWORK_HEIGHT_MIN = 100;
+/** With more nodes than this, the table is left to the tab "Diagram". */
+const TABLE_NODES_MAX = 12;
+/**
+ * If the table would leave the network less room than this, in px, it is left out. A complete graph
+ * needs less, because its edges are not drawn.
+ */
+const NETWORK_HEIGHT_MIN = { withEdges: 200, complete: 100 };
 /** The radius of a vote on its way, and the distance between two votes in the bubble, in px. */
 const VOTE_DIMENSIONS = { r: 8, pitch: 24 };
 /** The distances from its node at which the bubble is tried, in px. */
 const BUBBLE_DISTANCES = [4, 10, 24];
 
 /**
- * The renderer for a vote that has too many nodes for the table and the bubble.
+ * The renderer for a vote that has too many nodes for the bubble.
  * @type {typeof dotsRenderer}
  */
 export const discRenderer = {
@@ -183,16 +188,20 @@ function drawTurn(pen, { layout }, focus) {
  */
 function layOut(scene, size) {
   const fullTable = layOutTable(scene, size);
-  const table = fullTable.networkArea.height >= NETWORK_HEIGHT_MIN ? fullTable : null;
+  const { n, complete } = scene.trace.header;
+  const heightMin = complete ? NETWORK_HEIGHT_MIN.complete : NETWORK_HEIGHT_MIN.withEdges;
+  const fits = n <= TABLE_NODES_MAX && fullTable.networkArea.height >= heightMin;
+  // An exam question asks the student to fill in the table.
+  const table = fits || !scene.hasAnswers ? fullTable : null;
   const networkArea = table?.networkArea ?? size;
-  // Omit the usual bar that counts the nodes by value, because the table of rounds replaces it.
+  // Omit the usual bar that counts the nodes by value, because the headline has the counts.
   const network = layOutDots(scene, networkArea, false);
   // A vote starts at the centre of its sender. Its route bends sideways, so that it does not
   // overlap the vote that travels in the opposite direction.
   const alongEdge = cacheRoutes(network.nodes, (from, to) =>
     bentRoute(from, network.bendOf(from, to) ?? pointBeside(from, to, 2 * VOTE_DIMENSIONS.r), to),
   );
-  const route = scene.trace.header.complete ? network.route : alongEdge;
+  const route = complete ? network.route : alongEdge;
   return { ...network, route, size, networkArea, table };
 }
 
