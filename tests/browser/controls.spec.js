@@ -184,3 +184,21 @@ test('All settings shows a key only if it differs from its label', async ({ page
   for (const label of await page.locator('.setting label').allInnerTexts())
     expect(label.replaceAll('_', ' ')).not.toMatch(/^(.+) \1$/i);
 });
+
+test('a control is behind More controls unless the link sets it, whatever its value', async ({
+  page,
+}) => {
+  await page.goto('./#v=2&alg=neighbours&n=6&sample=1&at=99s');
+  const asked = page.locator('#control-asked');
+  const values = page.locator('#control-values');
+  const more = page.getByRole('button', { name: 'More controls' });
+  await asked.selectOption('all');
+  await expect(page).not.toHaveURL(/sample=/);
+  await expect(asked).toBeVisible();
+  await expect(values).toBeHidden();
+  await more.click();
+  await values.press('ArrowUp');
+  await expect(page).toHaveURL(/values=3/);
+  await more.click();
+  await expect(values).toBeHidden();
+});

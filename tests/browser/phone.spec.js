@@ -94,7 +94,7 @@ test('the menu has the buttons that the header has no room for', async ({ page }
   await expect(page.locator('#share-link')).toBeVisible();
 });
 
-test('the control in use keeps its place when others begin to matter', async ({ page }) => {
+test('the two controls keep their places when others begin to matter', async ({ page }) => {
   await open(page, 'lottery&n=4');
   /** @type {(name: string, use: (field: Locator) => Promise<unknown>, pair: string) => Promise<void>} */
   const expectToStay = async (name, use, pair) => {
@@ -105,10 +105,15 @@ test('the control in use keeps its place when others begin to matter', async ({ 
     expect(await field.boundingBox(), name).toEqual(before);
   };
   await expectToStay('attacker', (field) => field.selectOption('private'), 'strategy=private');
+  expect(await shownControls(page)).toEqual(['n', 'attacker']);
+  await page.locator('.more-controls').tap();
+  await page.locator('.more-controls').tap();
   await expectToStay('power', (field) => field.press('ArrowLeft'), 'power=0.35');
   expect(await shownControls(page)).toEqual(['power', 'confirmations']);
   await open(page, 'neighbours&n=9&t=1');
   await expectToStay('t', (field) => field.press('ArrowDown'), 'n=9(?!.*&t=1)');
+  await expectToStay('n', (field) => field.press('ArrowUp'), 'n=10');
+  expect(await shownControls(page)).toEqual(['n', 't']);
 });
 
 test('tapping a tab brings its content into view @main', async ({ page }) => {

@@ -103,6 +103,7 @@ for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
     expect(await controls.count()).toBeGreaterThan(3);
     for (const control of await controls.all()) {
       await reopen();
+      if (await control.isHidden()) await page.locator('.more-controls').click();
       const label = await control.innerText();
       expect(await startAfter(page, () => move(control)), label).toBe(0);
     }

@@ -386,3 +386,11 @@ test('a change names what it removes, and is silent otherwise', async () => {
     'This change removed one entry of the fault schedule',
   ]);
 });
+
+test('the menu of liars has five strategies, and shows another one that a link sets', async () => {
+  const page = await pageWith('v=2&alg=neighbours&n=4&t=1&rounds=3&strategy=alternate');
+  const controls = visibleControls(uiOf(page.parsed()), page.parsed());
+  const menu = controls.find(({ name }) => name === 'strategy');
+  assert.equal(menu?.choices.length, 5);
+  assert.equal(menu.value, 'alternate');
+});

@@ -21,6 +21,8 @@ import { MS, SECOND } from '../trace/time.js';
  * @property {string} label
  * @property {boolean} [isMain] true if the control matters most in this run. A phone shows two
  *   controls: the main ones, or else the first
+ * @property {boolean} [isAdvanced] true if the control is behind "More controls" on every screen,
+ *   unless the opened link or example sets it
  * @property {string} value the scenario's current value. A link can set a value that is not among
  *   `choices`
  * @property {string[]} choices the values that the user can choose, in order

@@ -9,6 +9,7 @@ import { t } from '../i18n/index.js';
 import { outdatedEditAction } from '../store/commands/edits.js';
 import { nextSeedChanges, visibleControls } from '../store/controls.js';
 import { findExample, EXAMPLES } from '../store/examples.js';
+import { SOURCES } from '../store/scenario-sources.js';
 import { noticeAction, usableSettings } from '../store/state.js';
 import { parseAmount, baseAlgorithm } from '../trace/scenario.js';
 import { clamp } from '../trace/clamp.js';
@@ -139,14 +140,14 @@ function examplesMenu({ preview, scenario }, { openRun }) {
 /**
  * The names of the two controls that a phone shows, from left to right.
  * @param {Control[]} controls
- * @param {string[]} previousNames the names that it has shown so far
- * @param {string} activeControl the name of the control in use, which keeps its place
+ * @param {string[]} keptNames these keep their places, as long as the run has such controls
  */
-function phoneControlNames(controls, previousNames, activeControl) {
+function phoneControlNames(controls, keptNames) {
   const names = sort(controls, ({ isMain }) => !isMain).map(({ name }) => name);
-  if (!previousNames.includes(activeControl)) return names.slice(0, 2);
-  const [other] = names.filter((name) => name !== activeControl);
-  return previousNames.map((name) => (name === activeControl ? name : other));
+  const others = names.filter((name) => !keptNames.includes(name));
+  return [0, 1].flatMap((i) =>
+    names.includes(keptNames[i]) ? keptNames[i] : (others.shift() ?? []),
+  );
 }
 
 /** @type {Mount<{ commands: Commands }>} */
@@ -159,18 +160,25 @@ export const mount = defineView(({ store, update }, { commands }) => {
   const pendingValues = new Map();
   /** The number of changes whose run is not shown yet. */
   let pendingCount = 0;
-  /** A small screen shows only the first row of controls, until the user asks for more. */
+  /** Whether the advanced controls are shown, and on a small screen all rows of controls. */
   let isExpanded = false;
   /** @type {string[]} */
   let phoneControls = [];
-  let activeControl = '';
+  /**
+   * The keys that the scenario set before the user edited it.
+   * @type {string[]}
+   */
+  let openedKeys = [];
+  /** @param {Control} control */
+  const isBehindMore = ({ isAdvanced, name, otherKeys = [] }) =>
+    isAdvanced && ![name, ...otherKeys].some((key) => openedKeys.includes(key));
   /** Identifies one use of a slider, which lasts until the next press or until its value is final. */
   let drag = Symbol();
   const renewDrag = () => (drag = Symbol());
 
   function toggleExpanded() {
     isExpanded = !isExpanded;
-    activeControl = '';
+    phoneControls = [];
     update();
   }
 
@@ -194,7 +202,6 @@ export const mount = defineView(({ store, update }, { commands }) => {
    */
   async function move(shownControl, choice, notice) {
     const { ui, preview } = store.state();
-    activeControl = shownControl.name;
     pendingValues.set(shownControl.name, choice(shownControl) ?? shownControl.value);
     await change(
       (parsed) => {
@@ -217,7 +224,8 @@ export const mount = defineView(({ store, update }, { commands }) => {
   function labelledControl(control) {
     const { name, label, widget } = control;
     const shownControl = { ...control, value: pendingValues.get(name) ?? control.value };
-    return html`<div class="control" data-control=${name} data-column=${phoneControls.indexOf(name) + 1}>
+    return html`<div class="control" data-control=${name} data-column=${phoneControls.indexOf(name) + 1}
+      ?hidden=${!isExpanded && isBehindMore(control)}>
       <label for="control-${name}">${label}</label>
       ${WIDGETS[widget](shownControl, (choice, notice) => move(shownControl, choice, notice), store)}</div>`;
   }
@@ -236,10 +244,13 @@ export const mount = defineView(({ store, update }, { commands }) => {
     render(state) {
       const parsed = usableSettings(state);
       const controls = parsed && state.ui ? visibleControls(state.ui, parsed) : [];
-      if (pendingCount === 0 && state.opened?.from !== 'controls') activeControl = '';
-      phoneControls = phoneControlNames(controls, phoneControls, activeControl);
+      const from = state.opened?.from ?? 'link';
+      if (!SOURCES[from].isEdit) openedKeys = parsed?.given ?? [];
+      const basicControls = controls.filter((control) => !isBehindMore(control));
+      const isInUse = pendingCount > 0 || from === 'controls';
+      phoneControls = phoneControlNames(basicControls, isInUse ? phoneControls : []);
       return html`<button class="ghost more-controls" aria-expanded=${isExpanded} @click=${toggleExpanded}
-          >${t('control-more')}${icons.chevron}</button>
+          ?data-advanced=${controls.some(isBehindMore)}>${t('control-more')}${icons.chevron}</button>
         <div class="control-row" aria-busy=${pendingCount > 0} @pointerdown=${renewDrag} @change=${renewDrag}>
           ${repeat(controls, ({ name }) => name, labelledControl)}${parsed && anotherRunButton(parsed.seed)}</div>
         <div class="control-links">${examplesMenu(state, commands)}

@@ -32,6 +32,8 @@ const NODES_MAX_BY_GRAPH = {
  */
 const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
+/** The menu of liars omits the strategies that resemble one of these. "All settings" has them. */
+const LIAR_STRATEGIES = ['split', 'stubborn', 'flip', 'random', 'silent'];
 /**
  * The settings for each position of `samplingControl`.
  * @type {Record<string, Record<string, string>>}
@@ -108,6 +110,7 @@ function samplingControl({ values }) {
     widget: 'select',
     label: t('control-asked'),
     isMain: 'sample' in values,
+    isAdvanced: true,
     value: choices.find(fits) ?? 'other',
     choices,
     formatValue: (name) => t(`control-asked.${name}`, values),
@@ -162,7 +165,7 @@ function controlsAmongNeighbours(parsed) {
   const all = [
     { ...nodes, choices: [...nodes.choices, ...squares.map(String)] },
     graphControl(parsed),
-    valuesControl(parsed),
+    { ...valuesControl(parsed), isAdvanced: true },
     sampling,
     values.rule === 'plurality' &&
       sampling.value !== 'voter' && {
@@ -182,7 +185,7 @@ function controlsAmongNeighbours(parsed) {
         ...(count !== '0' && faulty.length === 0 && { t: count, ...firstLiars(parsed) }),
       }),
     },
-    faulty.length > 0 && { ...strategyControl(parsed), isMain: true },
+    faulty.length > 0 && { ...strategyControl(parsed), choices: LIAR_STRATEGIES, isMain: true },
   ];
   return all.filter((control) => control !== false);
 }
