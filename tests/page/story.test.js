@@ -6,7 +6,7 @@ import { setLanguage } from '../../www/i18n/index.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { tickOf } from '../../www/trace/time.js';
 import { entryHeadline } from '../../www/views/story/headline.js';
-import { displayedStory } from '../../www/views/story/displayed.js';
+import { displayedStory, listedEntries } from '../../www/views/story/displayed.js';
 import { badges, verdictLabel, verdicts } from '../../www/views/verdicts.js';
 import { PLAIN_VIOLATIONS } from './claims/oracles/shared/verdicts.js';
 import { parse } from './support/core.js';
@@ -238,3 +238,16 @@ for (const [keys, caveat] of Object.entries({
   test(`the ending corrects what the verdicts of ${keys} suggest`, () => {
     assert.match(endingOf(load(`v=2&alg=${keys}`)), caveat);
   });
+
+test('the Story lists a cycle, an agreement and a common decision only once', () => {
+  for (const [keys, fact] of Object.entries({
+    'neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b&update=sync': /^Round/,
+    'majority&n=7&t=2': /agree/,
+    'ben-or&n=6&t=1': /decided/,
+  })) {
+    const scenario = `v=2&alg=${keys}`;
+    const run = load(scenario);
+    const entries = listedEntries(run.ui.story(run)).filter(({ text }) => fact.test(text));
+    assert.equal(entries.length, 1, scenario);
+  }
+});

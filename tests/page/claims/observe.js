@@ -176,7 +176,9 @@ const textIn = (markup) =>
  */
 function storyIn(store) {
   const story = displayedStory(store.state(), store.run());
-  const items = markupOf(storyList(store, story)).matchAll(
+  // An entry that is not listed can still be a headline, so it is checked too.
+  const withRepeats = story.map((entry) => ({ ...entry, isRepeat: false }));
+  const items = markupOf(storyList(store, withRepeats)).matchAll(
     /class="story-text">(.*?)<span class="story-time">(.*?)<\/span>/gs,
   );
   return Array.from(items, ([, text, label], i) => ({

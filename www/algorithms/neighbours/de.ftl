@@ -209,10 +209,10 @@ story-running =
        *[false] die ehrlichen Knoten
     }
 story-round =
-    Am Ende von Runde { $round } { $changed ->
-        [one] hatte 1 ehrlicher Knoten
-       *[other] hatten { $changed } ehrliche Knoten
-    } einen neuen Wert. Danach hielten { story-running } { $counts }.
+    Runde { $round }: { $changed ->
+        [one] 1 Knoten wechselte
+       *[other] { $changed } Knoten wechselten
+    }. { $counts }.
 story-votes = In Runde { $round } halten { story-running } { $counts }{ story-votes.decided }
     .decided =
         { $decided ->

@@ -219,10 +219,10 @@ story-running =
        *[false] the honest nodes
     }
 story-round =
-    Round { $round } left { $changed ->
-        [one] 1 honest node
-       *[other] { $changed } honest nodes
-    } with a new value. After it, { story-running } held { $counts }.
+    Round { $round }: { $changed ->
+        [one] 1 node
+       *[other] { $changed } nodes
+    } changed. { $counts }.
 story-votes = In round { $round }, { story-running } hold { $counts }{ story-votes.decided }
     .decided =
         { $decided ->

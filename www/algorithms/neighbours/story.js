@@ -66,6 +66,7 @@ export const story = defineStory((run) => {
       ...firstEventEntries(run, unanimous, momentNames).map((entry) => ({
         ...entry,
         tick: run.index.votes.roundEndTick(events.round[unanimous[0]]),
+        isRepeat: !nodesDecide && agreement !== '',
       })),
       ...decisionEntries(run, honestDecisions(run)),
     ],
@@ -127,9 +128,13 @@ function roundEntries(run) {
       const before = (/** @type {number} */ id) =>
         heldValue(roundEndTick(round - 1), id) ?? header.inputs[id];
       const changed = nodes.filter((id) => heldValue(tick, id) !== before(id)).length;
-      const text = t('story-round', { ...valueCountArguments(run, tick, nodes), changed });
-      return changed > 0 ? { tick, text } : [];
-    });
+      return changed > 0 ? { tick, changed, ...valueCountArguments(run, tick, nodes) } : [];
+    })
+    .map((args, i, all) => ({
+      tick: args.tick,
+      text: t('story-round', args),
+      isRepeat: args.changed === all[i - 1]?.changed && args.counts === all[i - 1].counts,
+    }));
 }
 
 /**

@@ -9,7 +9,7 @@ import { runningHonestNodes } from '../../trace/votes.js';
 import { eventText, joinSentences } from '../../ui/events.js';
 import { nodePhraseFor } from '../../ui/names.js';
 import { countsText, valueText } from '../../ui/values.js';
-import { eventEntry, firstEventEntries, participantsText, recordedRound } from './entries.js';
+import { byzantineText, eventEntry, firstEventEntries, recordedRound } from './entries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './entries.js' */
@@ -23,7 +23,7 @@ const REPORTED_VALUES_MAX = 3;
 const CHOSEN_LIES_MAX = 6;
 
 /**
- * The opening text of a story: the inputs of the honest nodes, and who takes part.
+ * The opening text of a story: the inputs of the honest nodes, and which nodes are Byzantine.
  * @param {Run} run
  */
 export function inputsText(run) {
@@ -34,7 +34,7 @@ export function inputsText(run) {
   );
   return joinSentences(
     inputs.length > 0 && t('story-inputs', { counts: countsText(header, inputs) }),
-    participantsText(run),
+    byzantineText(header),
   );
 }
 
@@ -114,8 +114,9 @@ export function decisionEntries(run, decisions, textOf = (event) => eventText(ru
   const isLastReported =
     decisions.length > firstPerValue.length && time[last] < run.trace.header.ticks;
   return [...firstPerValue.slice(0, REPORTED_VALUES_MAX), ...(isLastReported ? [last] : [])].map(
-    (event) => ({
+    (event, i) => ({
       ...eventEntry(run, event, textOf(event)),
+      isRepeat: i > 0 && byValue.size === 1,
       momentNames:
         time[event] === time[last] ? ['first-decision', 'last-decision'] : ['first-decision'],
     }),

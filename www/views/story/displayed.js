@@ -175,7 +175,7 @@ function withRemarks(entries, remarks, runs, lastTick) {
 export function listedEntries(story) {
   const all = story.map((entry, index) => ({ ...entry, index }));
   const remarks = all.filter(({ isRemark }) => isRemark);
-  return remarks.length > 0 ? remarks : all;
+  return remarks.length > 0 ? remarks : all.filter(({ isRepeat }) => !isRepeat);
 }
 
 /**

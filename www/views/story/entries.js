@@ -37,6 +37,8 @@ import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
  * @property {number | null} [node] the node that the stage highlights during this entry
  * @property {number | null} [event] the trace event that the space-time diagram marks
  * @property {number | null} [message] the message that the space-time diagram highlights
+ * @property {boolean} [isRepeat] true if the entry says the same as one beside it. The Story does
+ *   not list it, but it is still the headline of its moment, and links can refer to it
  * @property {boolean} [isRemark] true if the entry is a comment that a lesson adds to the run.
  *   Playback pauses so that the user can read it
  */
@@ -331,13 +333,22 @@ export const firstEventEntries = (run, events, momentNames) =>
  * Sentences that say how many nodes take part, and which are Byzantine.
  * @param {Run} run
  */
-export function participantsText({ trace: { header } }) {
+export const participantsText = ({ trace: { header } }) =>
+  joinSentences(
+    tFor(header, 'story-participants', { n: nonClientCount(header) }),
+    byzantineText(header),
+  );
+
+/**
+ * A sentence that names the Byzantine nodes, if there are any.
+ * @param {Header} header
+ */
+export function byzantineText(header) {
   const { byzantine } = header;
   const { strategy } = header.settings;
   const count = byzantine.length;
-  return joinSentences(
-    tFor(header, 'story-participants', { n: nonClientCount(header) }),
+  return (
     count > 0 &&
-      tFor(header, 'story-faulty', { count, strategy, nodes: nodesPhrase(header, byzantine) }),
+    tFor(header, 'story-faulty', { count, strategy, nodes: nodesPhrase(header, byzantine) })
   );
 }

@@ -51,7 +51,8 @@ function momentText(store, { tick, round }, earlier) {
  * @param {(index: number) => number} [gapBefore] the space above an entry, in px
  */
 export function storyList(store, story, gapBefore = () => 0) {
-  const current = currentEntryIndex(store.state(), story);
+  const latest = currentEntryIndex(store.state(), story);
+  const current = story.findLastIndex(({ isRepeat }, index) => index <= latest && !isRepeat);
   /**
    * @param {Entry & { index: number }} entry
    * @param {number} position in the list

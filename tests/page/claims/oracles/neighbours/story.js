@@ -106,22 +106,19 @@ const start = [
 
 const rounds = [
   sentence(
-    'Round {number} left {number} {honest|correct} node[s|] with a new value.',
-    (context, round, count, kind) => {
-      const { run, tick } = context;
+    'Round {number}: {number} node[s|] changed.[ {counts}.|]',
+    ({ run, tick }, round, count, counts) => {
       const [from, to] = [endOf(run, round - 1), endOf(run, round)];
-      const changed = (kind === 'honest' ? runningAt(run, to) : run.correct).filter(
+      // The stage shows no value for a liar or a crashed node.
+      const nodes = runningAt(run, to);
+      const changed = nodes.filter(
         (node) => valueAt(run, to, node) !== (valueAt(run, from, node) ?? run.inputs[node]),
       );
-      context.round = round;
+      if (!isFinished(run, round)) return false;
+      if (counts && !areCounts(counts, valuesAt(run, to, nodes))) return false;
       return count > 0 && count === changed.length && roundAt(run, tick) === round;
     },
   ),
-  sentence(`After it, the ${GROUP} held {counts}.`, ({ run, round }, group, counts) => {
-    const tick = endOf(run, round);
-    const values = valuesAt(run, tick, groupAt(run, tick, group));
-    return isFinished(run, round) && areCounts(counts, values);
-  }),
   sentence(
     `In round {number}, the ${GROUP} hold {counts}[.|,]`,
     (context, round, group, counts) => {
