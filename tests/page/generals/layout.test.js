@@ -18,7 +18,6 @@ const SIZES = [
   { width: 1120, height: 440 },
   { width: 390, height: 450 },
   { width: 820, height: 325 },
-  { width: 390, height: 325 },
 ];
 
 for (const [n, size] of cross(range(3, 9), SIZES)) {

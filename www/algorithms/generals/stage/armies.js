@@ -30,8 +30,8 @@ const ARMY_OFFSETS = cross(range(-154, 155, 14), range(-112, 127, 14), (x, y) =>
 const cachedPlaces = memoizeWeak(() => ({}));
 
 /**
- * Places the armies once the run has ended. If one has no room with its label, none is drawn:
- * the flags show the same decisions.
+ * Places the armies once the run has ended. If there is too little room, all of them go without
+ * labels, or else none is drawn: the flags show the same decisions.
  * @param {CampFrame} frame
  * @param {Box[]} obstacles what an army must not cover, apart from the arrows
  * @returns {Army[]}
@@ -45,21 +45,25 @@ export function placeArmies(frame, obstacles) {
   const arrows = buildArrows(frame)
     .filter(({ isFaint }) => !isFaint)
     .flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
-  const occupiedBoxes = [...obstacles, ...arrows];
-  const armies = layout.nodes.flatMap((camp) => {
-    const order =
-      camp.id === COMMANDER ? heldOrder(frame.run, now, camp.id) : index.decision(now, camp.id);
-    if (order === null || faulty.includes(camp.id)) return [];
-    const value = values[order];
-    const label = t(`stage-army.${value}`);
-    const rx = Math.max(27 * scale, estimateTextWidth(label, LABEL_SIZE, 700) / 2) + 2;
-    const ry = 17 * scale + 3 + LABEL_SIZE / 2;
-    const places = (cachedPlaces(camp)[value] ??= candidatePlaces(camp, value, layout));
-    const boxes = places.map(({ x, y }) => boxAround({ x, y: y - ry + 3 }, rx, ry));
-    const box = placeLabel(boxes, occupiedBoxes, layout.size);
-    return box && { ...box, camp, value, label, scale };
-  });
-  return armies.every((one) => one !== undefined) ? armies : [];
+  // Between the many arrows of four generals, an army without a label would only be clutter.
+  for (const hasLabels of n < DRAWN_ARMIES_MAX ? [true, false] : [true]) {
+    const occupiedBoxes = [...obstacles, ...arrows];
+    const armies = layout.nodes.flatMap((camp) => {
+      const order =
+        camp.id === COMMANDER ? heldOrder(frame.run, now, camp.id) : index.decision(now, camp.id);
+      if (order === null || faulty.includes(camp.id)) return [];
+      const value = values[order];
+      const label = hasLabels ? t(`stage-army.${value}`) : '';
+      const rx = Math.max(27 * scale, estimateTextWidth(label, LABEL_SIZE, 700) / 2) + 2;
+      const ry = 17 * scale + 3 + (hasLabels ? LABEL_SIZE / 2 : 0);
+      const places = (cachedPlaces(camp)[value] ??= candidatePlaces(camp, value, layout));
+      const boxes = places.map(({ x, y }) => boxAround({ x, y: y - ry + 3 }, rx, ry));
+      const box = placeLabel(boxes, occupiedBoxes, layout.size);
+      return box && { ...box, camp, value, label, scale };
+    });
+    if (armies.every((one) => one !== undefined)) return armies;
+  }
+  return [];
 }
 
 /**
@@ -69,8 +73,14 @@ export function placeArmies(frame, obstacles) {
  * @param {string} value
  * @param {Ring} layout
  */
-function candidatePlaces(camp, value, { nodes, city, scale }) {
-  const outside = { x: camp.x + (camp.x < city.x ? -80 : 80) * scale, y: camp.y - 40 * scale };
+function candidatePlaces(camp, value, { nodes, city, ring, scale }) {
+  // An army normally stands beside the flag of its camp. For the lowest camp that would be
+  // inside the ring, so its army stands on the other side of the camp.
+  const aside =
+    camp.y > ring.y + 0.99 * ring.ry
+      ? { x: -90, y: 40 }
+      : { x: camp.x < city.x ? -80 : 80, y: -40 };
+  const outside = { x: camp.x + aside.x * scale, y: camp.y + aside.y * scale };
   const goal = value === 'a' ? pointAround(camp, angleBetween(camp, city), 100 * scale) : outside;
   const places = ARMY_OFFSETS.map(({ x, y }) => ({ x: camp.x + x * scale, y: camp.y + y * scale }));
   const isOnItsSide = (/** @type {Point} */ at) =>
@@ -94,6 +104,6 @@ export function drawArmy(pen, { camp, value, label, scale, ...box }, { city }) {
   const flip = value === 'a' ? x > city.x : x < city.x;
   pen.group({ data: { army: camp.id } }, () => {
     pen.group({ x, y: box.y + box.height - 3, scale, flip }, () => drawSoldiers(pen, value));
-    pen.text(label, x, box.y + LABEL_SIZE, `army-text.${value}`);
+    if (label) pen.text(label, x, box.y + LABEL_SIZE, `army-text.${value}`);
   });
 }

@@ -49,6 +49,12 @@ const CITY_DIMENSIONS = { half: 92, heightAbove: 92, heightBelow: 28 };
 /** The height of a written set V, and half its width in each form, in px. */
 const ORDER_SET_SIZE = { height: 16, words: 82, letters: 32 };
 const SCALE_MAX = 1.2;
+/**
+ * The stage on which camps have scale 1, by their number, where it differs from the usual one. Three
+ * stand in only two rows, and four need room for nine labelled arrows.
+ * @type {Record<number, Size>}
+ */
+const FULL_SCALE_SIZES = { 3: { width: 630, height: 440 }, 4: { width: 715, height: 500 } };
 /** Up to this many generals, each rider of a camp starts at a place of its own. */
 const SEPARATE_STARTS_MAX = 10;
 /** How far a route may move towards the city to get past other camps, in px at scale 1. */
@@ -229,9 +235,8 @@ function routeOffset(from, to, n, scale) {
  * @returns {{ring: Ellipse, scale: number}}
  */
 function fitRing(n, width, height) {
-  // More than three camps are smaller, to leave room for the many arrows between them.
-  const share = n > 3 ? 0.88 : 1;
-  const limit = clamp(share * Math.min(width / 630, height / 440), 0.06, SCALE_MAX);
+  const full = FULL_SCALE_SIZES[n] ?? { width: 600, height: 500 };
+  const limit = clamp(Math.min(width / full.width, height / full.height), 0.06, SCALE_MAX);
   let scale = limit;
   for (let i = 0; i < 8; i++) {
     const spacing = circumference(ringFor(n, scale, width, height)) / n;

@@ -18,6 +18,8 @@ import { votesOf } from '../votes.js';
 const BRICKS_MAX = 7;
 /** Numbers are written beside the camps only if these have at least this scale. */
 const NUMBERS_SCALE_MIN = 0.5;
+/** Below this scale, counts with two digits would touch their own tents. */
+const LONG_NUMBERS_SCALE_MIN = 0.62;
 /** Where the scrolls lie, relative to the foot of their camp, in px at scale 1. */
 const QUEUE_OFFSET = { x: 46, y: -40 };
 /** The box around five scrolls, at scale 1. */
@@ -63,7 +65,7 @@ export function drawTally(pen, scene, { scale, gap }, { id, tally: { x: middle, 
   // If the numbers would touch the next camp, only a highlighted camp shows them.
   const room = 2 * (gap - CAMP_DIMENSIONS.half * scale - tallyOffset(scale));
   const fits =
-    scale >= NUMBERS_SCALE_MIN &&
+    scale >= (most < 10 ? NUMBERS_SCALE_MIN : LONG_NUMBERS_SCALE_MIN) &&
     estimateTextWidth(`${most} < ${most}`, FONT_SIZE_MIN, 700) <= room;
   if (!fits && !highlightStyle(scene, 'node', id)) return;
   const [first, second] = order.map((value) => counts[value]);
