@@ -57,6 +57,7 @@ for (const algorithm of BUILT_IN) {
     // Neighbours also have controls for the tie, whom to ask and how liars lie, and generals have
     // one for signatures.
     const most = { neighbours: 9, om: 7 }[algorithm] ?? 6;
+    if (algorithm === 'neighbours') await page.locator('.more-controls').click();
     const fields = page.locator('[data-control] :is(input, select)');
     for (const end of /** @type {const} */ (['last', 'first'])) {
       // A control can bring another one, so they are counted again after each.
