@@ -37,11 +37,8 @@ import { drawPatches, edgeStyles, regionEntries } from './regions.js';
 
 /** With more nodes than this, the table is left to the tab "Diagram". */
 const TABLE_NODES_MAX = 12;
-/**
- * If the table would leave the network less room than this, in px, it is left out. A complete graph
- * needs less, because its edges are not drawn.
- */
-const NETWORK_HEIGHT_MIN = { withEdges: 200, complete: 100 };
+/** If the table would leave the network less room than this, in px, it is left out. */
+const NETWORK_HEIGHT_MIN = { withEdges: 200, withoutEdges: 100 };
 /** The radius of a vote on its way, and the distance between two votes in the bubble, in px. */
 const VOTE_DIMENSIONS = { r: 8, pitch: 24 };
 /** The distances from its node at which the bubble is tried, in px. */
@@ -107,6 +104,7 @@ export const neighbourRenderer = {
   drawForeground(pen, frame) {
     const { focus, bubble } = layOutExplanation(frame);
     if (frame.layout.table) drawTable(pen, frame, frame.layout.table, focus?.node);
+    dotsRenderer.drawForeground?.(pen, frame);
     if (bubble) drawBubble(pen, frame, bubble);
   },
   legend(frame) {
@@ -188,14 +186,16 @@ function drawTurn(pen, { layout }, focus) {
  */
 function layOut(scene, size) {
   const fullTable = layOutTable(scene, size);
-  const { n, complete } = scene.trace.header;
-  const heightMin = complete ? NETWORK_HEIGHT_MIN.complete : NETWORK_HEIGHT_MIN.withEdges;
+  const { n, algorithm, complete } = scene.trace.header;
+  // This does not depend on `complete`, because no node may move when the user removes an edge.
+  const hasEdges = algorithm === 'neighbours';
+  const heightMin = hasEdges ? NETWORK_HEIGHT_MIN.withEdges : NETWORK_HEIGHT_MIN.withoutEdges;
   const fits = n <= TABLE_NODES_MAX && fullTable.networkArea.height >= heightMin;
   // An exam question asks the student to fill in the table.
   const table = fits || !scene.hasAnswers ? fullTable : null;
-  const networkArea = table?.networkArea ?? size;
-  // Omit the usual bar that counts the nodes by value, because the headline has the counts.
-  const network = layOutDots(scene, networkArea, false);
+  // Without edges or the table, only the bar with the counts shows which value leads.
+  const network = layOutDots(scene, table?.networkArea ?? size, !hasEdges && !table);
+  const networkArea = { width: network.size.width, height: network.tally.nodesBottom };
   // A vote starts at the centre of its sender. Its route bends sideways, so that it does not
   // overlap the vote that travels in the opposite direction.
   const alongEdge = cacheRoutes(network.nodes, (from, to) =>
