@@ -175,7 +175,7 @@ slowTest(
   },
 );
 
-for (const algorithm of ['om', 'majority', 'neighbours', 'ben-or', 'lottery'])
+for (const algorithm of ['om', 'majority', 'ben-or', 'lottery'])
   test(`a control of ${algorithm} offers each strategy that the core declares`, async () => {
     const page = await pageWith(`v=2&alg=${algorithm}&n=6&t=1`);
     for (const strategy of strategiesOf(algorithm).filter((name) => name !== 'honest')) {
@@ -389,8 +389,16 @@ test('a change names what it removes, and is silent otherwise', async () => {
 
 test('the menu of liars has five strategies, and shows another one that a link sets', async () => {
   const page = await pageWith('v=2&alg=neighbours&n=4&t=1&rounds=3&strategy=alternate');
-  const controls = visibleControls(uiOf(page.parsed()), page.parsed());
-  const menu = controls.find(({ name }) => name === 'strategy');
+  const menu = page.controls().find(({ name }) => name === 'strategy');
   assert.equal(menu?.choices.length, 5);
   assert.equal(menu.value, 'alternate');
+  for (const strategy of menu.choices) {
+    await page.move('strategy', strategy);
+    const { phase, notices, scenario } = page.store.state();
+    assert.deepEqual(
+      [page.parsed().values.strategy, phase, notices],
+      [strategy, 'ready', []],
+      scenario,
+    );
+  }
 });
