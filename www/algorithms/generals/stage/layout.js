@@ -221,7 +221,7 @@ function routeOffset(from, to, n, scale) {
   const isAdjacent = steps === 1 || steps === n - 1;
   // Among seven or eight, the commander's riders to its neighbours have room only further out. On a
   // very small map, they would cover its name there.
-  if (from === 0 && isAdjacent && [7, 8].includes(n) && scale >= 0.55) return outwards * 34;
+  if (from === 0 && isAdjacent && [7, 8].includes(n) && scale >= 0.55) return outwards * 31;
   const hasOncoming = from > 0 && outwards !== 0;
   return outwards * (isAdjacent && n < 8 ? 18 : 7) + (hasOncoming ? 10 : 0);
 }

@@ -151,7 +151,7 @@ function layOutNames(scene, arrangement) {
     const width =
       id === COMMANDER
         ? gap * (isSigned(scene) ? 1.25 : 1)
-        : Math.min(0.66 * gap, Math.max(128 * scale, 72));
+        : Math.min(0.58 * gap, Math.max(128 * scale, 72));
     const customName = scene.names[id];
     const suffix = isSigned(scene) && (customName || id === COMMANDER) ? ` (${id})` : '';
     const room = width - estimateTextWidth(suffix, size, 700);
