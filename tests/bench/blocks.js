@@ -15,10 +15,7 @@ const DIGESTS = 20_000;
 async function timeToBlocks() {
   const start = performance.now();
   document.getElementById('tab-diagram')?.click();
-  while (!document.querySelector('.block-card')) {
-    document.querySelector('#view-blocks[aria-pressed=false]')?.dispatchEvent(new Event('click'));
-    await new Promise(requestAnimationFrame);
-  }
+  while (!document.querySelector('.block-card')) await new Promise(requestAnimationFrame);
   return performance.now() - start;
 }
 

@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { SPEEDS } from '../store/state.js';
-import { TABS } from '../views/index.js';
+import { firstView, TABS } from '../views/index.js';
 import { nextStop, stepAction, stopAction } from '../views/story/step.js';
 import { t } from '../i18n/index.js';
 
@@ -117,7 +117,7 @@ function shortcutHandlers(store, commands, lessons) {
     end: queuedDispatch(() => ({ type: 'seek', now: Infinity })),
     slower: () => changeSpeed(-1),
     faster: () => changeSpeed(1),
-    tab: (key) => dispatch({ type: 'view', view: TABS[Number(key) - 1] }),
+    tab: (key) => dispatch({ type: 'view', view: firstView(state, TABS[Number(key) - 1]) }),
     undo: commands.undo,
     redo: commands.redo,
     settings: () => dispatch({ type: 'dialog', dialog: 'settings' }),

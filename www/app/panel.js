@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { defineView, switchView } from '../ui/view.js';
-import { activeView, algorithmDiagram, TABS, titleKey, VIEWS, viewTitle } from '../views/index.js';
+import { activeView, algorithmDiagram, firstView, TABS, titleKey, VIEWS, viewTitle } from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { View } from '../store/algorithm-ui.js' */
@@ -46,7 +46,7 @@ function tabList(store, active) {
     ${TABS.map(
       (tab) => html`<button role="tab" id="tab-${tab}" aria-controls="tab-panel"
         aria-selected=${tab === active} tabindex=${tab === active ? 0 : -1}
-        @click=${() => openTab(tab)}>${t(`tab-${titleKey(store.state(), tab)}`)}</button>`,
+        @click=${() => openTab(firstView(store.state(), tab))}>${t(`tab-${titleKey(store.state(), tab)}`)}</button>`,
     )}</div>`;
 }
 
@@ -57,7 +57,7 @@ function tabList(store, active) {
 function diagramButtons(store, active) {
   if (VIEWS[active].tab !== 'diagram') return nothing;
   const algorithmViews = algorithmDiagram(store) ? ['diagram'] : [];
-  const names = [...algorithmViews, ...(store.run()?.ui.blocks ? ['blocks'] : []), 'spacetime'];
+  const names = [...(store.run()?.ui.blocks ? ['blocks'] : []), ...algorithmViews, 'spacetime'];
   const shownView = names.includes(active) ? active : (algorithmViews[0] ?? 'spacetime');
   return html`<div class="view-choice" role="group" aria-labelledby="tab-diagram">
     ${(names.length > 1 ? names : []).map(

@@ -13,7 +13,7 @@ import * as story from './story/list.js';
 
 /** @typedef {{ commands: import('../store/commands/index.js').Commands }} ViewServices */
 
-/** The tabs, from left to right. Each is named after its default view. */
+/** The tabs, from left to right. Each is named after one of its views. */
 export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
 /**
@@ -82,6 +82,12 @@ export const VIEWS = {
   'many-runs': { tab: 'many-runs', mount: lazyView(() => import('./many-runs/view.js')) },
   code: { tab: 'code', mount: switchView((state) => (programSource(state) ? editor : howItWorks)) },
 };
+
+/**
+ * The view with which a tab opens.
+ * @type {(state: Pick<State, 'ui'>, tab: string) => string}
+ */
+export const firstView = ({ ui }, tab) => (tab === 'diagram' && ui?.blocks ? 'blocks' : tab);
 
 /** The valid values of the URL parameter `view`. */
 export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];

@@ -13,7 +13,7 @@ const FORKS = 'v=2&alg=lottery&n=4&block_time=30ms&at=300ms';
 /** @param {Page | FrameLocator} page */
 const cards = (page) => page.locator('.block-card');
 
-test('the view is loaded on demand beside the table, and follows the playhead', async ({
+test('the tab Diagram opens with the view, which is loaded on demand and follows the playhead', async ({
   page,
 }) => {
   /** @type {string[]} */
@@ -22,7 +22,8 @@ test('the view is loaded on demand beside the table, and follows the playhead', 
   await page.goto(`./#view=diagram&${THREE}&at=2s`);
   await expect(page.locator('table.cells')).toBeVisible();
   expect(requests.join()).not.toContain('excerpt');
-  await page.locator('#view-blocks').click();
+  await page.locator('#tab-story').click();
+  await page.locator('#tab-diagram').click();
   await expect(cards(page)).toHaveCount(2);
   expect(requests.join()).toContain('excerpt');
   await page.locator('#timeline [role=slider]').press('End');

@@ -13,10 +13,11 @@ export async function openView(page, name) {
   await page.locator(`#tab-${tab}`).click();
   await page.locator(`#tab-${tab}[aria-selected=true]`).waitFor();
   // A run without a diagram of its family has no choice.
-  const hasChoice = tab !== name && (await page.locator(`#view-${name}`).count()) > 0;
-  if (hasChoice) await page.locator(`#view-${name}`).click();
+  const button = page.locator(`#view-${name}`);
+  const hasChoice = (await button.count()) > 0;
+  if (hasChoice) await button.click();
   await page
-    .locator(`.panel-${hasChoice ? name : tab} > *`)
+    .locator(hasChoice ? `.panel-${name} > *` : `:is(.panel-${tab}, .panel-blocks) > *`)
     .first()
     .waitFor({ state: 'attached' });
 }
