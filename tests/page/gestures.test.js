@@ -115,6 +115,7 @@ test('no click on dice, a gap or a wall is lost, at any moment', async () => {
     );
     for (let step = 0; step < 8; step++) {
       page.dispatch({ type: 'seek', now: pick(0, 500_000, page.state().now, Infinity, Infinity) });
+      page.dispatch({ type: 'select', target: { kind: 'node', id: step % 4 } });
       const name = pick(...page.names(), ...page.names('wall'));
       const what = `${name} at ${page.state().now} in ${page.state().scenario}`;
       const [kind, id] = name.split('-');
@@ -135,6 +136,19 @@ test('no click on dice, a gap or a wall is lost, at any moment', async () => {
         assert.ok(page.names().includes(`wall-${id}`), what);
       }
     }
+  }
+});
+
+test('scissors are in the middle of the row, and beside the selected miner', async () => {
+  const page = await open('lottery&n=8&blocks=1');
+  assert.deepEqual(page.names('gap'), ['gap-4']);
+  for (const [id, gaps] of Object.entries({ 0: [1, 4], 3: [3, 4], 5: [4, 5, 6], 7: [4, 7] })) {
+    page.dispatch({ type: 'select', target: { kind: 'node', id: +id } });
+    assert.deepEqual(
+      page.names('gap'),
+      gaps.map((gap) => `gap-${gap}`),
+      `miner ${id} in ${page.state().scenario}`,
+    );
   }
 });
 
@@ -241,8 +255,8 @@ test('a lesson has only the gestures that its step allows, also on a phone', asy
     'three-generals.6': 'lie lie lie lie lie',
     'signed-messages.1': 'lie',
     'signed-messages.4': 'lie lie lie lie lie',
-    'lottery.4': 'gap gap gap',
-    'lottery.5': 'gap wall gap',
+    'lottery.4': 'gap',
+    'lottery.5': 'wall',
     'attacks.1': 'publish dice dice dice',
     'attacks.4': '',
   })) {

@@ -229,8 +229,9 @@ test('the Story says that a message was rejected because it came before its roun
 });
 
 for (const [keys, caveat] of Object.entries({
-  'lottery&n=4&faulty=3&strategy=private&power=40,30,20,10&delay=250ms&seed=215609996': /by luck/,
-  'lottery&n=4&blocks=6&t=1&power=0.6&seed=56': /^An attacker has a longer chain/,
+  'lottery&n=4&faulty=3&strategy=private&power=40,30,20,10&delay=250ms&seed=215609996':
+    /a lucky minority can win/,
+  'lottery&n=4&blocks=6&t=1&power=0.6&seed=56': /^If published, an attacker’s longer chain/,
   'neighbours&n=12&sample=1': /^A won, although more nodes started with B/,
   'neighbours&n=12&t=1&faulty=random&strategy=split&sample=1': /^The agreement would not last/,
   'neighbours&n=12&graph=ring': /just copies the first/,

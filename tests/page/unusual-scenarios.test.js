@@ -21,8 +21,8 @@ function drawn(keys, share) {
 }
 
 test('a draw that ignores the power shows equal shares, and says so', () => {
-  const keys = 'lottery&n=2&draw=normal&power=9,1';
-  assert.match(drawn(keys, 0), /Miner 0 · 50\s% .* Miner 1 · 50\s%/);
+  const keys = 'lottery&n=2&t=1&strategy=honest&draw=normal&power=9,1';
+  assert.match(drawn(keys, 0), / 0 1 50\s%/);
   assert.equal(parse(`v=2&alg=${keys}`).notices[0].key, 'power');
 });
 

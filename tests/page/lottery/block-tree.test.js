@@ -103,6 +103,11 @@ test('the shares at the tips add up to 100 %, also with three tips in two lanes'
   assert.equal(shares[0] + shares[1] + shares[2], 100);
 });
 
+test('the stage says who builds on what during a fork, but not while one block travels', () => {
+  const count = (/** @type {number} */ ms) => drawnAt(FORK, ms, /(data-builds|data-tip)/g).length;
+  assert.deepEqual([0, 4400, 4500, 60_000].map(count), [0, 0, 4 + 3, 0], FORK);
+});
+
 test('the share of a selfish miner is the one that the core measures', () => {
   const run = load(SELFISH);
   const { faulty_blocks: own, height } = run.report.measures;

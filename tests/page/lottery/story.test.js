@@ -9,23 +9,19 @@ import { createChecker } from '../claims/check.js';
 import * as lottery from '../claims/oracles/lottery/index.js';
 import * as shared from '../claims/oracles/shared/index.js';
 import { parse } from '../support/core.js';
-import { load, sentenceAt, storyTexts } from '../support/store.js';
+import { load, momentOf, reasonAt, sentenceAt, storyTexts } from '../support/store.js';
 
 const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&confirmations=2';
 
 /** @type {Record<string, [string, RegExp]>} */
 const CASES = {
-  'a switch names the winning block and its miner': [
-    'n=4&t=1&strategy=selfish&power=0.4&blocks=8',
-    /4 blocks instead of 3\. The branch from block 3a of miner 3 to block 4 of miner 3 replaced block 3b/,
-  ],
   'a selfish miner loses a tie': [
     'n=4&t=1&strategy=selfish&power=0.4&blocks=8',
-    /had 6 blocks\. Miner 3 changed [^.]*\. The branch from block 6b of miner 1 to block 7 of miner 0 replaced block 6a/,
+    /up to block 6a\. Miner 3 changed to a longer chain: 7 blocks instead of 6/,
   ],
-  'a switch compares the lengths before it names a block': [
+  'a switch compares the lengths': [
     'n=8&t=1&strategy=private&power=0.4&confirmations=2&blocks=6',
-    /changed to a longer chain: \d blocks instead of 2\. The branch from block 1a/,
+    /changed to a longer chain: \d blocks instead of 2/,
   ],
   'a selfish majority ends with nearly all blocks': [
     'n=3&t=1&strategy=selfish&power=0.55',
@@ -45,15 +41,15 @@ const CASES = {
   ],
   'a former attacker publishes its secret chain with its next block': [
     'n=4&t=1&strategy=selfish&power=0.6&blocks=20&confirmations=2&client=honest&seed=5&schedule=restore-3-at-10s',
-    /up to block 7\. The public chain had 2 blocks/,
+    /published its secret chain up to block 7\./,
   ],
   'the merchant mines its lost payment again': [
     'n=6&t=1&strategy=private&power=0.3&confirmations=2&blocks=12&seed=2&schedule=isolate-0-5-6-at-0ms,heal-at-15s',
-    /client 6 and miners 0 and 5 .* chain had the payment to the merchant again/,
+    /client 6 and miners 0 and 5 .* got the payment back/,
   ],
   'the double spender publishes in the tick of the shipment': [
     'n=8&t=1&strategy=private&power=0.4&confirmations=2&graph=ring',
-    /shipped the goods\. Miner 7 published/,
+    /shipped after 2 confirmations\. Miner 7 published/,
   ],
   'the merchant does not ship for version B': [
     'n=4&client=conflicting&payments=1&confirmations=2&blocks=4&seed=3',
@@ -94,4 +90,33 @@ test('the summary of the badges and the last headline name the double spend firs
   const run = load(`${DOUBLE_SPEND}&power=0.4`);
   assert.equal(summaryBadge(badges(run, Infinity)).label, 'A coin was spent twice');
   assert.match(sentenceAt(run, run.trace.header.ticks), /^The merchant was cheated/);
+});
+
+test('Details names the winning block of a switch, and its miner', () => {
+  const scenario = 'v=2&alg=lottery&n=4&t=1&strategy=selfish&power=0.4&blocks=8';
+  const run = load(scenario);
+  const entry = run.ui.story(run).find(({ text }) => text.includes('4 blocks instead of 3'));
+  assert.match(
+    reasonAt(run, Number(entry?.tick), 0),
+    /The branch from block 3a of miner 3 to block 4 of miner 3 replaced block 3b/,
+    scenario,
+  );
+});
+
+test('the Story reports a double spend once, and a link can name its moment', () => {
+  const scenario = `${DOUBLE_SPEND}&power=0.4`;
+  const run = load(scenario);
+  const tick = momentOf(run, 'first-reverse');
+  const losses = run.ui
+    .story(run)
+    .filter((entry) => entry.tick >= tick && /merchant/.test(entry.text));
+  assert.equal(losses.length, 1, scenario);
+  assert.match(sentenceAt(run, tick), /^The merchant was cheated/, scenario);
+});
+
+test('the Story reports a chosen win once, and a link can name its moment', () => {
+  const scenario = 'v=2&alg=lottery&n=3&blocks=2&schedule=win-1-at-5ms';
+  const run = load(scenario);
+  assert.equal(storyTexts(run).filter((text) => text.includes('block 1')).length, 1, scenario);
+  assert.equal(momentOf(run, 'first-block'), 5000, scenario);
 });

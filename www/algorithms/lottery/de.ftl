@@ -78,9 +78,9 @@ blocks-hint =
     .split = Das Netz hier teilen
     .heal = Das Netz wieder verbinden
 blocks-legend = Die längste Kette zählt.
-    .win = hat zuletzt gewonnen
-    .dice = mehr Leistung, mehr Würfel
-    .dot = ein Miner, in der Farbe seines Zweigs
+    .win = letzter Gewinner
+    .dice = Leistung eines Miners
+    .dot = Miner, nach Zweig gefärbt
     .secret = geheim
     .merchant = zahlt an Händler
     .attacker = zahlt an Angreifer
@@ -110,7 +110,6 @@ blocks-strip =
        *[other] Blöcke
     }
     .newest = Nur die neuesten Blöcke, ab Höhe { $first }
-    .frame = im Baum
 blocks-stale = Verwaiste Blöcke: { $count }
     .whose = Verwaist: { $honest } von Ehrlichen, { $attackers } von Angreifern
 blocks-bars =
@@ -122,21 +121,12 @@ blocks-race =
     .ahead = Geheime Kette: Vorsprung { $count }
     .behind = Geheime Kette: Rückstand { $count }
 blocks-twice = dasselbe Geld
-blocks-confirmations =
-    { $confirmations ->
-        [one] 1 Bestätigung
-       *[other] { $confirmations } Bestätigungen
-    }
-blocks-merchant-waits = Der Händler wartet auf { blocks-confirmations }, hat { $depth }
-    .short = Der Händler wartet: { $depth } von { $confirmations }
-blocks-merchant-shipped = Der Händler hat nach { blocks-confirmations } geliefert
-    .short = Der Händler hat geliefert
-blocks-merchant-down = Der Händler ist ausgefallen
-    .short = { blocks-merchant-down }
-blocks-merchant-diverted = Version B geht an jemand anderen: Der Händler liefert nicht
-    .short = Der Händler liefert nicht
-blocks-merchant-lost = Die Zahlung ist rückgängig gemacht: Der Händler verliert
-    .short = Der Händler verliert
+blocks-merchant =
+    .waits = Wartet: { $depth } von { $needed }
+    .shipped = Geliefert
+    .down = Geschlossen
+    .diverted = Kein Verkauf
+    .lost = Geliefert, unbezahlt
 
 stage-merchant = Händler
 
@@ -214,7 +204,6 @@ lottery-table-node-head = Miner
 lottery-node-name = Miner { $name }
 lottery-node-list = die Miner { $list }
     .many = { $count } Miner
-lottery-story-participants = Es gibt { $n } Miner.
 lottery-name-run =
     { $algorithm }: { $n } Miner{ $faulty ->
         [0] { "" }
@@ -237,7 +226,7 @@ lottery-story-wrong =
     .no_double_spend = Der Händler wurde betrogen: Eine Münze wurde zweimal ausgegeben.
 lottery-violation =
     .fork = { CAPITALIZE($first) } und { $last } bestätigten nicht dieselben Blöcke.
-    .reversed = { CAPITALIZE($first) } hatte ihn bestätigt und gab ihn auf.
+    .reversed = { CAPITALIZE($first) } gab ihn auf.
     .merchant = Der Händler hatte schon geliefert.
 
 ## Events and messages about blocks
@@ -275,6 +264,13 @@ reason-chain =
     .empty = Seine Kette ist leer: Er hat keinen Block bekommen, den er anfügen könnte.
     .secret = Seine Kette ist noch geheim und endet mit Block { $name }.
     .switch = Bei { $time } wechselte er { story-switch.change }
+        Der Zweig ab Block { $winner } von { $miner } { $isLonger ->
+            [true] bis Block { $tip } von { $tipMiner } ersetzte
+           *[false] ersetzte
+        } { $depth ->
+            [one] Block { $name }
+           *[other] { $depth } Blöcke
+        }.
     .relay = Er leitet Blöcke nur weiter. Seine Rechenleistung gehört seinem Pool.
     .own-branch = Aber er schürft einen eigenen Zweig, auf Block { $name }.
     .picked = Er schürft noch auf Block { $name }, den er beim letzten Gewinn oder zu Beginn des Wartens wählte.
@@ -308,9 +304,9 @@ story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft, und di
         }
     .pool =
         { story-lottery.power } Er ist ein Pool ({ $nodes }), in dem { $node } für alle schürft.
-    .luck = Auch wenn alle Annahmen gelten, kann eine Minderheit ein solches Rennen mit Glück gewinnen.
+    .luck = Auch wenn alle Annahmen gelten, kann eine Minderheit mit Glück gewinnen.
     .threat = Gäbe ein Angreifer seine längere Kette bekannt, würde sie öffentliche Blöcke ersetzen.
-    .never = Ein solcher Angreifer veröffentlicht nie einen Block.
+    .never = Ein solcher Angreifer veröffentlicht nie.
 story-status =
     Die längste öffentliche Kette hat { $height ->
         [one] 1 Block
@@ -321,15 +317,11 @@ story-block = { CAPITALIZE($node) } gewann Block { $name }.
     .given = { CAPITALIZE($node) } bekam einen Vorsprung: den geheimen Block { $name }.
 story-fork =
     { CAPITALIZE($node) } gewann Block { $name }{ $isUnaware ->
-        [true] , bevor er Block { $first } von { $rival } kannte:
-       *[false] {" "}neben Block { $first } von { $rival }:
+        [true] , bevor er Block { $first } kannte:
+       *[false] {" "}neben Block { $first }:
     } Die Kette gabelte sich.
 story-publication =
-    { CAPITALIZE($node) } veröffentlichte seine geheime Kette bis Block { $name }. Die öffentliche Kette
-    hatte { $height ->
-        [one] 1 Block.
-       *[other] { $height } Blöcke.
-    }
+    { CAPITALIZE($node) } veröffentlichte seine geheime Kette bis Block { $name }.
 story-switch =
     { CAPITALIZE($nodes) } { $count ->
         [one] wechselte
@@ -339,25 +331,22 @@ story-switch =
         zu einer { $isLonger ->
             [true] längeren Kette: { $height } Blöcke statt { $oldHeight }
            *[false] gleich langen Kette
-        }. Der Zweig ab Block { $winner } von { $miner } { $isLonger ->
-            [true] bis Block { $tip } von { $tipMiner } ersetzte
-           *[false] ersetzte
-        } { $depth ->
-            [one] Block { $name }
-           *[other] { $depth } Blöcke
         }.
 story-payment =
     { $payment ->
         [only] die Zahlung
        *[other] Zahlung { $payment }
     }
-    .block = Block { $name } enthält { story-payment } an den Händler, { $merchant }.
+    .block = Block { $name } enthält { story-payment } an den Händler.
     .shipped =
-        Der Händler hatte in seiner Kette { $confirmations ->
+        Der Händler lieferte nach { $confirmations ->
             [one] 1 Bestätigung
            *[other] { $confirmations } Bestätigungen
-        } für { story-payment } und lieferte die Ware.
-    .reversed = In der neuen Kette des Händlers ging { story-payment } nicht an ihn.
+        }{ $payment ->
+            [only] {"."}
+           *[other] {" "}für Zahlung { $payment }.
+        }
+    .reversed = Der Händler verlor { story-payment }.
     .end =
         { $unpaid ->
             [0] { $wasUnpaid ->
@@ -375,7 +364,7 @@ story-payment =
            *[other] { $count } Zahlungen, die an jemand anderen gingen,
         } lieferte der Händler nichts; das ist keine Verletzung.
     .stranded = Zahlung { $payment } fehlt in der Kette des Händlers. Per Gossip erreichte sie nur { $nodes }.
-    .back = Die Kette des Händlers enthielt wieder { story-payment } an ihn.
+    .back = Der Händler bekam { story-payment } zurück.
     .settled =
         Es dauerte { $count ->
             [one] 1 geschürften Block

@@ -77,8 +77,8 @@ blocks-hint =
     .heal = Heal the network
 blocks-legend = The longest chain counts.
     .win = newest winner
-    .dice = more power, more dice
-    .dot = a miner, in the colour of its branch
+    .dice = a miner’s power
+    .dot = miner, coloured by branch
     .secret = secret
     .merchant = pays the merchant
     .attacker = pays the attacker
@@ -108,7 +108,6 @@ blocks-strip =
        *[other] blocks
     }
     .newest = Only the newest blocks, from height { $first }
-    .frame = in the tree
 blocks-stale = Stale blocks: { $count }
     .whose = Stale blocks: { $honest } by honest miners, { $attackers } by attackers
 blocks-bars =
@@ -120,21 +119,12 @@ blocks-race =
     .ahead = Secret chain: leads by { $count }
     .behind = Secret chain: trails by { $count }
 blocks-twice = same coin
-blocks-confirmations =
-    { $confirmations ->
-        [one] 1 confirmation
-       *[other] { $confirmations } confirmations
-    }
-blocks-merchant-waits = The merchant waits for { blocks-confirmations }, has { $depth }
-    .short = The merchant waits: { $depth } of { $confirmations }
-blocks-merchant-shipped = The merchant has shipped after { blocks-confirmations }
-    .short = The merchant has shipped
-blocks-merchant-down = The merchant is down
-    .short = { blocks-merchant-down }
-blocks-merchant-diverted = Version B pays somebody else: the merchant does not ship
-    .short = The merchant does not ship
-blocks-merchant-lost = The payment was reversed: the merchant loses
-    .short = The merchant loses
+blocks-merchant =
+    .waits = Waiting: { $depth } of { $needed }
+    .shipped = Shipped
+    .down = Closed
+    .diverted = No sale
+    .lost = Shipped, unpaid
 
 stage-merchant = merchant
 
@@ -213,11 +203,6 @@ lottery-table-node-head = Miner
 lottery-node-name = miner { $name }
 lottery-node-list = miners { $list }
     .many = { $count } miners
-lottery-story-participants =
-    { $n ->
-        [one] There is 1 miner.
-       *[other] There are { $n } miners.
-    }
 lottery-name-run =
     { $algorithm }: { $n } { $n ->
         [one] miner
@@ -243,7 +228,7 @@ lottery-story-wrong =
     .no_double_spend = The merchant was cheated: a coin was spent twice.
 lottery-violation =
     .fork = { CAPITALIZE($first) } and { $last } did not confirm the same blocks.
-    .reversed = { CAPITALIZE($first) } had confirmed it, and gave it up.
+    .reversed = { CAPITALIZE($first) } gave it up.
     .merchant = The merchant had already shipped.
 
 ## Events and messages about blocks
@@ -280,6 +265,13 @@ reason-chain =
     .empty = Its chain is empty: it has not got a block that it could add.
     .secret = Its chain is still secret, and ends with block { $name }.
     .switch = At { $time } it { story-switch.change }
+        The branch from block { $winner } of { $miner } { $isLonger ->
+            [true] to block { $tip } of { $tipMiner } replaced
+           *[false] replaced
+        } { $depth ->
+            [one] block { $name }
+           *[other] { $depth } blocks
+        }.
     .relay = It only passes blocks on. Its power belongs to its pool.
     .own-branch = But it mines a branch of its own, on block { $name }.
     .picked = It still mines on block { $name }, which it chose when it last won or began to wait.
@@ -315,9 +307,9 @@ story-lottery = Chance decides who mines the next block, and the longest chain c
         }
     .pool =
         { story-lottery.power } It is a pool of { $nodes }, in which { $node } mines for all.
-    .luck = Even if all assumptions hold, a minority can win such a race by luck.
-    .threat = An attacker has a longer chain, which would replace public blocks if it were published.
-    .never = This kind of attacker never publishes a block.
+    .luck = Even with all assumptions met, a lucky minority can win.
+    .threat = If published, an attacker’s longer chain would replace public blocks.
+    .never = This kind of attacker never publishes.
 story-status =
     The longest public chain has { $height ->
         [one] 1 block
@@ -330,37 +322,30 @@ story-fork =
     { CAPITALIZE($node) } won block { $name } { $isUnaware ->
         [true] before it knew of
        *[false] beside
-    } block { $first } of { $rival }, so the chain forked.
+    } block { $first }, so the chain forked.
 story-publication =
-    { CAPITALIZE($node) } published its secret chain up to block { $name }. The public chain had
-    { $height ->
-        [one] 1 block.
-       *[other] { $height } blocks.
-    }
+    { CAPITALIZE($node) } published its secret chain up to block { $name }.
 story-switch = { CAPITALIZE($nodes) } { story-switch.change }
     .change =
         changed to { $isLonger ->
             [true] a longer chain: { $height } blocks instead of { $oldHeight }
            *[false] an equally long chain
-        }. The branch from block { $winner } of { $miner } { $isLonger ->
-            [true] to block { $tip } of { $tipMiner } replaced
-           *[false] replaced
-        } { $depth ->
-            [one] block { $name }
-           *[other] { $depth } blocks
         }.
 story-payment =
     { $payment ->
         [only] the payment
        *[other] payment { $payment }
     }
-    .block = Block { $name } has { story-payment } to the merchant, { $merchant }.
+    .block = Block { $name } has { story-payment } to the merchant.
     .shipped =
-        The merchant’s chain had { $confirmations ->
+        The merchant shipped after { $confirmations ->
             [one] 1 confirmation
            *[other] { $confirmations } confirmations
-        } of { story-payment }, so the merchant shipped the goods.
-    .reversed = In the merchant’s new chain, { story-payment } did not go to the merchant.
+        }{ $payment ->
+            [only] {"."}
+           *[other] {" "}of payment { $payment }.
+        }
+    .reversed = The merchant lost { story-payment }.
     .end =
         { $unpaid ->
             [0] { $wasUnpaid ->
@@ -378,7 +363,7 @@ story-payment =
            *[other] { $count } payments
         } that went to somebody else, which is no violation.
     .stranded = Payment { $payment } is not in the merchant’s chain. Gossip spread it only to { $nodes }.
-    .back = The merchant’s chain had { story-payment } to the merchant again.
+    .back = The merchant got { story-payment } back.
     .settled =
         It took { $count ->
             [one] 1 mined block

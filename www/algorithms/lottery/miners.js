@@ -20,18 +20,18 @@ import { chainOf, GENESIS_POSITION } from './chain.js';
  * @property {(tick: number, node: number) => boolean} isRelay whether another member of the miner's
  *   pool mines on its behalf
  * @property {(tick: number, position: number) => boolean} isSecret
- * @property {(tick: number, knownAt?: number) => number} publicTip the tip of the longest public
+ * @property {(tick: number) => number} publicTip the tip of the longest public
  *   chain; on a tie, the newest on which somebody builds. An attacker's block counts only if an
- *   honest miner has adopted it by `knownAt`, because a publication may reach nobody
- * @property {(tick: number, head: number) => number | undefined} selfishLead the tip of a selfish
- *   miner's chain, if that is longer than the chain that ends in `head`
+ *   honest miner has adopted it, because a publication may reach nobody
+ * @property {(tick: number, head: number) => number[]} longerTips the tips of the attackers' chains
+ *   that are longer than the chain that ends in `head`
  */
 
 const MILLION = 1e6;
 
 /** @type {(run: Run) => Miners} builds the queries about a run's miners; cached per run */
 export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
-  const { n, clients, settings } = trace.header;
+  const { n, clients } = trace.header;
   const { powers, tips } = trace;
   const chain = chainOf({ trace });
   const { positionOf, tipRow } = chain;
@@ -50,14 +50,12 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   /** @type {Miners['isMining']} */
   const isMining = (tick, node) => share(tick, node) > 0 && !faults.isCrashed(tick, node);
   /** @type {Miners['publicTip']} */
-  function publicTip(tick, knownAt = tick) {
-    const honest = ids.filter(
-      (id) => !faults.isFaulty(knownAt, id) && !faults.isCrashed(knownAt, id),
-    );
-    const adopted = new Set(honest.map((id) => chain.head(knownAt, id)));
+  function publicTip(tick) {
+    const honest = ids.filter((id) => !faults.isFaulty(tick, id) && !faults.isCrashed(tick, id));
+    const adopted = new Set(honest.map((id) => chain.head(tick, id)));
     const isPublic = (/** @type {Block} */ block) =>
       block.tick <= tick &&
-      !isSecret(knownAt, block.position) &&
+      !isSecret(tick, block.position) &&
       (!block.isByAttacker || adopted.has(block.position));
     const newest = candidates.findLast(isPublic);
     if (!newest) return GENESIS_POSITION;
@@ -74,13 +72,10 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     isRelay: (tick, node) => powers.relay[powerRow(tick, node)] === 1,
     isSecret,
     publicTip,
-    selfishLead: (tick, head) =>
+    longerTips: (tick, head) =>
       ids
-        .filter(
-          (id) =>
-            settings.strategy === 'selfish' && faults.isFaulty(tick, id) && isMining(tick, id),
-        )
+        .filter((id) => faults.isFaulty(tick, id) && isMining(tick, id))
         .map((id) => tip(tick, id))
-        .find((own) => chain.heightOf(own) > chain.heightOf(head)),
+        .filter((own) => chain.heightOf(own) > chain.heightOf(head)),
   };
 });

@@ -28,8 +28,6 @@ addStyles({
   'wasted-attacker': { fill: 'line', stroke: 'violated', width: 1.4 },
   faded: { fill: 'value', opacity: 0.5 },
   'faded-attacker': { fill: 'violated', opacity: 0.5 },
-  'strip-frame': { stroke: 'ink', width: 1.5 },
-  'strip-frame-text': { fill: 'ink', anchor: 'end' },
   'strip-title': { fill: 'ink', weight: 700 },
   'strip-note': { fill: 'ink' },
   'bar-secret': { fill: 'paper', stroke: 'violated', dash: [5, 4] },

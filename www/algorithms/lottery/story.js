@@ -1,8 +1,9 @@
 // The Story of a lottery: blocks, forks, secret chains, and what happens to the merchant.
 
 import { rollup, sort, sum } from 'd3-array';
-import { formatPercent, t, tFor } from '../../i18n/index.js';
+import { formatPercent, t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { joinSentences } from '../../ui/events.js';
 import { nodePhraseFor, nodePhrase, nodesPhrase } from '../../ui/names.js';
@@ -26,8 +27,7 @@ const ENTRIES_PER_KIND_MAX = 2;
 /** The longest playing time of all blocks after the outcome, in ms. */
 const AFTERMATH_MS = 3000;
 
-/** The story of a lottery; cached per run. */
-export const story = defineStory((run) => ({
+const allEntries = defineStory((run) => ({
   startText: minersText(run),
   entries: [...paymentEntries(run), ...chainEntries(run, chainOf(run))],
   endText: chainsText(run),
@@ -35,6 +35,20 @@ export const story = defineStory((run) => ({
   // A selfish miner aims at a share of the chain, and replaces confirmed blocks only on the way.
   isEndTextMain: run.trace.header.settings.strategy === 'selfish' && hasShareText(run),
 }));
+
+/**
+ * The story of a lottery; cached per run. An entry that would repeat another one of its tick has no
+ * text. It is left out, but links can still name its moment.
+ * @type {(run: Run) => Entry[]}
+ */
+export const story = memoizeWeak((run) => {
+  const entries = allEntries(run);
+  const namesAt = (/** @type {number} */ tick) =>
+    entries.filter((entry) => entry.tick === tick).flatMap(({ momentNames }) => momentNames ?? []);
+  return entries
+    .filter(({ text, failure }) => text || failure)
+    .map((entry) => ({ ...entry, momentNames: namesAt(entry.tick) }));
+});
 
 /** @type {(run: Run, tick: number) => string} */
 export const status = (run, tick) =>
@@ -58,14 +72,13 @@ export function speedAt(run, tick) {
 function minersText(run) {
   const { header } = run.trace;
   const { ids, share, isRelay } = minersOf(run);
-  const count = tFor(header, 'story-participants', { n: ids.length });
   const attackers = ids.filter((node) => run.index.faults.isFaulty(0, node));
   const rule = t(
     chainOf(run).blocks.some(({ winEvent }) => winEvent !== null)
       ? 'blocks-legend'
       : 'story-lottery',
   );
-  if (attackers.length === 0) return joinSentences(rule, count);
+  if (attackers.length === 0) return rule;
   const isPool = attackers.some((node) => isRelay(0, node));
   const kind = isPool ? 'pool' : attackers.length > 1 ? 'rivals' : 'attacker';
   return joinSentences(
@@ -76,7 +89,6 @@ function minersText(run) {
       strategy: header.settings.strategy,
     }),
     neverPublishesText(run),
-    count,
   );
 }
 
@@ -97,17 +109,18 @@ function chainEntries(run, chain) {
   const withheldBlocks = secretBlocks.filter(({ tick, secretUntil }) => tick < Number(secretUntil));
   const publicBlocks = chain.blocks.filter(({ secretUntil }) => secretUntil === null);
   const name = nodePhraseFor(run.trace.header);
-  /** @type {(block: Block, id: string) => Entry} */
+  /** @type {(block: Block, id: string | false) => Entry} */
   const mined = ({ tick, position, miner }, id) => ({
     tick,
-    text: t(id, { node: name(miner), name: chain.nameOf(position) }),
+    text: id ? t(id, { node: name(miner), name: chain.nameOf(position) }) : '',
     momentNames: ['first-block'],
   });
   return [
     ...withheldBlocks
       .slice(0, 1)
       .map((one) => mined(one, one.isHeadStart ? 'story-block.given' : 'story-block.secret')),
-    ...publicBlocks.slice(0, 1).map((one) => mined(one, 'story-block')),
+    // A chosen win already has the entry of its schedule event.
+    ...publicBlocks.slice(0, 1).map((one) => mined(one, one.winEvent === null && 'story-block')),
     ...forkEntries(run, chain, publicBlocks),
     ...switchEntries(run, ({ node }) => !run.trace.header.byzantine.includes(node)),
     ...switchEntries(run, (change) => isLostRace(run, change)),
@@ -140,7 +153,6 @@ function forkEntries(run, chain, publicBlocks) {
         node: name(miner),
         name: chain.nameOf(position),
         first: chain.nameOf(first.position),
-        rival: name(first.miner),
         isUnaware: chain.head(tick - 1, miner) === first.parent,
       }),
     }),
@@ -154,7 +166,6 @@ function forkEntries(run, chain, publicBlocks) {
  * @returns {Entry[]}
  */
 function publicationEntries(run, chain, secretBlocks) {
-  const { publicTip } = minersOf(run);
   const byTick = groupBy(secretBlocks, ({ secretUntil }) => Number(secretUntil));
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick, blocks }) => blocks[0].tick < tick && tick < Infinity)
@@ -164,7 +175,6 @@ function publicationEntries(run, chain, secretBlocks) {
     const text = t('story-publication', {
       node: nodePhrase(run.trace.header, miner),
       name: chain.nameOf(position),
-      height: chain.heightOf(publicTip(tick, tick - 1)),
     });
     return { tick, text };
   });
@@ -206,9 +216,9 @@ const isLostRace = (run, { tick, node, old }) =>
   chainOf(run).blocks[old].miner === node;
 
 /**
- * Story entries for some of the reorganisations. Miners that change between the same chains share
- * one entry. The entry has the time of the last of these reorganisations, unless one of them
- * coincides with the violation of a property.
+ * Story entries for some of the reorganisations. Miners that change from equally long chains to the
+ * same one share an entry. The entry has the time of the last of these reorganisations, unless one of
+ * them coincides with the violation of a property.
  * @param {Run} run
  * @param {(change: Reorganisation) => boolean} isWanted
  * @returns {Entry[]}
@@ -216,9 +226,10 @@ const isLostRace = (run, { tick, node, old }) =>
 function switchEntries(run, isWanted) {
   const { header } = run.trace;
   const violationTicks = new Set(run.report.violations.map(tickOf));
-  const changes = chainOf(run).reorganisations.filter(isWanted);
-  const byChainPair = groupBy(changes, ({ old, head }) => `${old} ${head}`);
-  const switches = Array.from(byChainPair.values(), (all) => {
+  const { reorganisations, heightOf } = chainOf(run);
+  const changes = reorganisations.filter(isWanted);
+  const alike = groupBy(changes, ({ old, head }) => `${heightOf(old)} ${head}`);
+  const switches = Array.from(alike.values(), (all) => {
     const reported = all.find(({ tick }) => violationTicks.has(tick)) ?? all[all.length - 1];
     const nodes = all.filter(({ tick }) => tick <= reported.tick).map(({ node }) => node);
     return { ...reported, nodes: [...new Set(nodes)] };
@@ -244,6 +255,15 @@ function switchEntries(run, isWanted) {
 }
 
 /**
+ * The tick of the double spend, if there is one. The violation's entry says that the merchant has lost.
+ * @param {Run} run
+ */
+function doubleSpendTick({ report }) {
+  const violation = report.violations.find(({ property }) => property === 'no_double_spend');
+  return violation && tickOf(violation);
+}
+
+/**
  * Story entries for one payment to the merchant: the first that it loses, or else the first for
  * which it ships.
  * @param {Run} run
@@ -260,7 +280,6 @@ function merchantEntries(run, chain) {
   if (!match) return [];
   const args = {
     payment: nameInStory(payments, subject),
-    merchant: nodePhrase(run.trace.header, ledger.merchant),
     confirmations: match.depth,
     name: chain.nameOf(match.block),
   };
@@ -269,7 +288,10 @@ function merchantEntries(run, chain) {
     { tick: shipment.tick, text: t('story-payment.shipped', args), momentNames: ['first-confirm'] },
     ...changes.map(({ tick, isPaid }) => ({
       tick,
-      text: t(isPaid ? 'story-payment.back' : 'story-payment.reversed', args),
+      text:
+        tick === doubleSpendTick(run)
+          ? ''
+          : t(isPaid ? 'story-payment.back' : 'story-payment.reversed', args),
       momentNames: ['first-reverse'],
     })),
   ];
@@ -307,40 +329,25 @@ function settlementEntries(run) {
 const hasShareText = (run) => run.trace.header.byzantine.length > 0 && !ledgerOf(run);
 
 /**
- * A text that says how many blocks of the public chain are the attackers'. If a selfish miner's chain
- * is going to replace some of it, that chain counts instead: a majority stays ahead and never has to
- * publish everything, so the public chain would suggest that it has lost.
- * @param {Run} run
- * @param {Chain} chain
- * @param {number} tick
- * @returns {string | false} false while the public chain is empty
- */
-function attackersShareText(run, chain, tick) {
-  const { publicTip, selfishLead } = minersOf(run);
-  const head = publicTip(tick);
-  const lead = selfishLead(tick, head) ?? head;
-  const hasLonger = !chain.isAncestorOrSelf(head, lead);
-  const blocks = chain.blocksUpTo(hasLonger ? lead : head);
-  const count = blocks.filter((block) => block.isByAttacker).length;
-  return blocks.length > 0 && t('blocks-share', { count, all: blocks.length, hasLonger });
-}
-
-/**
- * Green verdicts hide that an attacker who never publishes could replace the public chain.
+ * Says how many blocks of the public chain are the attackers' in the end. That number alone misleads
+ * if an attacker's longer chain could replace public blocks. A selfish majority stays ahead and never
+ * has to publish everything, so its own chain counts instead. An attacker who never publishes leaves
+ * the verdicts green, so the text names the threat.
  * @param {Run} run
  * @param {Chain} chain
  */
-function threatText(run, chain) {
-  const { ticks } = run.trace.header;
-  const { ids, isMining, publicTip, tip } = minersOf(run);
+function attackersShareText(run, chain) {
+  const { ticks, settings } = run.trace.header;
+  const { publicTip, longerTips } = minersOf(run);
   const head = publicTip(ticks);
-  const hasLonger = ids
-    .filter((id) => run.index.faults.isFaulty(ticks, id) && isMining(ticks, id))
-    .map((id) => tip(ticks, id))
-    .some(
-      (own) => chain.heightOf(own) > chain.heightOf(head) && !chain.isAncestorOrSelf(head, own),
-    );
-  return hasLonger && neverPublishesText(run) && t('story-lottery.threat');
+  const rival = longerTips(ticks, head).find((tip) => !chain.isAncestorOrSelf(head, tip));
+  const hasLonger = rival !== undefined && settings.strategy === 'selfish';
+  const blocks = chain.blocksUpTo(hasLonger ? rival : head);
+  const count = blocks.filter((block) => block.isByAttacker).length;
+  return joinSentences(
+    rival !== undefined && neverPublishesText(run) && t('story-lottery.threat'),
+    blocks.length > 0 && `${t('blocks-share', { count, all: blocks.length, hasLonger })}.`,
+  );
 }
 
 /**
@@ -392,16 +399,17 @@ function chainsText(run) {
     : 'different';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : mismatch;
   const count = chain.blocks.filter(({ secretUntil }) => secretUntil === Infinity).length;
-  const share = hasShareText(run) && attackersShareText(run, chain, ticks);
   const entries = ledger?.entries(ticks) ?? [];
   const diverted = entries.filter((entry) => entry.isDiverted).length;
   const shipped = entries.filter((entry) => entry.shipment);
   const unpaidCount = shipped.filter((entry) => entry.isReversed).length;
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
+  const isLossReported =
+    shipped.length === 1 && unpaidCount === 1 && doubleSpendTick(run) !== undefined;
   return joinSentences(
-    share && threatText(run, chain),
-    share && `${share}.`,
+    hasShareText(run) && attackersShareText(run, chain),
     shipped.length > 0 &&
+      !isLossReported &&
       t('story-payment.end', { unpaid: unpaidCount, shipped: shipped.length, wasUnpaid }),
     diverted > 0 && t('story-payment.diverted', { count: diverted }),
     t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),

@@ -20,7 +20,7 @@ import { selectVisibleBlocks, assignLanes, debouncedTreeTick, buildTree } from '
 /** @typedef {ReturnType<typeof placeTree>} PlacedTree */
 /**
  * The arrangement of the miners. `panel` is the space below each miner of a row: three lines for
- * its name, dice and block.
+ * its dice, title and block.
  * @typedef {{ form: 'row' | 'dots', nodes: Point[], r: number,
  *   panel: { width: number, line: number } }} MinerLayout
  */
@@ -33,8 +33,8 @@ const RING_DOTS_MAX = 40;
 const WIDE_WIDTH_MIN = 540;
 /** The least height of the miners' strip, in px. */
 const MINER_STRIP_HEIGHT_MIN = 104;
-/** The fraction of the stage's height that the miners get: normally, and if the rest is full. */
-const MINERS_HEIGHT_SHARE = { usual: 0.38, crowded: 0.3 };
+/** The fraction of the stage's height that the miners get. */
+const MINERS_HEIGHT_SHARE = 0.32;
 /** The ranges of the heights of the whole chain's strip and of the bars, in px. */
 const SUMMARY_HEIGHTS = { strip: { min: 55, max: 75 }, bars: { min: 31, max: 45 } };
 /** Below this height above the miners, the summaries have their least heights. In px. */
@@ -57,8 +57,8 @@ const SLIDE_MS = 300;
  */
 function layOutMinerRow(count, { width, height }) {
   const pitch = (width - 12) / count;
-  const line = clamp(height / 8, 17, 28);
-  const r = Math.min(0.36 * pitch, clamp(height / 9, 12, 30));
+  const line = clamp(height / 7, 17, 28);
+  const r = Math.min(0.36 * pitch, height / 8, 30);
   const y = height - 3 * line - r - 8;
   const nodes = range(count).map((id) => ({ x: 6 + pitch * (id + 0.5), y }));
   return { form: 'row', nodes, r, panel: { width: pitch - 4, line } };
@@ -136,9 +136,7 @@ export function layOut(scene, size) {
   const { header } = scene.trace;
   const count = nonClientCount(header);
   // The miners' height ignores attackers and the course of the run, so the dice stay in place.
-  const isCrowded = header.clients > 0;
-  const preferredHeight = size.height * MINERS_HEIGHT_SHARE[isCrowded ? 'crowded' : 'usual'];
-  const height = Math.max(preferredHeight, MINER_STRIP_HEIGHT_MIN);
+  const height = Math.max(size.height * MINERS_HEIGHT_SHARE, MINER_STRIP_HEIGHT_MIN);
   const miners = (count > ROW_MINERS_MAX ? layOutMinerDots : layOutMinerRow)(count, {
     ...size,
     height,

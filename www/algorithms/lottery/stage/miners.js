@@ -1,14 +1,13 @@
-// Draws the miners. If there are few, each has a panel with its share of the mining power, its
-// dice, and the block that it builds on. The dice are only an illustration: their faces are derived
-// from the tick, whereas the wins come from the trace.
+// Draws the miners. If there are few, each has a panel with its dice and with what sets it apart: a
+// name, its share of the mining power, or its branch. The dice are only an illustration: their faces
+// are derived from the tick, whereas the wins come from the trace.
 
 import { drawMask, drawCenteredText } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { boxAround, boxCenter, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
-import { capitalize, formatPercent, t } from '../../../i18n/index.js';
+import { boxAround, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
+import { formatPercent, t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
-import { nodePhrase } from '../../../ui/names.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { highlightStyle, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
@@ -69,7 +68,7 @@ function drawDisc(pen, tree, node) {
     drawCenteredText(pen, String(node), ORIGIN, ink, Math.max(FONT_SIZE_MIN, 0.85 * r));
   const isMerchant = ledgerOf(scene)?.merchant === node;
   if (isMerchant || (isAttacker && form === 'row'))
-    pen.group({ x: 0.8 * r, y: 0.7 * r, scale: 0.7 }, () => drawPayee(pen, isMerchant));
+    pen.group({ x: r, y: 0.6 * r, scale: 0.7 }, () => drawPayee(pen, isMerchant));
 }
 
 /**
@@ -102,8 +101,22 @@ export function layOutDice({ run, now, layout, gestures }, node) {
   const padding = gestures.includes('winners') ? 4 : 0;
   const count = Math.max(1, Math.round(DICE_COUNT * minersOf(run).share(now, node)));
   const pitch = Math.min(line - padding, (width - 2 * padding) / count);
-  const center = boxCenter(panelBox(layout, node));
+  const center = { x: layout.nodes[node].x, y: panelBox(layout, node).y + line / 2 };
   return { count, pitch, box: boxAround(center, (count * pitch) / 2 + padding, line / 2) };
+}
+
+/**
+ * A miner's share of the power as a text. It is empty if all honest miners would repeat it.
+ * @param {Scene} scene
+ * @param {number} node
+ */
+function powerText(scene, node) {
+  const { ids, share, isRelay } = minersOf(scene.run);
+  if (isRelay(scene.now, node)) return t('blocks-pool');
+  const own = share(scene.now, node);
+  const honest = ids.filter((id) => !isByzantine(scene, id));
+  const isCommon = honest.includes(node) && honest.every((id) => share(scene.now, id) === own);
+  return isCommon ? '' : formatPercent(own);
 }
 
 /**
@@ -115,7 +128,7 @@ export function layOutDice({ run, now, layout, gestures }, node) {
 function drawPanel(pen, tree, node, hasWon) {
   const { scene, chain } = tree;
   const { run, now, layout } = scene;
-  const { share, tip, isRelay, isMining } = minersOf(run);
+  const { tip, isMining } = minersOf(run);
   const panel = panelBox(layout, node);
   const { line } = layout.panel;
   /**
@@ -129,26 +142,26 @@ function drawPanel(pen, tree, node, hasWon) {
   });
 
   const size = Math.max(FONT_SIZE_MIN, Math.min(0.55 * line, panel.width / 10));
-  const percent = isRelay(now, node) ? t('blocks-pool') : formatPercent(share(now, node));
-  const name = scene.names[node] || capitalize(nodePhrase(scene.trace.header, node));
-  const longTitle = `${name} · ${percent}`;
-  // If the title is too long, keep a custom name or else the percentage. Little is lost, because
-  // the disc shows the id and the dice show the power.
-  const shortTitle = scene.names[node] ? shortenToFit(name, panel.width, size, 700) : percent;
-  const title = estimateTextWidth(longTitle, size, 700) <= panel.width ? longTitle : shortTitle;
-  drawCenteredText(pen, title, lineStart(0, 0), minerStyles(tree, node).ink, size);
+  const parts = [scene.names[node], powerText(scene, node)].filter(Boolean);
+  const longTitle = parts.join(' · ');
+  // If the title is too long, a custom name matters more, because the dice show the power.
+  const isTooLong = scene.names[node] && estimateTextWidth(longTitle, size, 700) > panel.width;
+  const title = isTooLong ? shortenToFit(parts[0], panel.width, size, 700) : longTitle;
+  if (title) drawCenteredText(pen, title, lineStart(1, 0), minerStyles(tree, node).ink, size);
   if (!isMining(now, node)) return;
 
   const { count, pitch } = layOutDice(scene, node);
-  pen.group({ ...lineStart(1, count * pitch), data: { dice: count } }, () =>
+  pen.group({ ...lineStart(0, count * pitch), data: { dice: count } }, () =>
     drawDice(pen, scene, node, { count, pitch, hasWon }),
   );
+  if (!tree.isForked) return;
 
   const block = tip(now, node);
   const chip = chipBox(ORIGIN, chain.nameOf(block), line - 2);
   const labelWidth = estimateTextWidth(t('blocks-builds'), FONT_SIZE_MIN) + 2;
   const indent = labelWidth + chip.width <= panel.width ? labelWidth : 0;
-  pen.group({ ...lineStart(2, indent + chip.width), data: { builds: chain.nameOf(block) } }, () => {
+  const start = lineStart(title ? 2 : 1, indent + chip.width);
+  pen.group({ ...start, data: { builds: chain.nameOf(block) } }, () => {
     if (indent > 0) pen.text(t('blocks-builds'), 0, 4.5, 'note');
     drawChip(pen, tree, block, { ...chip, x: indent });
   });

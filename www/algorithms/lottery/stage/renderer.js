@@ -106,10 +106,9 @@ function legend(frame) {
    * @param {string} name
    * @param {(pen: Pen) => void} draw
    */
-  const symbol = (name, draw, optional = false) =>
+  const symbol = (name, draw) =>
     legendEntry(t(`blocks-legend.${name}`), (pen) => pen.group({ scale: 0.72 }, draw), {
       width: 14,
-      optional,
     });
   const block = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     addRoundedRect(pen, boxAround(ORIGIN, 9), 3).paint(style);
@@ -118,27 +117,24 @@ function legend(frame) {
       legendEntry(t('stage-group'), (pen) => drawWall(pen, boxAround(ORIGIN, 7, 9)), {
         short: t('stage-group.short'),
       }),
-    form === 'dots'
-      ? symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g'))
-      : form && tipGroups.length > 0 && symbol('dice', (pen) => drawDie(pen, 2), true),
-    hasSecret && symbol('secret', block('block-secret')),
-    hasStar && symbol('win', (pen) => drawDie(pen, 'win')),
-    isPaid(VERSION.b) && symbol('attacker', (pen) => drawPayee(pen, false)),
+    form === 'dots' && symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g')),
     isPaid(VERSION.a) && symbol('merchant', (pen) => drawPayee(pen, true)),
+    isPaid(VERSION.b) && symbol('attacker', (pen) => drawPayee(pen, false)),
+    hasStale && symbol('stale', block('block-stale')),
     frame.hasAnswers &&
       purchase?.block != null &&
-      legendEntry(t('blocks-legend.confirmation'), (pen) => drawConfirmation(pen, 1), {
-        width: 14,
-      }),
-    hasStale && symbol('stale', block('block-stale')),
+      legendEntry(t('blocks-legend.confirmation'), (pen) => drawConfirmation(pen, 1)),
+    hasStar && symbol('win', (pen) => drawDie(pen, 'win')),
+    hasSecret && symbol('secret', block('block-secret')),
+    form === 'row' && tipGroups.length > 0 && symbol('dice', (pen) => drawDie(pen, 2)),
   ];
   const { links, areHidden } = minerLinks(frame);
   return {
     entries,
     captions: [
-      t('blocks-legend'),
       nodesOnly && t('blocks-legend.hidden'),
       form && areHidden && t('stage-hidden.links', { links: links.length }),
+      t('blocks-legend'),
     ],
     isComplete: true,
   };

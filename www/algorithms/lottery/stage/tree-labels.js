@@ -1,5 +1,5 @@
-// The labels of the block tree: how much power builds on each tip, how far the merchant's payment
-// is confirmed, and what the attacker has.
+// The labels of the block tree: how much power builds on each branch, how far the merchant's
+// payment is confirmed, and what the attacker has.
 
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
@@ -49,6 +49,7 @@ export function drawTreeLabels(pen, tree, obstacles) {
       pen.text(label.text, label.x, label.y + FONT_SIZE_MIN - 1, style, { size: TEXT_SIZE });
   }
   if (purchase) occupiedBoxes.push(drawMerchant(pen, tree, purchase));
+  if (purchase) drawDoubleSpend(pen, tree, purchase, drawLabel);
   if (lanes.secret > 0)
     drawLabel(leadTexts(tree), 'remark-strong', (width) => [
       {
@@ -58,7 +59,7 @@ export function drawTreeLabels(pen, tree, obstacles) {
         height: FONT_SIZE_MIN,
       },
     ]);
-  for (const { tip, share } of tipGroups) {
+  for (const { tip, share } of tree.isForked ? tipGroups : []) {
     const at = blocks.get(tip);
     if (!at) continue;
     const percent = formatPercent(share);
@@ -73,7 +74,6 @@ export function drawTreeLabels(pen, tree, obstacles) {
       ]),
     );
   }
-  if (purchase) drawDoubleSpend(pen, tree, purchase, drawLabel);
 }
 
 /**
@@ -128,7 +128,7 @@ export function drawConfirmation(pen, count) {
  * @param {Purchase} purchase
  * @returns {Box} the merchant's row
  */
-function drawMerchant(pen, { grid, scene, chain }, { entry }) {
+function drawMerchant(pen, { grid, scene }, { entry }) {
   const { payment, shipment, isReversed, isDiverted, depth } = entry;
   const { payments } = gossipQueries(scene);
   const ledger = ledgerOf(scene);
@@ -137,20 +137,12 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }) {
   const state = isReversed ? 'lost' : shipment ? 'shipped' : unshipped;
   const name =
     payments.list.length === 1 ? '' : `${t('blocks-payment', { name: paymentName(payment) })} `;
-  // Use the actual depth at shipment, because a merchant that catches up may get more confirmations
-  // at once than it needs.
-  const atShipment = shipment && chain.depthIn(payment.id, shipment.head)?.depth;
-  const args = { depth, confirmations: atShipment ?? ledger?.requiredConfirmations };
-  const short = t(`blocks-merchant-${state}.short`, args);
+  const text = t(`blocks-merchant.${state}`, { depth, needed: ledger?.requiredConfirmations });
   const { margin, merchant: height } = grid;
   const { width } = grid.size;
   pen.group({ x: margin + 0.45 * height, y: height - 2, scale: height / 58 }, drawShop);
-  const x = margin + 1.1 * height;
-  const size = Math.max(TEXT_SIZE, 0.28 * height);
-  const text = [name + t(`blocks-merchant-${state}`, args), name + short].find(
-    (one) => x + estimateTextWidth(one, size, 600) <= width,
-  );
-  pen.text(text ?? short, x, 0.7 * height, 'remark-strong', { size });
+  const size = Math.max(TEXT_SIZE + 2, 0.36 * height);
+  pen.text(name + text, margin + 1.1 * height, 0.7 * height, 'remark-strong', { size });
   return { x: 0, y: 0, width, height };
 }
 
@@ -181,9 +173,12 @@ function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, 
     .line(to.x, to.y - half)
     .paint('same-coin');
   const y = (from.y + to.y - FONT_SIZE_MIN) / 2;
+  const middle = (from.x + to.x) / 2;
+  /** How far the line runs sideways within the height of the label. */
+  const slant = (Math.abs(to.x - from.x) * FONT_SIZE_MIN) / (to.y - from.y - 2 * half);
   // Put the label beside the line if there is room, and otherwise across it.
   drawLabel([t('blocks-twice')], 'same-coin-text', (width) =>
-    [Math.max(from.x, to.x) + 4, (from.x + to.x - width) / 2].map((x) => ({
+    [middle + slant / 2 + 3, middle - width / 2].map((x) => ({
       x,
       y,
       width,

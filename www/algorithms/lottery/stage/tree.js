@@ -122,6 +122,13 @@ export function buildTree(scene) {
     tipGroups,
     purchase,
     publicHead,
+    /**
+     * Whether miners are on different branches. A miner that only lacks the newest blocks is on the
+     * same branch, so this stays false while a block travels. A secret chain is a branch of its own.
+     */
+    isForked: tipGroups.some(
+      ({ tip }) => isSecret(scene.now, tip) || !chain.isAncestorOrSelf(tip, tips[0]),
+    ),
     topHeight: chain.heightOf(highest),
     /** The miner that was chosen or drawn as the latest winner, if any. */
     winner: mined.findLast(

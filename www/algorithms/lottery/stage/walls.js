@@ -1,4 +1,4 @@
-// Splits of the network in a row of miners: the walls between the groups, and the handles in the
+// Splits of the network in a row of miners: the walls between the groups, and the scissors in some
 // other gaps, with which the user builds a wall.
 
 import { range } from 'd3-array';
@@ -65,18 +65,23 @@ export function drawWalls(pen, frame) {
 }
 
 /**
- * A wall or a handle for each gap of the row, if the gaps are wide enough.
+ * The walls, and scissors in the middle of the row and beside the selected miner, if the gaps are
+ * wide enough.
  * @param {LotteryFrame} frame
  * @returns {StageTarget[]}
  */
 export function gapTargets(frame) {
-  const { layout } = frame;
+  const { layout, selection } = frame;
   const walls = minersBehindWalls(frame);
   // If tints show the partition, a further split would not appear as a wall.
   const isTinted = walls.length === 0 && partitionGroups(frame).length > 0;
   if (layout.form !== 'row' || isTinted) return [];
-  return minersOf(frame.run)
-    .ids.filter((id) => id > 0 && gapBefore(layout, id).width >= TARGET_SIZE_MIN)
+  const { ids } = minersOf(frame.run);
+  const besideSelected = selection?.kind === 'node' ? [selection.id, selection.id + 1] : [];
+  const gaps = [...walls, Math.floor(ids.length / 2), ...besideSelected];
+  return ids
+    .filter((id) => gaps.includes(id))
+    .filter((id) => id > 0 && gapBefore(layout, id).width >= TARGET_SIZE_MIN)
     .map((id) =>
       walls.includes(id)
         ? {

@@ -1,8 +1,7 @@
 // Two summaries below the block tree. A strip shows every block once the tree has to leave some out,
 // and two bars compare the attackers' share of the power with their share of the chain.
 
-import { mean, sort, sum } from 'd3-array';
-import { addRoundedRect } from '../../../draw/glyphs.js';
+import { mean, sum } from 'd3-array';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { formatPercent, t } from '../../../i18n/index.js';
@@ -83,18 +82,11 @@ function drawStrip(pen, tree, publicChain, box) {
     else draw(pen);
   }
 
-  const frames = heightRanges(tree, first).map(({ from, to }) => ({
-    x: left(from) - 1,
-    y: top - GAP,
-    width: left(to) + width - left(from) + 2,
-    height: 2 * row + 3 * GAP,
-  }));
-  for (const frame of frames) addRoundedRect(pen, frame, 1.5).paint('strip-frame');
   const title = t(first > 1 ? 'blocks-strip.newest' : 'blocks-strip', {
     count: publicChain.length,
     first,
   });
-  drawStripTexts(pen, box, { title, frame: frames.at(-1) });
+  pen.text(title, box.x, box.y + LINE - 2, 'strip-title');
   pen.text(staleText(tree, others), box.x, box.y + box.height - 4, 'strip-note');
 }
 
@@ -130,33 +122,6 @@ const stripStyle = (tree, { miner, isByAttacker }, kind) =>
     : `${kind}.${minerHue(tree, tree.scene.layout.form === 'dots' ? 0 : miner)}`;
 
 /**
- * The ranges of consecutive heights that the tree shows. Heights below `first` are ignored.
- * @param {PlacedTree} tree
- * @param {number} first
- */
-function heightRanges({ blocks, chain }, first) {
-  const heights = new Set([...blocks.keys()].map(chain.heightOf).filter((one) => one >= first));
-  const ends = sort(heights).filter((height) => !heights.has(height + 1));
-  const starts = sort(heights).filter((height) => !heights.has(height - 1));
-  return starts.map((from, i) => ({ from, to: ends[i] }));
-}
-
-/**
- * Writes the title above the strip, and names its last frame if there is room.
- * @param {Pen} pen
- * @param {Box} box
- * @param {{ title: string, frame?: Box }} parts
- */
-function drawStripTexts(pen, box, { title, frame }) {
-  const y = box.y + LINE - 4;
-  pen.text(title, box.x, y, 'strip-title');
-  const text = t('blocks-strip.frame');
-  const right = frame ? frame.x + frame.width : 0;
-  if (box.x + estimateTextWidth(`${title}  ${text}`, FONT_SIZE_MIN, 700) < right)
-    pen.text(text, right, y, 'strip-frame-text');
-}
-
-/**
  * Says how many blocks were wasted, and with attackers whose they were.
  * @param {PlacedTree} tree
  * @param {OtherBlock[]} blocks
@@ -187,7 +152,7 @@ const barLabel = (name, part) =>
  */
 function drawBars(pen, tree, publicChain, box) {
   const { run, index, now } = tree.scene;
-  const { ids, share, selfishLead } = minersOf(run);
+  const { ids, share, longerTips } = minersOf(run);
   const power = sum(ids, (id) => (index.faults.isByzantine(now, id) ? share(now, id) : 0));
   const chain = attackersPart(publicChain);
   const bars = Object.entries(publicChain.length > 0 ? { power, chain } : { power });
@@ -207,7 +172,8 @@ function drawBars(pen, tree, publicChain, box) {
     .line(x + power * width, box.y + box.height)
     .paint('ink-line');
 
-  const lead = selfishLead(now, tree.publicHead);
+  if (run.trace.header.settings.strategy !== 'selfish') return;
+  const [lead] = longerTips(now, tree.publicHead);
   if (lead === undefined || !tree.isSecret(lead) || publicChain.length === 0) return;
   const secret = attackersPart(tree.chain.blocksUpTo(lead));
   const y = box.y + height + 2 * GAP;

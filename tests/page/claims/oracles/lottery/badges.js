@@ -88,7 +88,7 @@ export const oracles = [
       return nodes[0] !== nodes[1] && (isForked || first.at(-1) !== second.at(-1));
     },
   ),
-  claim('{node} had confirmed it, and gave it up.', ({ lottery, tick }, node) =>
+  claim('{node} gave it up.', ({ lottery, tick }, node) =>
     lottery.switches.some(
       (one) => one.node === node && one.tick <= tick && one.depth >= lottery.needed,
     ),

@@ -301,6 +301,19 @@ export function publicEnds({ longest, mining, tip }, tick) {
   return followed.length > 0 ? followed : ends;
 }
 
+/** @param {Block[]} heads */
+export const hasFork = (heads) =>
+  heads.some((one) => heads.some((other) => !isIn(one, other) && !isIn(other, one)));
+
+/**
+ * Whether miners build on different branches, of which a secret chain is one.
+ * @type {(lottery: Lottery, tick: number) => boolean}
+ */
+export function hasBranches({ mining, tip, isSecret }, tick) {
+  const tips = mining(tick).map((node) => tip(tick, node));
+  return hasFork(tips) || tips.some((one) => isSecret(tick, one));
+}
+
 /**
  * The end of a selfish miner's chain, if that is longer than the public chain.
  * @type {(run: RunRecord, tick: number) => Block | undefined}
@@ -312,7 +325,7 @@ export function selfishLead(run, tick) {
   return tip(tick, miner).height > longest(tick)[0].height ? tip(tick, miner) : undefined;
 }
 
-/** How the Story and Details describe a change to another branch. A headline has only the lengths. */
+/** How the Story and Details describe a change to another branch. The Story has only the lengths. */
 export const SWITCH =
   'changed to [a longer chain: {number} blocks instead of {number}|an equally long chain].' +
   '[ The branch from block {block} of {node}[ to block {block} of {node}|]' +

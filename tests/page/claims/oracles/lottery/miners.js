@@ -1,7 +1,7 @@
 // The miners on the stage, the messages between them, and the legend.
 
 import { colourOf, fact, labels, take } from '../oracle.js';
-import { claim, isShare, lotteryOf } from './lottery.js';
+import { claim, hasBranches, isShare, lotteryOf } from './lottery.js';
 import { drawnBlocks, kindOf, kindsOf } from './tree.js';
 
 /** @import { Mark, Moment } from '../../observe.js' */
@@ -43,19 +43,21 @@ const miners = [
     },
   ),
 
-  fact('a panel has the miner’s share, and more dice for more power', (moment, run, expect) => {
+  fact('a panel has dice for its power, and a share that is not common', (moment, run, expect) => {
     if (run.nodes.length > PANELS_MAX) return;
     const { share, pool, mining } = lotteryOf(run);
     const { tick } = moment;
+    const honest = run.nodes.filter((node) => !run.followsStrategy(tick, node));
+    const areEqual = new Set(honest.map((node) => share(tick, node).toFixed(6))).size === 1;
     for (const node of run.nodes) {
       const { panel } = marksOf(moment, node);
-      const [, id = node, said] =
-        panel[0].text?.match(/^(?:Miner (\d+) · )?(pool|[\d.]+ %)$/) ?? [];
+      const said = panel.find(({ text, data }) => text && !data.builds)?.text;
       const isRight =
         said === 'pool'
           ? pool(tick).indexOf(node) > 0
-          : isShare(parseFloat(said) / 100, share(tick, node));
-      expect([Number(id), isRight], [node, true], panel[0].text);
+          : !said || isShare(Number(said.replace(/ %$/, '')) / 100, share(tick, node));
+      expect(isRight, true, said);
+      expect(!said, areEqual && honest.includes(node), `no share at ${node}`);
       const dice = panel.filter(({ style }) => style === 'scroll' || style === 'die-won').length;
       const wanted = mining(tick).includes(node) ? Math.max(1, 10 * share(tick, node)) : 0;
       expect(Math.abs(dice - wanted) < 0.501, true, `${dice} dice of ${node}`);
@@ -82,7 +84,8 @@ const miners = [
           );
         if (run.nodes.length > PANELS_MAX) continue;
         const name = panel.findLast(({ data }) => data.builds)?.text;
-        expect(name, lottery.mining(tick).includes(node) ? tip.name : undefined, `miner ${node}`);
+        const isShown = hasBranches(lottery, tick) && lottery.mining(tick).includes(node);
+        expect(name, isShown ? tip.name : undefined, `miner ${node}`);
       }
     },
   ),
@@ -177,8 +180,8 @@ const legend = [
   }),
   ...labels(
     'newest winner',
-    'more power, more dice',
-    'a miner, in the colour of its branch',
+    'a miner’s power',
+    'miner, coloured by branch',
     '[secret|stale|confirmation]',
     'Messages are not drawn.',
   ),

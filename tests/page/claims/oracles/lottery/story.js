@@ -5,6 +5,7 @@ import { areNodes, fact, labels } from '../oracle.js';
 import {
   claim,
   forkOf,
+  hasFork,
   isIn,
   isShare,
   isSwitch,
@@ -21,7 +22,7 @@ import {
 /** @import { Block, Lottery } from './lottery.js' */
 
 const PAYMENT = '[the payment|payment {number}]';
-const NEVER_PUBLISHES = 'This kind of attacker never publishes a block.';
+const NEVER_PUBLISHES = 'This kind of attacker never publishes.';
 
 /** @param {RunRecord} run */
 const keepsBlocks = ({ settings }) => ['withhold', 'silent'].includes(settings.strategy);
@@ -131,8 +132,8 @@ const blocks = [
       lottery.isSecret(tick, block),
   ),
   claim(
-    '{node} won block {block} {before it knew of|beside} block {block} of {node}, so the chain forked.',
-    (context, node, block, how, first, rival) => {
+    '{node} won block {block} {before it knew of|beside} block {block}, so the chain forked.',
+    (context, node, block, how, first) => {
       const { run, lottery } = context;
       const isKnown = run
         .all(run.settings.network === 'p2psimpy' ? 'handle' : 'arrive')
@@ -140,17 +141,15 @@ const blocks = [
         .some(({ subject }) => lottery.block(subject) === first);
       return (
         hasJustWon(context, node, block) &&
-        first.miner === rival &&
         first.row < block.row &&
         first.chain.at(-2) === block.chain.at(-2) &&
-        (how === 'beside' || (!isKnown && rival !== node))
+        (how === 'beside' || (!isKnown && first.miner !== node))
       );
     },
   ),
   claim('{node} published its secret chain up to block {block}.', (context, node, block) => {
     const { lottery, tick } = context;
     const sent = lottery.blocks.filter((one) => one.miner === node && one.sent === tick);
-    context.block = block;
     return (
       sent.includes(block) &&
       sent.every(({ height }) => height <= block.height) &&
@@ -159,17 +158,10 @@ const blocks = [
       )
     );
   }),
-  claim('The public chain had {number} block[s|].', ({ lottery, tick, block }, count) => {
-    const isPublishedNow = (/** @type {Block} */ one) => one.sent === tick && isIn(one, block);
-    const others = lottery
-      .publicAmong(lottery.mined(tick), tick - 1)
-      .filter((end) => !end.chain.slice(1).some(isPublishedNow));
-    return Math.max(...others.map(({ height }) => height)) === count;
-  }),
   claim(`{nodes} ${SWITCH}`, ({ lottery, tick }, nodes, ...said) => {
     const fitting = lottery.switches.filter(({ old, next }) => isSwitch(old, next, said));
     return fitting.some((last) => {
-      const alike = fitting.filter(({ old, tick: when }) => old === last.old && when <= tick);
+      const alike = fitting.filter(({ next, tick: when }) => next === last.next && when <= tick);
       const ids = new Set(alike.map(({ node }) => node));
       const areAll = Array.isArray(nodes)
         ? nodes.every((id) => ids.has(id))
@@ -201,38 +193,27 @@ const merchant = [
       return isMissing && areNodes(nodes, ids) && ids.length < run.nodes.length;
     },
   ),
+  claim(`Block {block} has ${PAYMENT} to the merchant.`, ({ lottery, tick }, block, number) => {
+    const id = paymentOf(lottery, number);
+    const found = placeOf(block, id);
+    return block.tick <= tick && found?.block === block && found?.version === 'a';
+  }),
   claim(
-    `Block {block} has ${PAYMENT} to the merchant, {node}.`,
-    ({ lottery, tick }, block, number, node) => {
-      const id = paymentOf(lottery, number);
-      const found = placeOf(block, id);
-      return (
-        node === lottery.merchant &&
-        block.tick <= tick &&
-        found?.block === block &&
-        found?.version === 'a'
-      );
-    },
-  ),
-  claim(
-    `The merchant’s chain had {number} confirmation[s|] of ${PAYMENT}, so the merchant shipped the goods.`,
+    'The merchant shipped after {number} confirmation[s|][ of payment {number}|].',
     ({ lottery, tick }, count, number) => {
       const shipment = lottery.shipment(tick, paymentOf(lottery, number));
       return shipment?.tick === tick && shipment.round === count && count >= lottery.needed;
     },
   ),
-  claim(
-    `In the merchant’s new chain, ${PAYMENT} did not go to the merchant.`,
-    (context, number) => {
-      const { lottery, tick } = context;
-      const id = paymentOf(lottery, number);
-      const isNew = lottery.switches.some(
-        (one) => one.node === lottery.merchant && one.tick === tick,
-      );
-      return isNew && lottery.isUnpaid(tick, id) && !lottery.isUnpaid(tick - 1, id);
-    },
-  ),
-  claim(`The merchant’s chain had ${PAYMENT} to the merchant again.`, (context, number) => {
+  claim(`The merchant lost ${PAYMENT}.`, (context, number) => {
+    const { lottery, tick } = context;
+    const id = paymentOf(lottery, number);
+    const isNew = lottery.switches.some(
+      (one) => one.node === lottery.merchant && one.tick === tick,
+    );
+    return isNew && lottery.isUnpaid(tick, id) && !lottery.isUnpaid(tick - 1, id);
+  }),
+  claim(`The merchant got ${PAYMENT} back.`, (context, number) => {
     const { lottery, tick } = context;
     const id = paymentOf(lottery, number);
     return !lottery.isUnpaid(tick, id) && lottery.isUnpaid(tick - 1, id);
@@ -275,7 +256,7 @@ const merchant = [
         .map(({ text }) => text)
         .join(' ')
         .split('published its secret chain');
-      if (after) expect(/shipped the goods|told to publish/.test(before), true);
+      if (after) expect(/shipped after|told to publish/.test(before), true);
     },
   ),
   claim(
@@ -295,10 +276,6 @@ const merchant = [
     },
   ),
 ];
-
-/** @param {Block[]} heads */
-const hasFork = (heads) =>
-  heads.some((one) => heads.some((other) => !isIn(one, other) && !isIn(other, one)));
 
 const end = [
   claim(
@@ -348,7 +325,7 @@ const end = [
       }),
   ),
   claim(
-    'An attacker has a longer chain, which would replace public blocks if it were published.',
+    'If published, an attacker’s longer chain would replace public blocks.',
     ({ run, lottery, tick }) =>
       lottery
         .mining(tick)
@@ -358,9 +335,9 @@ const end = [
           publicEnds(lottery, tick).some((end) => tip.height > end.height && !isIn(end, tip)),
         ),
   ),
-  // The README's double spend shows that a minority can. "Such a race" needs one in this run.
+  // The README's double spend shows that a minority can. "Win" presupposes a won race in this run.
   claim(
-    'Even if all assumptions hold, a minority can win such a race by luck.',
+    'Even with all assumptions met, a lucky minority can win.',
     ({ run }) =>
       run.settings.strategy === 'private' &&
       run.everChosen.length > 0 &&
@@ -405,15 +382,17 @@ const headline = [
   fact(
     'the Story reports the first public block, and an unpaid merchant',
     (moment, run, expect) => {
-      const { blocks: all, payments, isUnpaid, isOfAttacker } = lotteryOf(run);
+      const { blocks: all, payments, isUnpaid, isOfAttacker, choiceOf } = lotteryOf(run);
       const isTold = (/** @type {string} */ words) =>
         moment.story.some(({ text }) => text.includes(words));
       const first = all.slice(1).find((block) => !isOfAttacker(block));
       if (first && run.everChosen.length === 0)
-        expect(isTold(`won block ${first.name}.`), true, first.name);
+        expect(isTold(`${choiceOf(first) ? 'win' : 'won'} block ${first.name}.`), true, first.name);
       const isLoss = payments.some((id) => isUnpaid(run.end, id));
-      if (isLoss) expect(isTold('did not go to the merchant'), true, 'the loss');
-      if (run.correct.length > 0) expect(isTold('is not paid'), isLoss, 'the end');
+      const isCheated = isTold('was cheated');
+      if (isLoss) expect(isCheated || isTold('The merchant lost'), true, 'the loss');
+      const wouldRepeat = isCheated && run.all('ship').length === 1;
+      if (run.correct.length > 0) expect(isTold('is not paid'), isLoss && !wouldRepeat, 'the end');
     },
   ),
 ];

@@ -1,7 +1,17 @@
 // The block tree on the stage: its blocks, their links and their labels.
 
 import { colourOf, fact, labels, take } from '../oracle.js';
-import { claim, forkOf, idOf, isIn, isShare, lotteryOf, placeOf, sum } from './lottery.js';
+import {
+  claim,
+  forkOf,
+  hasBranches,
+  idOf,
+  isIn,
+  isShare,
+  lotteryOf,
+  placeOf,
+  sum,
+} from './lottery.js';
 
 /** @import { Mark, Moment } from '../../observe.js' */
 /** @import { RunRecord } from '../../record.js' */
@@ -64,6 +74,8 @@ export function kindsOf({ mining, tip, longest, isSecret, isOfAttacker }, tick, 
 /** @param {Mark} plate */
 export const kindOf = ({ style }) => style.match(/^block-(\w+)/)?.[1] ?? 'honest';
 
+const MERCHANT_LINE = /Waiting|Shipped|Closed|No sale/;
+
 /**
  * The payments that the merchant's line may be about, given what it says.
  * @param {Moment} moment
@@ -71,12 +83,12 @@ export const kindOf = ({ style }) => style.match(/^block-(\w+)/)?.[1] ?? 'honest
  */
 function purchasesIn({ pictures, tick }, run) {
   const { payments, isUnpaid, shipment } = lotteryOf(run);
-  const line = pictures.stage.find(({ text }) => /merchant/.test(text ?? ''))?.text ?? '';
+  const line = pictures.stage.find(({ text }) => MERCHANT_LINE.test(text ?? ''))?.text ?? '';
   const number = line.match(/^Payment (\d+):/)?.[1];
   if (number) return [payments[Number(number) - 1]];
   const made = payments.slice(0, run.upTo(tick, 'produce').length);
-  if (line.includes('loses')) return made.filter((id) => isUnpaid(tick, id));
-  return made.filter((id) => !line || line.includes('shipped') === Boolean(shipment(tick, id)));
+  if (line.includes('unpaid')) return made.filter((id) => isUnpaid(tick, id));
+  return made.filter((id) => !line || line.includes('Shipped') === Boolean(shipment(tick, id)));
 }
 
 const blocks = [
@@ -201,6 +213,7 @@ const blocks = [
     const power = (/** @type {number[]} */ nodes) => sum(nodes.map((node) => share(tick, node)));
     const drawn = drawnBlocks(moment, run);
     for (const { text = '', data, x, y } of take(moment.pictures.stage, /^remark$/)) {
+      expect(hasBranches(lotteryOf(run), tick), true, `branches for ${text}`);
       const own = named(data.tip);
       const builders = mining(tick).filter((node) => tip(tick, node) === own);
       const said = Number(text.match(/^([\d.]+) %( build on it)?$/)?.[1]) / 100;
@@ -269,36 +282,24 @@ const payments = [
   ),
 
   ofPurchase(
-    'The merchant waits[ for {number} confirmation[s|], has {number}|: {number} of {number}]',
-    ({ run, lottery, tick }, id, needed, depth, shortDepth, shortNeeded) =>
+    'Waiting: {number} of {number}',
+    ({ run, lottery, tick }, id, depth, needed) =>
       !run.isDown(tick, lottery.merchant) &&
       !lottery.shipment(tick, id) &&
       !lottery.isDiverted(tick, id) &&
-      (needed ?? shortNeeded) === lottery.needed &&
-      (depth ?? shortDepth) === (placeOf(lottery.head(tick, lottery.merchant), id)?.depth ?? 0),
+      needed === lottery.needed &&
+      depth === (placeOf(lottery.head(tick, lottery.merchant), id)?.depth ?? 0),
   ),
+  ofPurchase('No sale', ({ lottery, tick }, id) => lottery.isDiverted(tick, id)),
+  ofPurchase('Closed', ({ run, lottery, tick }) => run.isDown(tick, lottery.merchant)),
   ofPurchase(
-    '[Version B pays somebody else: |]the merchant does not ship',
-    ({ lottery, tick }, id) => lottery.isDiverted(tick, id),
+    'Shipped',
+    ({ lottery, tick }, id) => lottery.shipment(tick, id) && !lottery.isUnpaid(tick, id),
   ),
-  ofPurchase('The merchant is down', ({ run, lottery, tick }) =>
-    run.isDown(tick, lottery.merchant),
-  ),
-  ofPurchase(
-    'The merchant has shipped[ after {number} confirmation[s|]|]',
-    ({ lottery, tick }, id, count) => {
-      const shipment = lottery.shipment(tick, id);
-      return (
-        shipment && !lottery.isUnpaid(tick, id) && shipment.round === (count ?? shipment.round)
-      );
-    },
-  ),
-  ofPurchase('[The payment was reversed: |]the merchant loses', ({ lottery, tick }, id) =>
-    lottery.isUnpaid(tick, id),
-  ),
+  ofPurchase('Shipped, unpaid', ({ lottery, tick }, id) => lottery.isUnpaid(tick, id)),
   fact('the stage shows that the merchant loses', ({ pictures, tick }, run, expect) => {
     const { payments: ids, isUnpaid } = lotteryOf(run);
-    const isShown = pictures.stage.some(({ text }) => text?.endsWith('merchant loses'));
+    const isShown = pictures.stage.some(({ text }) => text?.endsWith('unpaid'));
     expect(
       isShown,
       ids.some((id) => isUnpaid(tick, id)),

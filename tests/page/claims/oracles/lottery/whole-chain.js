@@ -36,54 +36,46 @@ function cellsIn(strip) {
     .map((cell) => ({ ...cell, height: first + columns.indexOf(cell.x) }));
 }
 
-const strip = fact(
-  'the strip has every block, and frames those of the tree',
-  (moment, run, expect) => {
-    const { pictures, tick } = moment;
-    const lottery = lotteryOf(run);
-    const marks = pictures.stage.filter(({ data }) => data.summary === 'strip');
-    const inTree = drawnBlocks(moment, run).map(({ block }) => block);
-    const isFolded = inTree.length < lottery.mined(tick).length;
-    const hasRoom = moment.nodes[0].y > 450;
-    if (marks.length > 0 || hasRoom) expect(marks.length > 0, isFolded, 'whether there is a strip');
-    if (marks.length === 0) return;
+const strip = fact('the strip has every block', (moment, run, expect) => {
+  const { pictures, tick } = moment;
+  const lottery = lotteryOf(run);
+  const marks = pictures.stage.filter(({ data }) => data.summary === 'strip');
+  const inTree = drawnBlocks(moment, run).map(({ block }) => block);
+  const isFolded = inTree.length < lottery.mined(tick).length;
+  const hasRoom = moment.nodes[0].y > 450;
+  if (marks.length > 0 || hasRoom) expect(marks.length > 0, isFolded, 'whether there is a strip');
+  if (marks.length === 0) return;
 
-    const cells = cellsIn(marks);
-    const frames = take(marks, /^strip-frame$/).map(cornersOf);
-    for (const { x, height } of cells.length < 200 ? cells : cells.slice(-1))
-      expect(
-        frames.some(([left, right]) => left.x < x && x < right.x),
-        inTree.some((block) => block.height === height),
-        `the frame at height ${height}`,
-      );
+  const cells = cellsIn(marks);
 
-    // A miner's colour is that of its disc. Dots have none of their own.
-    const hueOf = (/** @type {number} */ miner) => {
-      const own = pictures.stage.find(
-        ({ data, style }) => data.node === miner && style.includes('.'),
-      );
-      if (run.nodes.length > 8 || run.faultyAtStart.length > 0) return 'g';
-      // A miner that has turned attacker has a red disc, but its earlier blocks keep their colour.
-      return own ? colourOf(own) : 'gdechfba'[miner];
-    };
-    const middle = (frames[0][0].y + frames[0][1].y) / 2;
-    const drawn = cells.map(
-      ({ mark, y, height }) =>
-        `${height} ${y < middle ? 'in' : 'below'} ${mark.style.replace('faded', 'wasted')}`,
+  // A miner's colour is that of its disc. Dots have none of their own.
+  const hueOf = (/** @type {number} */ miner) => {
+    const own = pictures.stage.find(
+      ({ data, style }) => data.node === miner && style.includes('.'),
     );
-    const alternatives = publicEnds(lottery, tick).map((end) =>
-      [...end.chain.map((block) => ({ block, kind: 'in' })), ...blocksBeside(run, tick, end)]
-        .filter(({ block }) => block.height >= cells[0].height)
-        .sort((a, b) => a.block.height - b.block.height)
-        .map(({ block, kind }) => {
-          const owner = lottery.isOfAttacker(block) ? '-attacker' : `.${hueOf(block.miner)}`;
-          const style = { stale: `wasted${owner}`, secret: 'strip-secret' }[String(kind)];
-          return `${block.height} ${kind === 'in' ? kind : 'below'} ${style ?? `strip${owner}`}`;
-        }),
-    );
-    expect(drawn, alternatives.find((one) => isDeepStrictEqual(one, drawn)) ?? alternatives[0]);
-  },
-);
+    if (run.nodes.length > 8 || run.faultyAtStart.length > 0) return 'g';
+    // A miner that has turned attacker has a red disc, but its earlier blocks keep their colour.
+    return own ? colourOf(own) : 'gdechfba'[miner];
+  };
+  // The public chain is directly below the title.
+  const title = marks.find(({ style }) => style === 'strip-title');
+  const middle = Number(title?.y) + 10;
+  const drawn = cells.map(
+    ({ mark, y, height }) =>
+      `${height} ${y < middle ? 'in' : 'below'} ${mark.style.replace('faded', 'wasted')}`,
+  );
+  const alternatives = publicEnds(lottery, tick).map((end) =>
+    [...end.chain.map((block) => ({ block, kind: 'in' })), ...blocksBeside(run, tick, end)]
+      .filter(({ block }) => block.height >= cells[0].height)
+      .sort((a, b) => a.block.height - b.block.height)
+      .map(({ block, kind }) => {
+        const owner = lottery.isOfAttacker(block) ? '-attacker' : `.${hueOf(block.miner)}`;
+        const style = { stale: `wasted${owner}`, secret: 'strip-secret' }[String(kind)];
+        return `${block.height} ${kind === 'in' ? kind : 'below'} ${style ?? `strip${owner}`}`;
+      }),
+  );
+  expect(drawn, alternatives.find((one) => isDeepStrictEqual(one, drawn)) ?? alternatives[0]);
+});
 
 const bars = fact('a bar is as long as its label says', ({ pictures }, _, expect) => {
   const marks = pictures.stage.filter(({ data }) => data.summary === 'bars');
@@ -134,7 +126,7 @@ export const oracles = [
     ({ lottery, tick }, count) => lottery.longest(tick)[0].height === count,
   ),
   // The strip's oracle counts its heights from this one.
-  ...labels('Only the newest blocks, from height {number}', 'in the tree'),
+  ...labels('Only the newest blocks, from height {number}'),
   claim(
     'Stale blocks: {number}[ by honest miners, {number} by attackers|]',
     ({ run, lottery, tick }, count, attackers) =>

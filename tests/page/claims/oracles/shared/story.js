@@ -161,7 +161,7 @@ export const oracles = [
     (context, count, one, several) => isTitle(context, count, one ? 1 : several),
   ),
   sentence(
-    'There [is|are] {number} [general|node|miner][s|].',
+    'There [is|are] {number} [general|node][s|].',
     ({ run }, count) => count === run.nodes.length,
   ),
   sentence('{nodes} [is|are] faulty.', ({ run }, nodes) => areNodes(nodes, run.faultyAtStart)),
