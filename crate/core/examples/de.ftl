@@ -58,8 +58,7 @@ example-lottery-rounds = Wie viele Blöcke, bis alle einig sind?
     .text = Ein Client sendet zwei Versionen einer Zahlung an 25 Miner. Wie viele Blöcke dauert es,
         bis alle dieselbe behalten?
 example-double-spend = Double Spend: Der Händler verliert
-    .text = Ein Angreifer bezahlt einen Händler, der nach zwei Blöcken liefert. Dann veröffentlicht der Angreifer eine
-        längere Kette ohne die Zahlung. Der Händler bekommt kein Geld.
+    .text = Ein Angreifer bezahlt einen Händler und holt sich die Zahlung dann zurück.
 example-majority-same = Mehrheit aller Knoten
     .text = Jeder Knoten sagt allen anderen einmal seinen Wert. Unter den ehrlichen Knoten ist D am
         häufigsten. Aber fünf fehlerhafte Knoten sagen B, und alle entscheiden sich für B.

@@ -56,8 +56,7 @@ example-lottery-rounds = How many blocks until all agree?
     .text = A client sends two versions of one payment to 25 miners. How many blocks does it take
         until all keep the same one?
 example-double-spend = Double spend: the merchant loses
-    .text = An attacker pays a merchant, who ships the goods after two blocks. Then the attacker publishes a longer
-        chain without the payment. The merchant gets no money.
+    .text = An attacker pays a merchant, and then takes the payment back.
 example-majority-same = Majority of all nodes
     .text = Every node tells all others its value, once. D is the most common value of the honest
         nodes. But five faulty nodes say B, so all decide B.
