@@ -64,7 +64,7 @@ const ANSWERS = {
   'a stale block': ({ style }) => style.includes('stale'),
   'the rule for forks': ({ text = '' }) => /longest/.test(text),
   'the choice of a miner': ({ data }) => 'builds' in data || 'tip' in data,
-  'the fate of a payment': ({ text = '' }) => /merchant (ships|loses|has)|reversed/i.test(text),
+  'the fate of a payment': ({ text = '' }) => /Waiting|Shipped|Closed|No sale/i.test(text),
 };
 
 /** Stores with random runs of the three algorithms, at random moments, some with a selected node. */
