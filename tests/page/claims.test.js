@@ -34,9 +34,9 @@ const RARE = 15;
 const UNCROWDED_MAX = { om: 7, sm: 7, neighbours: 25, lottery: 8 };
 /** The stage with its legend, on a laptop and on two phones. */
 const STAGES = [
-  { width: 874, height: 532 },
-  { width: 390, height: 544 },
-  { width: 390, height: 620 },
+  { width: 832, height: 390 },
+  { width: 390, height: 311 },
+  { width: 390, height: 490 },
 ];
 
 /**

@@ -9,12 +9,12 @@ import { UNSENT } from './support/pictures.js';
 import { troublesOf } from './support/placed.js';
 import { storeAt, stagePicture } from './support/store.js';
 
-/** The stage with its legend on screens of 1440 x 900, 1366 x 768, 390 x 844, 740 x 330 and
+/** The stage with its legend on screens of 1440 x 900, 1280 x 600, 390 x 664, 740 x 330 and
  * 320 x 568 px, in frames of 720 x 480 and 360 x 480 px, and in a lesson on 360 x 640 px. */
 const SIZES = [
   [922, 664],
-  [874, 532],
-  [390, 544],
+  [832, 390],
+  [390, 311],
   [410, 267],
   [320, 268],
   [720, 385],

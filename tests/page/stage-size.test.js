@@ -13,9 +13,9 @@ import { load } from './support/store.js';
 /** The stage without its legend, by window. */
 const STAGES = {
   '1440x900': { width: 922, height: 624 },
-  '1366x768': { width: 874, height: 492 },
+  '1280x600': { width: 832, height: 350 },
   '1024x768': { width: 655, height: 502 },
-  '390x844': { width: 390, height: 504 },
+  '390x664': { width: 390, height: 271 },
   '740x330': { width: 410, height: 227 },
   'a frame of 720x480': { width: 720, height: 345 },
   'a frame of 360x480': { width: 360, height: 327 },
@@ -53,6 +53,6 @@ test('in a narrow frame Raft still shows roles, terms and logs', () => {
 test('a node with a long name has a label', () => {
   for (const algorithm of ['gossip', 'neighbours', 'raft', 'lottery']) {
     const run = load(`v=2&alg=${algorithm}&n=4&names=Frankfurt%20am%20Main,Ulm,Hof,Bonn`);
-    assert.match(draw(sceneAt(run), STAGES['1366x768']).text, /Fra[^<]*ain/, algorithm);
+    assert.match(draw(sceneAt(run), STAGES['1280x600']).text, /Fra[^<]*ain/, algorithm);
   }
 });

@@ -5,7 +5,15 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { defineView, switchView } from '../ui/view.js';
-import { activeView, algorithmDiagram, firstView, TABS, titleKey, VIEWS, viewTitle } from '../views/index.js';
+import {
+  activeView,
+  algorithmDiagram,
+  firstView,
+  TABS,
+  titleKey,
+  VIEWS,
+  viewTitle,
+} from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { View } from '../store/algorithm-ui.js' */

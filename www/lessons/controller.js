@@ -102,7 +102,7 @@ function isStepRunReady({ lesson, phase, isOpening }) {
  * revealed does not count, so that the question can be asked again.
  * @param {State} state
  */
-export const hasUserResponded = ({ lesson, opened }) =>
+const hasUserResponded = ({ lesson, opened }) =>
   lesson?.guess !== null || Object.keys(lesson.settings).length > 0 || opened?.from === 'faults';
 
 /**

@@ -14,7 +14,6 @@ import { nextActionTick, stepShowsPart } from '../store/lesson-state.js';
 import { lessonButtons } from '../ui/fault-menus.js';
 import { defineView, withSubmittedValue, withInputValue } from '../ui/view.js';
 import { splitAtMissingLine, isCorrectAnswer, MISSING_LINE, NUMBER_PATTERN } from './tasks.js';
-import { hasUserResponded } from './controller.js';
 import { createLieButtons } from './lies.js';
 import { answerButton, taskFeedback } from './templates.js';
 import { parseAmount, decodeValue } from '../trace/scenario.js';
@@ -380,8 +379,7 @@ export const mount = defineView(({ el, store }, control) => {
     const tools = [hasButtons ? actions : nothing, program];
     const failure = store.run()?.report.output?.error;
     const problem = lesson.problem || (failure ? errorText(failure.error) : '');
-    const isLoading = ['starting', 'running'].includes(state.phase) && !hasUserResponded(state);
-    return html`<div class="lesson-inner" ?data-loading=${isLoading}>
+    return html`<div class="lesson-inner">
       ${lessonHeader(lesson, text.title, text.steps.length, control)}
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
       <div class="lesson-text">${renderMarkdown(body)}</div>
@@ -411,16 +409,11 @@ export const mount = defineView(({ el, store }, control) => {
         document.getElementById('lesson-heading')?.focus();
       }
       shownStep = step;
-      if (lesson?.runSets.length) {
-        if (lesson === before?.lesson) return;
-        // Scroll only if the panel has its own scroll bar. Scrolling the whole page, as on a small
-        // screen, would move the explanation behind the stage.
-        if (el.scrollHeight > el.clientHeight)
-          el.querySelector('.lesson-runs')?.scrollIntoView({ block: 'nearest' });
-      }
-      // The link that ends the run must be in view, or a paused run would seem to be stuck.
+      if (lesson?.runSets.length && lesson === before?.lesson) return;
+      // The link that ends the run must be in view, or a paused run would seem to be stuck. Scroll
+      // only if the panel has its own scroll bar, because scrolling the page would move the stage.
       if (el.scrollHeight > el.clientHeight)
-        el.querySelector('.lesson-row')?.scrollIntoView({ block: 'nearest' });
+        el.querySelector('.lesson-row, .lesson-runs')?.scrollIntoView({ block: 'nearest' });
       // Scroll to the outcome when the step is done, or after a typed line of code or a move,
       // whose feedback is below the program or the buttons.
       if (lesson?.phase !== 'done' && !el.querySelector('.missing-line, .winners')) return;

@@ -79,7 +79,7 @@ const STAGE_SIZES = [
   { width: 1060, height: 640 },
   { width: 1060, height: 640 },
   { width: 720, height: 330 },
-  { width: 390, height: 420 },
+  { width: 390, height: 311 },
 ];
 const PANEL = { width: 700, height: 720 };
 const NO_PICTURES = { pictures: {}, tables: {}, figure: [], toggles: [], summary: {}, nodes: [] };

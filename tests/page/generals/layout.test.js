@@ -14,9 +14,9 @@ import { storeAt } from '../support/store.js';
 /** @import { CampFrame } from '../../../www/algorithms/generals/stage/renderer.js' */
 
 const SIZES = [
-  { width: 874, height: 490 },
+  { width: 832, height: 350 },
   { width: 1120, height: 440 },
-  { width: 390, height: 450 },
+  { width: 390, height: 271 },
   { width: 820, height: 325 },
 ];
 

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { splitList, parseParams } from '../../../www/trace/scenario.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
+import { currentHeadline } from '../../../www/views/story/headline.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { lessonNames, lessonOf } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
@@ -45,9 +46,14 @@ async function secondsOf({ store, control, act, watch }, { question, goal, trial
 
 for (const language of Object.keys(LANGUAGES)) {
   for (const name of sampleOf(lessonNames(language), { quick: 14 })) {
-    test(`${language}/${name}: each step is over within ${SECONDS_MAX} seconds`, async (context) => {
+    test(`${language}/${name}: each step is over within ${SECONDS_MAX} seconds, and names no lieutenant`, async (context) => {
       const lesson = lessonOf(name, language);
       const page = lessonPage({ load: () => lesson });
+      const headlines = new Set();
+      page.store.subscribe((state) => {
+        const { failure, text } = currentHeadline(state, page.store.run());
+        headlines.add(failure || text);
+      });
       const seconds = [];
       for (const [index, step] of lesson.steps.entries()) {
         await page.control.open(name, index);
@@ -55,6 +61,11 @@ for (const language of Object.keys(LANGUAGES)) {
       }
       context.diagnostic(`seconds: ${seconds.join(', ')}`);
       assert.ok(Math.max(...seconds) <= SECONDS_MAX, seconds.join(', '));
+      // No lesson explains this word.
+      assert.deepEqual(
+        [...headlines].filter((text) => /lieutenant/.test(text)),
+        [],
+      );
     });
   }
 }

@@ -21,8 +21,8 @@ const RING = 'v=2&alg=neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b';
 const GROUPS = 'v=2&alg=neighbours&n=6&edges=0-1,0-2,1-2,2-3,3-4,3-5,4-5&inputs=a,a,a,b,b,b';
 /** The stage on a laptop and on a phone. */
 const SIZES = [
-  { width: 874, height: 490 },
-  { width: 390, height: 420 },
+  { width: 832, height: 350 },
+  { width: 390, height: 271 },
 ];
 
 /** @param {Parameters<typeof draw>} args */
@@ -199,11 +199,10 @@ test('the table is on the stage up to 12 nodes, if it leaves the edges enough ro
     return marksOn(scene, size).some(({ text }) => text === 'start');
   };
   const [laptop, phone] = SIZES;
-  const low = { ...phone, height: 260 };
   assert.ok(hasTable('neighbours&n=12', laptop));
   assert.ok(!hasTable('neighbours&n=13', laptop));
   assert.ok(hasTable('neighbours&n=25', laptop, false), 'an exam question needs its empty rows');
-  assert.ok(hasTable('neighbours&n=9', phone));
-  assert.ok(!hasTable('neighbours&n=9', low));
-  assert.ok(hasTable('ben-or&n=5', low), 'only the table shows the coins');
+  assert.ok(hasTable('neighbours&n=9', { ...phone, height: 420 }));
+  assert.ok(!hasTable('neighbours&n=9', phone));
+  assert.ok(hasTable('ben-or&n=5', phone), 'only the table shows the coins');
 });

@@ -53,11 +53,11 @@ const scenario = (n = 3) =>
   `&schedule=isolate-2-at-550ms,request-0-at-600ms('x'),heal-at-700ms,crash-1-at-710ms`;
 const RUN = load(scenario());
 const at = (/** @type {number} */ tick, run = RUN) => sceneAt(run, { now: tick });
-/** What the page leaves for the stage at 1440 x 900, 720 x 600 and 390 x 844 px, after a change. */
+/** What the page leaves for the stage at 1440 x 900, 720 x 600 and 390 x 664 px, after a change. */
 const SIZES = [
   { width: 920, height: 570 },
   { width: 720, height: 218 },
-  { width: 390, height: 350 },
+  { width: 390, height: 271 },
 ];
 
 test('a card shows the role, the timer and the log at the playhead', () => {

@@ -7,11 +7,11 @@ import { clickStage } from '../../../www/views/stage/pointer.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
 import { allowedGestures, targetsOf } from '../../../www/views/stage/targets.js';
 
-/** The stage without its legend, on screens of 1366 x 768 and 390 x 844 px. */
+/** The stage without its legend, on screens of 1280 x 600 and 390 x 664 px. */
 export const STAGE_SIZES = {
-  laptop: { width: 874, height: 486 },
-  phone: { width: 390, height: 420 },
-  lessonOnPhone: { width: 390, height: 304 },
+  laptop: { width: 832, height: 350 },
+  phone: { width: 390, height: 271 },
+  lessonOnPhone: { width: 390, height: 270 },
 };
 
 /** @param {Pick<import('./commands.js').Page, 'store' | 'editRun'>} page */

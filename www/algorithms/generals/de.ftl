@@ -270,7 +270,6 @@ stage-branch = Fahnen: Befehle von { $node } im OM({ $m })
     .commander = Befehlshaber von OM({ $m })
     .headline = Das Bild zeigt einen Ast: ein OM({ $m }) mit { $node } als Befehlshaber.
 stage-conflict = ungleiche Befehle
-    .short = { stage-conflict-or-lie.short }
 stage-conflict-or-lie = eine Lüge oder ungleiche Befehle
     .short = Verrat
 stage-conflict-or-false = eine Lüge, ungleiche Befehle oder geändert
@@ -360,10 +359,10 @@ generals-story-decided = Die loyalen Generäle haben sich entschieden: { $counts
 om-story-decided = Die loyalen Leutnants haben sich entschieden: { $counts }.
 story-computed = Eine Rechnung zeigt das Ende: { $a } × { $attack }, { $r } × { $retreat }.
 om-story-generals =
-    Der Befehlshaber hat einen Befehl für seine Leutnants: Entscheiden die loyalen gleich?
+    Der Befehlshaber hat einen Befehl: Entscheiden die loyalen Generäle gleich?
 om-story-wrong =
-    .agreement = Zwei loyale Leutnants entschieden sich verschieden.
-    .validity = Ein loyaler Leutnant entschied sich gegen den Befehl des loyalen Befehlshabers.
+    .agreement = Zwei loyale Generäle entschieden sich verschieden.
+    .validity = Ein loyaler General entschied sich gegen den Befehl des loyalen Befehlshabers.
 story-generals = Entscheiden die loyalen Generäle am Ende gleich?
     .status =
         { $count } von { $all } loyalen Leutnants { $count ->
@@ -379,14 +378,14 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
     .nobody = Kein Leutnant ist loyal und in Betrieb geblieben.
     .agreed =
         { $commander ->
-            [obeyed] Die loyalen Leutnants entscheiden sich für { $value }, wie der Befehlshaber wollte.
+            [obeyed] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber wollte.
             [disobeyed] Die loyalen Leutnants entscheiden sich für { $value }.
                 Die Übereinstimmung betrifft nur die Leutnants.
-            [traitor] Die loyalen Leutnants entscheiden sich für { $value }. Der Befehlshaber war ein
+            [traitor] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber war ein
                 Verräter.
-            [turned] Die loyalen Leutnants entscheiden sich für { $value }. Der Befehlshaber wurde im
+            [turned] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber wurde im
                 Lauf zum Verräter.
-            [crashed] Die loyalen Leutnants entscheiden sich für { $value }. Der Befehlshaber ist
+            [crashed] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber ist
                 ausgefallen.
            *[none] Die loyalen Generäle entscheiden sich für { $value }.
         }
@@ -450,7 +449,7 @@ sm-story-order = Der Befehlshaber signierte den Befehl { $value } und schickte i
     .split = Der Befehlshaber signierte zwei verschiedene Befehle.
 sm-story-relay =
     { $round ->
-        [2] Runde 2: Leutnants mit einem neuen Befehl signieren ihn und geben ihn weiter.
+        [2] Runde 2: Generäle mit einem neuen Befehl signieren ihn und geben ihn weiter.
        *[other] Runde { $round } beginnt.
     }
 story-signed =

@@ -269,7 +269,6 @@ stage-branch = Flags: the orders of { $node } in its OM({ $m })
     .commander = commander of OM({ $m })
     .headline = The picture shows one branch: an OM({ $m }) with { $node } as its commander.
 stage-conflict = two different orders
-    .short = { stage-conflict-or-lie.short }
 stage-conflict-or-lie = a lie, or two different orders
     .short = treason
 stage-conflict-or-false = a lie, two different orders, or changed
@@ -365,10 +364,10 @@ generals-story-decided = The loyal generals have decided: { $counts }.
 om-story-decided = The loyal lieutenants have decided: { $counts }.
 story-computed = A calculation shows the end: { $a } × { $attack }, { $r } × { $retreat }.
 om-story-generals =
-    The commander has an order for its lieutenants: will the loyal ones decide the same?
+    The commander has an order: will the loyal generals decide the same?
 om-story-wrong =
-    .agreement = Two loyal lieutenants decided differently.
-    .validity = A loyal lieutenant decided against the loyal commander’s order.
+    .agreement = Two loyal generals decided differently.
+    .validity = A loyal general decided against the loyal commander’s order.
 story-generals = Watch whether the loyal generals decide the same.
     .status =
         { $count } of { $all } loyal { $all ->
@@ -387,12 +386,12 @@ story-generals = Watch whether the loyal generals decide the same.
     .nobody = No lieutenant stayed loyal and running.
     .agreed =
         { $commander ->
-            [obeyed] The loyal lieutenants decide to { $value }, as the commander wanted.
+            [obeyed] The loyal generals decide to { $value }, as the commander wanted.
             [disobeyed] The loyal lieutenants decide to { $value }.
                 Agreement concerns only the lieutenants.
-            [traitor] The loyal lieutenants decide to { $value }. The commander was a traitor.
-            [turned] The loyal lieutenants decide to { $value }. The commander became a traitor during the run.
-            [crashed] The loyal lieutenants decide to { $value }. The commander has crashed.
+            [traitor] The loyal generals decide to { $value }. The commander was a traitor.
+            [turned] The loyal generals decide to { $value }. The commander became a traitor during the run.
+            [crashed] The loyal generals decide to { $value }. The commander has crashed.
            *[none] The loyal generals decide to { $value }.
         }
 story-order = The commander ordered { $nodes } to { $value }.
@@ -453,7 +452,7 @@ sm-story-order = The commander signed { $value } and sent it to { $nodes }.
     .split = The commander signed two different orders.
 sm-story-relay =
     { $round ->
-        [2] Round 2: lieutenants with a new order sign it and pass it on.
+        [2] Round 2: generals with a new order sign it and pass it on.
        *[other] Round { $round } begins.
     }
 story-signed =

@@ -50,10 +50,6 @@ export const labelWidth = (roundCount) => (roundCount < 100 ? 70 : 96);
  */
 const COLUMN_WIDTH = { min: 20, max: 56 };
 const LATER_OPACITY = 0.25;
-/** The minimum stage height, in px, for placing the table below the network. */
-const TABLE_BELOW_HEIGHT_MIN = 330;
-/** The minimum stage width, in px, for placing the table beside the network. */
-const TABLE_BESIDE_WIDTH_MIN = 420;
 /** The minimum stage height, in px, for rows of full height. */
 const HIGH_ROWS_HEIGHT_MIN = 480;
 /** Cells up to this width, in px, get a smaller gap. */
@@ -72,7 +68,7 @@ export const marksSkippedNodes = ({ trace: { header } }) =>
   header.settings.update === 'random' && header.has_messages;
 
 /**
- * Lays out the table on the stage: under the network, or beside it if the stage is flat.
+ * Lays out the table on the stage, under the network.
  * `networkArea` is the size that remains for the network.
  * @param {Scene} scene
  * @param {Size} size
@@ -82,29 +78,20 @@ export function layOutTable(scene, { width, height }) {
   const { n } = scene.trace.header;
   const { roundCount } = scene.index.votes;
   const label = labelWidth(roundCount);
-  // Assume the narrow row labels of a short run here. Otherwise the table could jump from beside
-  // the network to below it when an added fault changes the number of rounds.
-  const margins = labelWidth(0) + 20;
-  const isBeside = height < TABLE_BELOW_HEIGHT_MIN && width >= TABLE_BESIDE_WIDTH_MIN;
-  const tableWidth = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
   const hasCounts =
-    hasLocalRounds(scene) && tableWidth - labelWidth(0) - COUNTS_WIDTH >= COLUMN_WIDTH.min * n;
-  const freeWidth = tableWidth - label - (hasCounts ? COUNTS_WIDTH : 14);
+    hasLocalRounds(scene) && width - labelWidth(0) - COUNTS_WIDTH >= COLUMN_WIDTH.min * n;
+  const freeWidth = width - label - (hasCounts ? COUNTS_WIDTH : 14);
   const cell = {
     width: clamp(freeWidth / n, 2, COLUMN_WIDTH.max),
     height: height >= HIGH_ROWS_HEIGHT_MIN ? 22 : 18,
   };
   const note = NOTE_LINE_HEIGHT * (hasLocalRounds(scene) ? 2 : 1) + 2;
-  const fittingRows =
-    Math.floor(((isBeside ? height - 36 : 0.27 * height) - note) / cell.height) - 1;
+  const fittingRows = Math.floor((0.27 * height - note) / cell.height) - 1;
   const rows = clamp(fittingRows, 3, 7);
   const tableHeight = (rows + 1) * cell.height + note;
-  const left = width - tableWidth + label + Math.max(0, freeWidth - n * cell.width - label) / 2;
-  const top = (isBeside ? (height + 20 - tableHeight) / 2 : height - tableHeight) + cell.height;
-  const networkArea = {
-    width: isBeside ? width - tableWidth : width,
-    height: isBeside ? height : height - tableHeight - 6,
-  };
+  const left = label + Math.max(0, freeWidth - n * cell.width - label) / 2;
+  const top = height - tableHeight + cell.height;
+  const networkArea = { width, height: height - tableHeight - 6 };
   return { nodes: range(n), rows, cell, left, top, hasCounts, networkArea, width };
 }
 

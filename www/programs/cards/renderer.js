@@ -120,7 +120,7 @@ function legend(frame) {
         pen.text('2 x', 0, 4, 'value-text.b'),
       ),
   ];
-  return { entries, captions: [] };
+  return { entries };
 }
 
 /**

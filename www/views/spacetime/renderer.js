@@ -211,8 +211,7 @@ function legend(frame) {
   const isDrawn = visibleMessages(stageScene(frame), window) !== null;
   return {
     entries,
-    captions: [],
-    omission: !isDrawn && noArrowsText(stageScene(frame), window),
+    omissions: [!isDrawn && noArrowsText(stageScene(frame), window)],
     isComplete: true,
   };
 }

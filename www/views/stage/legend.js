@@ -55,7 +55,7 @@ export const legendEntry = (text, draw, options) => ({ text, draw, ...options })
  * @param {Run['trace']['header']} header
  * @param {string} id
  * @param {Entry['draw']} draw
- * @param {Partial<Entry>} options
+ * @param {Partial<Entry>} [options]
  */
 export function translatedEntry(header, id, draw, options) {
   const short = hasTranslation(`${id}.short`) ? t(`${id}.short`) : undefined;
@@ -93,19 +93,17 @@ const rowWidth = (entries) =>
  * @returns {Entry[]}
  */
 export function stageLegend(frame) {
-  const { entries, captions, omission, isComplete } = frame.renderer.legend(frame);
+  const { entries, captions = [], omissions = [], isComplete } = frame.renderer.legend(frame);
   const caption = (/** @type {string | false | undefined} */ text) => text && { text };
   const partition =
     markedGroups(frame).length > 0 &&
-    legendEntry(t('stage-group'), (pen) => drawGroupMark(pen, 1), {
-      short: t('stage-group.short'),
-    });
+    translatedEntry(frame.trace.header, 'stage-group', (pen) => drawGroupMark(pen, 1));
   const controls = targetsOf(frame).filter(({ edit }) => edit);
   const outlineText = controls.find(({ legend }) => legend)?.legend ?? t('stage-target');
   const outline = (/** @type {Pen} */ pen) => drawOutline(pen, boxAround(ORIGIN, 9, 7));
   return [
     caption(!isComplete && omissionText(frame)),
-    caption(omission),
+    ...omissions.map(caption),
     controls.length > 0 && legendEntry(outlineText, outline),
     ...faultEntries(frame, !isComplete),
     partition,

@@ -74,10 +74,10 @@ import { shownEntry } from '../story/displayed.js';
  *   route a message is (0 to 1), if that is not proportional to time
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawForeground]
- * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
- *   false)[], omission?: string | false, isComplete?: boolean}} legend returns the legend entries
- *   for symbols that only this renderer draws, by priority. `omission` is a caption about what is
- *   not drawn, and is the last to give way. If `isComplete` is true, the stage does not add its own
+ * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions?: (string |
+ *   false)[], omissions?: (string | false)[], isComplete?: boolean}} legend returns the entries
+ *   for symbols that only this renderer draws, by priority. `omissions` are captions about what is
+ *   not drawn, and the last to give way. If `isComplete` is true, the stage does not add its own
  *   captions about numerous links and messages, or its entries for lies and missing messages
  * @property {(frame: Frame<L>) => StageTarget[]} [targets] what responds to the pointer, apart from
  *   the nodes and the travelling messages, which a click selects

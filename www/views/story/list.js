@@ -21,27 +21,18 @@ export const entryText = ({ text, failure }) =>
   html`${failure ? html`<b class="wrong">${coloredText(failure)}</b>` : nothing} ${coloredText(text)}`;
 
 /**
- * The round of an entry, or else its time if that matters. Runs that are shown side by side share
- * their time, but not their rounds.
+ * The round of an entry, or else its time if the run has no common rounds. Runs
+ * that are shown side by side share their time, but not their rounds.
  * @param {Store} store
  * @param {Entry} entry
- * @param {Entry[]} earlier an entry with the same tick may already belong to the next round
  */
-function momentText(store, { tick, round }, earlier) {
+function momentText(store, { tick, round }) {
   if (round !== undefined) return t('story-moment', { round });
   const run = store.run();
-  if (run && hasOnlyRounds(run.trace.header)) return '';
-  if (
-    !run?.index.votes.hasRounds ||
-    run.ui.hasPerNodeRounds ||
-    sideBySideRuns(store.state()).length > 0
-  )
-    return timeText(tick);
-  if (isLockstep(run.trace.header)) return timeText(tick);
-  const startedRound = earlier.findLast((entry) => entry.tick === tick && entry.round)?.round ?? 0;
-  return t('story-moment', {
-    round: Math.max(startedRound, run.index.votes.roundContaining(tick)),
-  });
+  if (run && isLockstep(run.trace.header))
+    return hasOnlyRounds(run.trace.header) ? '' : timeText(tick);
+  const hasRounds = run?.index.votes.hasRounds && !run.ui.hasPerNodeRounds;
+  return hasRounds && sideBySideRuns(store.state()).length === 0 ? '' : timeText(tick);
 }
 
 /**
@@ -70,7 +61,7 @@ export function storyList(store, story, gapBefore = () => 0) {
       <button aria-current=${index === current ? 'step' : 'false'} @click=${show}>
         <b class="story-number" ?data-wrong=${failure}>${position + 1}</b>
         <span class="story-text">${entryText(entry)}</span>
-        <span class="story-time">${momentText(store, entry, story.slice(0, index))}</span></button></li>`;
+        <span class="story-time">${momentText(store, entry)}</span></button></li>`;
   }
   return html`<ol class="story" aria-label=${t('view-story')}>${listedEntries(story).map(item)}</ol>`;
 }

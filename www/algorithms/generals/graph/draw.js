@@ -21,6 +21,7 @@ import {
   falseMessageKey,
   LEGEND_HEIGHT,
   lineSymbol,
+  withLegend,
 } from '../../../views/stage/legend.js';
 import { highlightStyle } from '../../../views/stage/scene.js';
 import { isSigned } from '../orders.js';
@@ -73,7 +74,30 @@ const HIT_DISTANCE = 16;
  * @param {Graph} graph
  */
 export function drawGraph(pen, graph) {
-  const { panels, size, headingHeight, isMatrix } = graph.layout;
+  const { size } = graph.layout;
+  drawPanels(pen, graph);
+  const legend = { width: size.width - 2 * MARGIN, height: LEGEND_HEIGHT };
+  pen.group({ x: MARGIN, y: size.height - LEGEND_HEIGHT }, () =>
+    drawLegend(pen, legendEntries(graph), legend),
+  );
+}
+
+/**
+ * The execution graph with its whole legend, for a figure.
+ * @param {Graph} graph
+ */
+export function graphFigure(graph) {
+  const { width, height } = graph.layout.size;
+  const size = { width, height: height - LEGEND_HEIGHT };
+  return withLegend({ size, draw: (pen) => drawPanels(pen, graph) }, legendEntries(graph));
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Graph} graph
+ */
+function drawPanels(pen, graph) {
+  const { panels, headingHeight, isMatrix } = graph.layout;
   // No round is highlighted once the run has ended, so that the table of results stands out.
   const { header } = graph.trace;
   const current = graph.now < header.ticks && lockstepRound(header, graph.now)?.round;
@@ -98,10 +122,6 @@ export function drawGraph(pen, graph) {
       (isMatrix ? drawMatrix : drawRing)(pen, graph, round);
     });
   }
-  const legend = { width: size.width - 2 * MARGIN, height: LEGEND_HEIGHT };
-  pen.group({ x: MARGIN, y: size.height - LEGEND_HEIGHT }, () =>
-    drawLegend(pen, legendEntries(graph), legend),
-  );
 }
 
 /**
@@ -356,8 +376,8 @@ function legendEntries(graph) {
     ...Array.from(new Set(columns.map(({ isEqual }) => isEqual)), (isEqual) =>
       symbol(equalityText(isEqual), (pen) => drawEquality(pen, isEqual)),
     ),
-    { text: tFor(header, 'graph-commander.legend'), optional: true },
-    hasVotes(run) && { text: t('graph-column.legend'), optional: true },
+    { text: tFor(header, 'graph-commander.legend') },
+    hasVotes(run) && { text: t('graph-column.legend') },
   ].flatMap((one) => one || []);
 }
 

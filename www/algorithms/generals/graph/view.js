@@ -18,7 +18,7 @@ import {
 import { buildScene } from '../../../views/stage/scene.js';
 import { falsehoodText, isSigned } from '../orders.js';
 import { chainText, shownFate } from '../signatures.js';
-import { bundleAt, drawGraph } from './draw.js';
+import { bundleAt, drawGraph, graphFigure } from './draw.js';
 import { layOutGraph } from './layout.js';
 import {
   selectedBundle,
@@ -62,7 +62,7 @@ function currentGraph(store, { width, height }) {
  */
 export function picture(store, graphSpace) {
   const graph = currentGraph(store, graphSpace);
-  return graph && graphPicture(graph);
+  return graph && { size: graph.layout.size, draw: (pen) => drawGraph(pen, graph) };
 }
 
 /**
@@ -71,13 +71,7 @@ export function picture(store, graphSpace) {
  * @returns {Picture}
  */
 export const figure = (scene) =>
-  graphPicture({ ...scene, layout: layOutGraph(scene.run, FIGURE_SIZE) });
-
-/**
- * @param {import('./draw.js').Graph} graph
- * @returns {Picture}
- */
-const graphPicture = (graph) => ({ size: graph.layout.size, draw: (pen) => drawGraph(pen, graph) });
+  graphFigure({ ...scene, layout: layOutGraph(scene.run, FIGURE_SIZE) });
 
 /**
  * Renders one message, with its relay path and its value, for the list below the diagram of rounds.

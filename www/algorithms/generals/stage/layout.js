@@ -85,7 +85,9 @@ export function arrangeCamps(n, { width, height }, hasSets = false) {
   const campBases = spreadOnRing(n, ring);
   const gap = n > 1 ? distanceBetween(campBases[1], campBases[0]) : Infinity;
   const campHeight = CAMP_DIMENSIONS.heightAbove * scale + setBaseline(scale);
-  const hasRoom = hasSets && gap > Math.hypot(campHeight, 2 * ORDER_SET_SIZE.letters);
+  // From five camps on, arrows also end beside the sets.
+  const setWidth = (n < 5 ? 2 : 3) * ORDER_SET_SIZE.letters;
+  const hasRoom = hasSets && gap > Math.hypot(campHeight, setWidth);
   const hasWords = Math.min(gap / 3, ring.x - ring.rx) > ORDER_SET_SIZE.words && scale > 0.7;
   const setForm = hasRoom && (hasWords ? 'words' : 'letters');
   const nodes = campBases.map((at, id) => campAt(at, id, n, { ring, scale, setForm }));
@@ -143,7 +145,7 @@ const tallyAmongFour = (id, scale) =>
  */
 function withRoomForFlags({ x, y, width, height }, riderScale) {
   const flag = 26 - 14 * riderScale;
-  return { x: x - flag, y, width: width + flag, height: height + 20 * riderScale };
+  return { x: x - flag, y, width: width + flag, height: height + 21 * riderScale };
 }
 
 /**
@@ -221,7 +223,7 @@ function routeOffset(from, to, n, scale) {
   const isAdjacent = steps === 1 || steps === n - 1;
   // Among seven or eight, the commander's riders to its neighbours have room only further out. On a
   // very small map, they would cover its name there.
-  if (from === 0 && isAdjacent && [7, 8].includes(n) && scale >= 0.55) return outwards * 31;
+  if (from === 0 && isAdjacent && [7, 8].includes(n) && scale >= 0.49) return outwards * 31;
   const hasOncoming = from > 0 && outwards !== 0;
   return outwards * (isAdjacent && n < 8 ? 18 : 7) + (hasOncoming ? 10 : 0);
 }

@@ -113,7 +113,6 @@ function legend(frame) {
       hasControlMessages(trace) &&
         legendEntry(t('stage-request'), (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint')),
     ],
-    captions: [],
-    omission: isComplete && t('stage-complete'),
+    omissions: [isComplete && t('stage-complete')],
   };
 }

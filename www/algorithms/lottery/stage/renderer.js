@@ -131,10 +131,10 @@ function legend(frame) {
   const { links, areHidden } = minerLinks(frame);
   return {
     entries,
-    captions: [
+    captions: [t('blocks-legend')],
+    omissions: [
       nodesOnly && t('blocks-legend.hidden'),
       form && areHidden && t('stage-hidden.links', { links: links.length }),
-      t('blocks-legend'),
     ],
     isComplete: true,
   };

@@ -17,7 +17,7 @@ import { runningHonestNodes, valueName } from '../../../trace/votes.js';
 import { nodeLabel } from '../../../ui/names.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
-import { legendEntry, lineSymbol } from '../../../views/stage/legend.js';
+import { legendEntry, lineSymbol, translatedEntry } from '../../../views/stage/legend.js';
 import { drawLinks, linkPath } from '../../../views/stage/links.js';
 import { drawDots } from '../../../views/stage/messages.js';
 import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
@@ -108,10 +108,8 @@ export const neighbourRenderer = {
     if (bubble) drawBubble(pen, frame, bubble);
   },
   legend(frame) {
-    const mixed = legendEntry(
-      t('votes-said'),
-      (pen) => drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8),
-      { short: t('votes-said.short') },
+    const mixed = translatedEntry(frame.trace.header, 'votes-said', (pen) =>
+      drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8),
     );
     const skipped =
       frame.layout.table !== null &&
@@ -148,8 +146,7 @@ function legend(frame, details = []) {
     Boolean(settings.sample) && legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
   return {
     entries: [...entries, asked, ...details, ...regionEntries(frame)],
-    captions: [],
-    omission,
+    omissions: [omission],
   };
 }
 

@@ -108,5 +108,5 @@ function legend(frame) {
     index.votes.correctNodes.some((id) => index.decisionTick(id) !== null) &&
       legendEntry(t('stage-decided'), (pen) => drawCheck(pen, 7.5, 0)),
   ];
-  return { entries, captions: [] };
+  return { entries };
 }

@@ -53,7 +53,7 @@ const story = [
     ['a', 'r'].every((value) => orderedTo(context, value).length > 0),
   ),
   sentence(
-    'Round {number}: lieutenants with a new order sign it and pass it on.',
+    'Round {number}: generals with a new order sign it and pass it on.',
     (context, round) =>
       isLabelled(context, round) &&
       context.run

@@ -95,7 +95,7 @@ const start = [
   sentence('{nodes} [is a traitor|are traitors].', ({ run }, nodes) =>
     areNodes(nodes, run.faultyAtStart),
   ),
-  ...labels('The commander has an order for its lieutenants: will the loyal ones decide the same?'),
+  ...labels('The commander has an order: will the loyal generals decide the same?'),
 ];
 
 const rounds = [
@@ -220,17 +220,17 @@ const hasSomebodyDecided = (context, value) =>
   lieutenantsOf(context.run).some((node) => hasDecided(context, node, value));
 
 const end = [
-  sentence('Two loyal lieutenants decided differently.', (context) =>
+  sentence('Two loyal generals decided differently.', (context) =>
     ['a', 'r'].every((value) => hasSomebodyDecided(context, value)),
   ),
   sentence(
-    'A loyal lieutenant decided against the loyal commander’s order.',
+    'A loyal general decided against the loyal commander’s order.',
     (context) =>
       !context.run.faultyAtStart.includes(COMMANDER) &&
       hasSomebodyDecided(context, orderOf(context.run) === 'a' ? 'r' : 'a'),
   ),
   sentence(
-    'The loyal lieutenants decide to {value}, as the commander wanted.',
+    'The loyal generals decide to {value}, as the commander wanted.',
     (context, value) =>
       allDecide(context, value) &&
       value === orderOf(context.run) &&
@@ -243,7 +243,7 @@ const end = [
       value !== orderOf(context.run) &&
       context.run.correct.includes(COMMANDER),
   ),
-  sentence('The loyal lieutenants decide to {value}.', allDecide),
+  sentence('The loyal generals decide to {value}.', allDecide),
   sentence('The commander was a traitor.', ({ run }) => run.faultyAtStart.includes(COMMANDER)),
   sentence(
     'The commander became a traitor during the run.',

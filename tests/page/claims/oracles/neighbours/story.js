@@ -128,11 +128,8 @@ const rounds = [
       return round === roundAt(run, tick) && values.length > 0 && areCounts(counts, values);
     },
   ),
-  fact('an entry of the Story has the round of the observer', ({ story, tick }, run, expect) => {
-    for (const entry of tick === run.end ? story : []) {
-      const round = roundAt(run, entry.tick);
-      expect(entry.label, round === 0 ? 'start' : `round ${round}`, entry.text);
-    }
+  fact('the Story of a vote names its rounds only in its sentences', ({ story }, _, expect) => {
+    for (const { label, text } of story) expect(label, '', text);
   }),
   fact('the headline has the round and the values of the picture', (moment, run, expect) => {
     /** @param {number} tick */

@@ -25,7 +25,7 @@ const PROPERTIES = {
  * @type {Record<string, RegExp>}
  */
 export const PLAIN_VIOLATIONS = {
-  agreement: /lieutenants decided differently/,
+  agreement: /generals decided differently/,
   validity: /decided against the loyal/,
   convergence: /still disagree|never agree/,
   no_double_spend: /merchant was cheated/,
