@@ -257,7 +257,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
   const frame = page.frameLocator('section.present iframe');
   const lesson = frame.locator('#lesson');
   for (const [heading, outcome] of [
-    ['Question', 'The right answer'],
+    ['Question', 'The answer'],
     ['Goal', 'Goal reached'],
   ]) {
     await expect(lesson.locator('h2')).toHaveText(heading);

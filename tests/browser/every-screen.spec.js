@@ -66,13 +66,16 @@ async function audit(frame, moment, required) {
 
 /**
  * @param {Step} step
- * @param {boolean} isPhone a phone shows one of three worlds
+ * @param {boolean} isPhone a phone shows one of three worlds, and a map before a tree of reports
+ * @param {'start' | 'end'} moment
  */
-function subjectOf({ show: { worlds, parts, view, follow } }, isPhone) {
+function subjectOf({ scenario, show: { worlds, parts, view, follow } }, isPhone, moment) {
   if (worlds.length === 3 && isPhone) return ['.world > canvas'];
   if (worlds.length > 0) return worlds.map((_, i) => `[data-world="${i}"]`);
   if (parts.includes('chart')) return ['.runs-figure'];
   if (view === 'blocks') return ['.block-levels'];
+  const hasTree = follow !== null && /alg=om&.*\b[mt]=2/.test(scenario);
+  if (hasTree && isPhone) return [moment === 'end' ? '#stage .inbox' : SUBJECT_BY_VIEW.stage];
   return [SUBJECT_BY_VIEW[view], ...(follow === null ? [] : ['#stage .inbox'])];
 }
 
@@ -95,14 +98,15 @@ function pressUntilDone() {
 async function auditStep(frame, step, label = '') {
   const isPhone = frame.page().viewportSize()?.width === PHONE.viewport.width;
   const { question, goal, trial, show, heading } = step;
-  const subject = subjectOf(step, isPhone);
   const hasTask = Boolean(question ?? goal ?? trial);
   const hasControl = question || trial || goal?.settings.length || show.parts.includes('winners');
   const isEnglish = await frame.evaluate(() => navigator.language !== 'de');
   if (isEnglish) await expect(frame.locator('#lesson h2')).toHaveText(heading);
   await audit(frame, `${label} 1 start`, [
     // Another view could give the answer away.
-    ...(question && show.view !== 'stage' ? [SUBJECT_BY_VIEW.stage] : subject),
+    ...(question && show.view !== 'stage'
+      ? [SUBJECT_BY_VIEW.stage]
+      : subjectOf(step, isPhone, 'start')),
     hasTask ? '.lesson-question' : '.lesson-text p',
     ...(hasControl && !goal?.against ? [CONTROLS] : []),
   ]);
@@ -111,7 +115,7 @@ async function auditStep(frame, step, label = '') {
   await frame.waitForFunction(pressUntilDone, null, { polling: 300 });
   // One can scroll through an explanation on a phone, but not with a clicker.
   const outcome = hasTask ? [isPhone ? '.outcome-head' : '.outcome'] : [];
-  await audit(frame, `${label} 2 end`, [...subject, ...outcome]);
+  await audit(frame, `${label} 2 end`, [...subjectOf(step, isPhone, 'end'), ...outcome]);
 }
 
 /**

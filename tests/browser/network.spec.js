@@ -15,5 +15,5 @@ test('a layout that is stopped goes on when the run is started again', async ({ 
   await page.goto(`./#${plantedCommunities(1000, 4000).scenario}`);
   await expect(page.locator('.narration-text')).toContainText('stopped');
   await page.getByRole('button', { name: 'Run again' }).click();
-  await expect(page.getByText('Paint with')).toBeVisible();
+  await expect(page.getByText('Drag to paint')).toBeVisible();
 });

@@ -12,7 +12,9 @@ lesson-close = Lektion schließen
 lesson-number = Eine Zahl
     .hint = Eine Zahl wie 1200 oder 0,25, ohne Einheit
     .send = Antworten
-lesson-your-guess = Dein Tipp
+lesson-your-guess = dein Tipp
+lesson-right-answer = richtig
+lesson-wrong = Nicht ganz. Die Antwort
 lesson-watch = Sieh zu, was geschieht.
 lesson-to-end = Zum Ende springen
 lesson-right = Richtig
@@ -38,7 +40,7 @@ lesson-skip = Überspringen
 lesson-next-lesson = Nächste Lektion
 lesson-own-lesson = Eine eigene Lektion
 lesson-cannot-open = Diese Lektion hat Fehler. Behebe sie und öffne sie noch einmal.
-lesson-answer-is = Die richtige Antwort
+lesson-answer-is = Die Antwort
 
 lesson-lies-list = Deine Nachrichten als Liste
 lesson-lies-count = Deine Lügen: { $lies }.
@@ -93,7 +95,7 @@ lesson-problem-marks = { $got } Antworten sind mit [x] markiert. Markiere genau 
 lesson-problem-number = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: eine Zahl wie 7 oder 0,25.
 lesson-problem-number-explanation = Eine Frage nach einer Zahl braucht eine Zeile mit --- und darunter
     die Erklärung.
-lesson-problem-answer-missing = Die richtige Antwort ist „{ $answer }“, aber zur Wahl stehen
+lesson-problem-answer-missing = Die Antwort ist „{ $answer }“, aber zur Wahl stehen
     { $choices }.
 lesson-problem-out-of-reach = Mit den Einstellungen der Liste lässt sich die Lösung { $solution }
     nicht einstellen.

@@ -95,7 +95,7 @@ function lessonHeader({ step }, title, steps, control) {
 function guessButton({ value, label }, { guess, phase, answer }, control) {
   const isChosen = value === guess;
   const isRight = phase === 'done' && value === answer;
-  const note = isRight ? t('lesson-right') : isChosen ? t('lesson-your-guess') : '';
+  const note = isRight ? t('lesson-right-answer') : isChosen ? t('lesson-your-guess') : '';
   const state = { value, isChosen, isRight, disabled: phase !== 'asking' && !isChosen };
   return answerButton(label, { ...state, note }, () => control.answer(value));
 }
@@ -146,8 +146,8 @@ function answerFeedback(question, { guess, answer }) {
     ? renderMarkdown(correctChoice.label)
     : correctNumberText(question, answer);
   const isRight = guess !== null && isCorrectAnswer(question, guess, answer);
-  const heading = html`${t(isRight ? 'lesson-right' : 'lesson-answer-is')}: ${label}`;
-  return taskFeedback(isRight, heading, explanation);
+  const verdict = isRight ? 'lesson-right' : guess === null ? 'lesson-answer-is' : 'lesson-wrong';
+  return taskFeedback(isRight, html`${t(verdict)}: ${label}`, explanation);
 }
 
 const waitingNote = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;

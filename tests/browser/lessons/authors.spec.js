@@ -143,7 +143,7 @@ test('given answers are asked and explained', async ({ page }) => {
   await page.getByRole('button', { name: 'Three are enough' }).click();
   await page.locator('[data-action=to-end]').click();
   await expect(outcome).toHaveText(
-    /The right answer: Four are enough\s*Not against a traitor\.\s*3 × 1 \+ 1 is 4\./,
+    /Not quite\. The answer: Four are enough\s*Not against a traitor\.\s*3 × 1 \+ 1 is 4\./,
   );
   await expect(page.locator('[data-right]')).toContainText('Four are enough');
   await next.click();

@@ -44,8 +44,8 @@ test('on the first visit the reader guesses, and only then sees the run and its 
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await expect(lesson.getByText('enough for a tie')).toBeHidden();
   await toEnd(page);
-  await expect(outcomeOf(page)).toContainText('The right answer: It retreats');
-  await expect(lesson.locator('[data-answer=r]')).toContainText('Correct');
+  await expect(outcomeOf(page)).toContainText('Not quite. The answer: It retreats');
+  await expect(lesson.locator('[data-answer=r]')).toContainText('right answer');
   await expect(outcomeOf(page)).toContainText('One lie is enough for a tie');
 });
 

@@ -160,7 +160,7 @@ const GENERALS = [
     butNot: (pick) => countSameVotes(army(pick, 'om', 7, 2, someOf(pick, 2, 7))),
   },
   {
-    says: ['If not, the loyal branches outvote the rest'],
+    says: ['If not, the loyal generals outvote the traitors'],
     always(pick) {
       const traitors = someOf(pick, 2, 7, 1);
       const scenario = army(pick, 'om', 7, 2, traitors);

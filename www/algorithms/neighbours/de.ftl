@@ -133,7 +133,7 @@ neighbours-tie =
     .lowest = Gleichstand: Der erste Buchstabe gewinnt.
 neighbours-too-few = Es gibt keinen Wert mit { story-enough }.
 votes-said = was ein Lügner zuletzt sagte; ≠: nicht allen dasselbe
-    .short = zuletzt gesagt (≠: gemischt)
+    .short = sagte Verschiedenes
 neighbours-node = Knoten
 neighbours-start = Anfang
 neighbours-round = Runde { $round }
@@ -175,7 +175,7 @@ neighbours-edge =
 neighbours-turn = Runde { $round }, Zug { $turn }
 neighbours-skipped = schmal: kein Zug
 neighbours-sample = wurde gefragt
-field-brush = Malen mit
+field-brush = Ziehen malt
 
 story-enough =
     { $rule ->

@@ -135,7 +135,7 @@ neighbours-tie =
     .lowest = A tie: the first letter wins.
 neighbours-too-few = No value has { story-enough }.
 votes-said = what a liar last said; ≠ if not the same to all
-    .short = last said (≠: mixed)
+    .short = sent different values
 neighbours-node = node
 neighbours-start = start
 neighbours-round = round { $round }
@@ -182,7 +182,7 @@ neighbours-edge =
 neighbours-turn = round { $round }, turn { $turn }
 neighbours-skipped = narrow: no turn
 neighbours-sample = was asked
-field-brush = Paint with
+field-brush = Drag to paint
 
 ## The story and events
 

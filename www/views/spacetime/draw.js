@@ -73,7 +73,7 @@ export function drawSpacetime(pen, scene, layout) {
   const isSent = (/** @type {number} */ id) =>
     id < scene.trace.messages.length && finalOutcome(scene.trace, id) !== 'withheld';
   const drawnIds = ids ?? focusedIds(scene, 'message').filter(isSent);
-  const notes = ids ? placeNotes(scene, layout) : { tallies: [] };
+  const notes = ids ? placeNotes(scene, layout) : { tallies: [], captions: [] };
   const tallyBoxes = notes.tallies.map(({ box }) => box);
   drawBands(pen, scene, layout);
   drawLifelines(pen, scene, layout);

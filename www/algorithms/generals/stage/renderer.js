@@ -520,8 +520,8 @@ function legend(frame) {
       branch !== null &&
         frame.now < header.ticks &&
         t('stage-branch', { m: branch.m, node: nodePhrase(header, branch.commander) }),
-      showsOrderSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
       isSigned(frame) && buildArrows(frame).length > 0 && t('stage-signature.chain'),
+      showsOrderSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
       figure !== 'disc' && bricks,
     ],
   };

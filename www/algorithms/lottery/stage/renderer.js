@@ -125,8 +125,8 @@ function legend(frame) {
       purchase?.block != null &&
       legendEntry(t('blocks-legend.confirmation'), (pen) => drawConfirmation(pen, 1)),
     hasStar && symbol('win', (pen) => drawDie(pen, 'win')),
-    hasSecret && symbol('secret', block('block-secret')),
     form === 'row' && tipGroups.length > 0 && symbol('dice', (pen) => drawDie(pen, 2)),
+    hasSecret && symbol('secret', block('block-secret')),
   ];
   const { links, areHidden } = minerLinks(frame);
   return {

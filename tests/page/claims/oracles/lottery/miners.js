@@ -180,7 +180,7 @@ const legend = [
   }),
   ...labels(
     'newest winner',
-    'a miner’s power',
+    'power',
     'miner, coloured by branch',
     '[secret|stale|confirmation]',
     'Messages are not drawn.',
