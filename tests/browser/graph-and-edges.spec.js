@@ -22,7 +22,7 @@ async function open(page, text, tick = 0) {
   const run = load(text);
   await page.goto(`./#${text}&at=${tick}us`);
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', run.report.digest);
-  const { width = 0, height = 0 } = (await stageOf(page).boundingBox()) ?? {};
+  const [width, height] = await stageOf(page).evaluate((el) => [el.clientWidth, el.clientHeight]);
   return draw(sceneAt(run, { now: tick }), { width, height });
 }
 

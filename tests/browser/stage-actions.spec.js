@@ -109,6 +109,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await page.getByLabel('Attacker', { exact: true }).selectOption('private');
       await addressHas(page, 'strategy=private');
       await addressHas(page, 'power=40,30,20,10');
+      if (name === 'touch') await reader.press(page.locator('.more-controls'));
       await reader.slide(page.getByRole('slider', { name: 'Attacker’s power' }), 2);
       await addressHas(page, 'power=21.778,16.333,10.889,51');
     });

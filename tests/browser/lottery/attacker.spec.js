@@ -31,7 +31,7 @@ test('a miner and its secret chain offer moves, which links keep and undo remove
   await expect(page.locator('.more-faults')).toBeVisible();
   await expect(page.locator('[data-fault=publish], [data-fault=timeout]')).toHaveCount(0);
 
-  const secretBlock = { x: 200, y: 250 };
+  const secretBlock = { x: 200, y: 176 };
   await canvas.click({ position: secretBlock });
   await row.getByRole('button', { name: 'Win a block' }).press('Enter');
   await expect(page.locator('#narration')).toHaveText('Miner 2 wins a block.');

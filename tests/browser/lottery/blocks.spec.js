@@ -98,7 +98,7 @@ test('a click on the stage selects a block, which the link and the figure keep',
   const choice = page.getByLabel('Around block');
   // Blocks are painted on a canvas, so click along the upper branch.
   for (let x = 40; x < 800 && (await choice.inputValue()) !== '6a'; x += 40)
-    await page.mouse.click(x, 275);
+    await page.mouse.click(x, 215);
   await expect(choice).toHaveValue('6a');
   await expect(cards(page).first()).toContainText('Block 5');
   const hash = await cards(page).first().locator('.hash').last().innerText();
