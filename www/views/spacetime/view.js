@@ -153,7 +153,7 @@ function layOutViewport(box, run, state, scale) {
  */
 function resize({ style }, { layout: { isSideways }, room: { width, height, scale }, overflow }) {
   style.inlineSize = isSideways ? `${width * scale + overflow}px` : '';
-  style.blockSize = isSideways ? '' : `${height * scale + overflow}px`;
+  style.blockSize = isSideways ? '100%' : `${height * scale + overflow}px`;
 }
 
 /**
