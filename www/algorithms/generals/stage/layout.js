@@ -222,8 +222,8 @@ function routeOffset(from, to, n, scale) {
   const outwards = Math.sign(n - 2 * steps);
   const isAdjacent = steps === 1 || steps === n - 1;
   // Among seven or eight, the commander's riders to its neighbours have room only further out. On a
-  // very small map, they would cover its name there.
-  if (from === 0 && isAdjacent && [7, 8].includes(n) && scale >= 0.49) return outwards * 31;
+  // very small map of seven, they would cover its name there.
+  if (from === 0 && isAdjacent && (n === 8 || (n === 7 && scale >= 0.55))) return outwards * 31;
   const hasOncoming = from > 0 && outwards !== 0;
   return outwards * (isAdjacent && n < 8 ? 18 : 7) + (hasOncoming ? 10 : 0);
 }

@@ -243,7 +243,7 @@ const end = [
       value !== orderOf(context.run) &&
       context.run.correct.includes(COMMANDER),
   ),
-  sentence('The loyal generals decide to {value}.', allDecide),
+  sentence('The loyal [generals|lieutenants] decide to {value}.', allDecide),
   sentence('The commander was a traitor.', ({ run }) => run.faultyAtStart.includes(COMMANDER)),
   sentence(
     'The commander became a traitor during the run.',
