@@ -24,7 +24,7 @@ story-honest =
         [true] korrekt
        *[false] ehrlich
     }
-story-inputs = Die ehrlichen Knoten begannen mit { $counts }.
+story-inputs = Die ehrlichen Knoten fingen mit { $counts } an.
 story-moment =
     { $round ->
         [0] Start

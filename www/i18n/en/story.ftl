@@ -30,7 +30,7 @@ story-honest =
         [true] correct
        *[false] honest
     }
-story-inputs = The honest nodes started with { $counts }.
+story-inputs = The honest nodes held { $counts } at first.
 story-moment =
     { $round ->
         [0] start
