@@ -1,5 +1,6 @@
 // The legend of the stage has no entry for what a run never shows. The test draws the moments of
-// random runs until it has found the style of each symbol. On the screen, its last entries give way.
+// random runs until it has found the style of each symbol.
+// Further tests check that a legend on the screen omits its last entries if they do not fit.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

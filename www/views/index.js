@@ -100,7 +100,8 @@ export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
 export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'story');
 
 /**
- * The name under which a tab or view is translated. A built-in algorithm has no code to show.
+ * The last part of the translation key for the title of a tab or view. For a built-in algorithm,
+ * the tab "Code" is called "Algorithm", because it has a description and no code.
  * @param {Pick<State, 'preview'>} state
  * @param {string} name
  */

@@ -1,6 +1,6 @@
 // Legends for pictures. The stage's legend explains only symbols that occur in the run. It also has
 // captions for anything that is too numerous to draw individually. Entries are listed by priority:
-// on the screen the last ones give way, and a figure has them all.
+// on the screen the last ones are omitted if they do not fit, and a figure has them all.
 
 import { sort, sum } from 'd3-array';
 import { drawCross, drawMask, addSlash } from '../../draw/glyphs.js';

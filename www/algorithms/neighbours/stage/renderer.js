@@ -45,7 +45,7 @@ const VOTE_DIMENSIONS = { r: 8, pitch: 24 };
 const BUBBLE_DISTANCES = [4, 10, 24];
 
 /**
- * The renderer for a vote that has too many nodes for the bubble.
+ * The renderer for a vote that has too many nodes to show the votes that one of them counts.
  * @type {typeof dotsRenderer}
  */
 export const discRenderer = {
