@@ -144,13 +144,17 @@ def _encode_gif(frames):
         sheet.paste(image, (0, i * height))
     # One of the 256 colours stays free, to mark the unchanged pixels.
     palette = sheet.quantize(255, Image.Quantize.MAXCOVERAGE)
-    # The background keeps its exact colour, because a slide around it may have the same one.
-    colours, at = palette.getpalette(), 3 * palette.getpixel((0, 0))
-    colours[at : at + 3] = sheet.getpixel((0, 0))
-    palette.putpalette(colours)
-    images = (
-        decoded(frame).quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames
-    )
+
+    def indexed(frame):
+        image = decoded(frame).quantize(palette=palette, dither=Image.Dither.NONE)
+        # The background keeps its exact colour, because a slide around it may have the same one.
+        # It is set afterwards, since Pillow's lookup is approximate and can miss an exact match.
+        colours, at = image.getpalette(), 3 * image.getpixel((0, 0))
+        colours[at : at + 3] = sheet.getpixel((0, 0))
+        image.putpalette(colours)
+        return image
+
+    images = map(indexed, frames)
     durations = [_FRAME_MS] * (len(frames) - 1) + [_END_MS]
     file = io.BytesIO()
     next(images).save(file, "GIF", save_all=True, append_images=images, duration=durations, loop=0)

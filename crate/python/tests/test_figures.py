@@ -16,6 +16,7 @@ from unittest.mock import patch
 
 import bivouac
 from bivouac._command import PAGE
+from bivouac._figure import _encode_gif
 from PIL import Image, ImageChops, ImageSequence
 from playwright.sync_api import sync_playwright
 
@@ -175,6 +176,15 @@ class Animations(InAFolder):
         # The two files have different palettes.
         self.assertLess(difference(slow[-1], fast[-1]), 40)
         self.assertGreater(difference(slow[-1], slow[0]), 100)
+
+    def test_the_background_keeps_its_colour_among_similar_ones(self):
+        for level in range(256):
+            background = (level, level, level)
+            frame, png = Image.linear_gradient("L").resize((1, 256)).convert("RGB"), io.BytesIO()
+            frame.putpixel((0, 0), background)
+            frame.save(png, "PNG")
+            gif = Image.open(io.BytesIO(_encode_gif([png.getvalue()])))
+            self.assertEqual(gif.convert("RGB").getpixel((0, 0)), background)
 
     def test_one_that_is_too_long_is_refused(self):
         with patch("bivouac._figure._SECONDS_MAX", 0.3):
