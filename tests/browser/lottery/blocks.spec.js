@@ -60,8 +60,10 @@ test('typing pauses playback, and another run has its own copy', async ({ page }
   await field.waitFor();
   const play = page.getByRole('button', { name: 'Play' });
   await play.click();
+  await expect(play).toHaveCount(0);
   await field.fill('mine');
-  expect(await play.count()).toBe(1);
+  await expect(play).toHaveCount(1);
+  // If playback had only stopped at the end of the run, another block would have taken this card.
   await expect(field).toHaveValue('mine');
   await page.getByRole('button', { name: 'Another run' }).click();
   await expect(page.locator('.blocks [role=status]')).toBeEmpty();
