@@ -43,7 +43,23 @@ const scalableLengths = {
     sheet.walkAtRules((rule) => void (rule.params = pxToRem(rule.params)));
   },
 };
-const plugins = [withoutFonts, scalableLengths];
+
+/**
+ * Repeats the tokens of a dark system for the user who chooses the dark theme. One rule of CSS
+ * cannot apply under either a media query or a selector.
+ */
+const chosenDarkTheme = {
+  postcssPlugin: 'bivouac-chosen-dark-theme',
+  /** @param {import('postcss').Root} sheet */
+  Once(sheet) {
+    sheet.walkAtRules('media', (media) => {
+      if (media.params !== 'screen and (prefers-color-scheme: dark)') return;
+      const copy = media.cloneAfter({ params: 'screen' });
+      copy.walkRules((rule) => void (rule.selector = ":root[data-theme='dark']"));
+    });
+  },
+};
+const plugins = [withoutFonts, scalableLengths, chosenDarkTheme];
 
 /**
  * The configuration shared by the site and embed.html. All paths are relative, so the page works at

@@ -29,7 +29,7 @@ export const NAMED = Object.fromEntries(
  * @param {string} svg
  */
 export function themed(svg) {
-  const dark = tokensOf(/:root\[data-theme='dark'\] \{([^}]*)\}/);
+  const dark = tokensOf(/prefers-color-scheme: dark\) \{([^}]*)\}/);
   const used = [
     ...new Set(Array.from(svg.matchAll(/var\(--([\w-]+)\)/g), ([, name]) => name)),
   ].sort();
