@@ -290,7 +290,8 @@ function trialPart({ text, choices: all, successText }, store, lesson, control) 
     const note =
       worlds &&
       html`<span class=${worlds.length > 0 ? 'lie' : ''}
-      >${t('lesson-trial.result', { count: worlds.length, worlds: worlds.join(', ') })}</span>`;
+      >${t('lesson-trial.result', { count: worlds.length, worlds: worlds.join(', ') })}</span>
+      ${fails?.map((hasFailed) => html`<i class=${hasFailed ? 'lie' : ''}>${icons.verdict[hasFailed ? 'violated' : 'held']}</i>`)}`;
     return answerButton(label, { value, isChosen: value === guess, note }, () =>
       control.attempt(choice),
     );
@@ -359,17 +360,18 @@ export const mount = defineView(({ el, store }, control) => {
   const lies = createLieButtons(store, control);
   const actions = document.createElement('div');
   const unmountActions = lessonButtons(actions, store, control.commands);
-  const footerObserver = new IntersectionObserver(
-    (entries) => el.toggleAttribute('data-more', Number(entries.at(-1)?.intersectionRatio) < 0.6),
-    { root: el, threshold: 0.6 },
-  );
+  const endMark = document.createElement('div');
+  new IntersectionObserver(
+    (entries) => el.toggleAttribute('data-more', !entries.at(-1)?.isIntersecting),
+    { root: el, rootMargin: '24px' },
+  ).observe(endMark);
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();
     if (lesson && lesson.problems.length > 0) {
       return html`<div class="lesson-inner">${lessonHeader(lesson, t('lesson-own-lesson'), 0, control)}
         <p class="lesson-text" role="alert">${t('lesson-cannot-open')}</p>
-        ${problemList(lesson.problems)}<footer></footer></div>`;
+        ${problemList(lesson.problems)}</div>${endMark}`;
     }
     if (!lesson || !text) return nothing;
     const step = text.steps[lesson.step];
@@ -386,18 +388,16 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal ? nothing : tools}
       ${question && questionPart(question, lesson, control, store)}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
-      ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
       ${trial && trialPart(trial, store, lesson, control)}
-      ${lessonFooter(lesson, text.steps.length, control, store)}</div>`;
+      <div class="lesson-end">
+        ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
+        ${lessonFooter(lesson, text.steps.length, control, store)}</div></div>${endMark}`;
   };
   return {
     reads: ['lesson', 'preview', 'phase', hasEnded, isWaiting],
     render: template,
     dispose: unmountActions,
     updated: ({ lesson }, before) => {
-      const footer = el.querySelector('footer');
-      footerObserver.disconnect();
-      if (footer) footerObserver.observe(footer);
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // When the step changes, move the focus to the new heading, but not when the lesson first
       // opens.
@@ -417,7 +417,9 @@ export const mount = defineView(({ el, store }, control) => {
       // Scroll to the outcome when the step is done, or after a typed line of code or a move,
       // whose feedback is below the program or the buttons.
       if (lesson?.phase !== 'done' && !el.querySelector('.missing-line, .winners')) return;
-      el.querySelector('.outcome')?.scrollIntoView({ block: 'nearest' });
+      // If the outcome is higher than the panel, its beginning matters most.
+      for (const part of el.querySelectorAll('.outcome, .outcome-head'))
+        part.scrollIntoView({ block: 'nearest' });
     },
   };
 });

@@ -157,6 +157,18 @@ test('on a phone, Next follows the three rules of OM(m), and does not cover them
   await expect(outcome.locator('.icon')).toHaveCount(0);
 });
 
+test('on a phone, Next is in view above a chart of runs, with the sign that there is more', async ({
+  page,
+}) => {
+  await page.setViewportSize(PHONES[0]);
+  await page.goto('./#lesson=lottery.3');
+  await page.locator('.answer').first().click();
+  await page.locator('[data-action=to-end]').click();
+  await expect(page.locator('.outcome')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('[data-action=lesson-next]')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('#lesson')).toHaveAttribute('data-more');
+});
+
 /** Answers below a table, answers below a tree, and a stepper. */
 const TASK_SAMPLE = ['three-generals.1', 'oral-messages.2', 'three-generals.4'];
 
