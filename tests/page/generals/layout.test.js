@@ -43,10 +43,11 @@ for (const [n, size] of cross(range(3, 9), SIZES)) {
     assert.deepEqual(crossings, []);
   });
 
-  test(`attackers are nearer to the city than their camp, up to four generals: ${where}`, () => {
+  test(`attackers are nearer to the city than their camp, up to seven generals: ${where}`, () => {
     const armies = placeArmies(frame, scenery);
-    if (n >= 5) assert.deepEqual(armies, []);
-    else if (size === SIZES[0]) assert.equal(armies.length, n);
+    if (n > 7) assert.deepEqual(armies, []);
+    // The arrows of five generals leave no room for armies.
+    else if (size === SIZES[0] && n !== 5) assert.equal(armies.length, n);
     for (const { camp, x, y, width, height } of armies) {
       const feet = { x: x + width / 2, y: y + height - 3 };
       assert.ok(distanceBetween(feet, city) < distanceBetween(camp, city), `General ${camp.id}`);

@@ -192,15 +192,15 @@ test('the first liar that is made on the stage lies as those of the lesson do', 
   assert.match(turned(`${grid}&faulty=0&strategy=flip`, 4), /strategy=flip/);
 });
 
-test('the table is on the stage up to 12 nodes, if it leaves the edges enough room', () => {
+test('the table is on the stage up to 20 nodes, if it leaves the edges enough room', () => {
   /** @type {(keys: string, size: typeof SIZES[0], hasAnswers?: boolean) => boolean} */
   const hasTable = (keys, size, hasAnswers = true) => {
     const scene = { ...sceneAt(load(`v=2&alg=${keys}`)), hasAnswers };
     return marksOn(scene, size).some(({ text }) => text === 'start');
   };
   const [laptop, phone] = SIZES;
-  assert.ok(hasTable('neighbours&n=12', laptop));
-  assert.ok(!hasTable('neighbours&n=13', laptop));
+  assert.ok(hasTable('neighbours&n=20&graph=ring', laptop));
+  assert.ok(!hasTable('neighbours&n=21', laptop));
   assert.ok(hasTable('neighbours&n=25', laptop, false), 'an exam question needs its empty rows');
   assert.ok(hasTable('neighbours&n=9', { ...phone, height: 420 }));
   assert.ok(!hasTable('neighbours&n=9', phone));

@@ -73,7 +73,7 @@ lottery-check-others =
        *[other] Andere Angreifer versuchen
     }
 blocks-hint =
-    .dice = Würfel drücken: neuer Block
+    .dice = Würfel drücken: Miner gewinnt
     .win = Einen Block gewinnen lassen
     .split = Das Netz hier teilen
     .heal = Das Netz wieder verbinden

@@ -71,7 +71,7 @@ lottery-check-others =
        *[other] Try other attackers
     }
 blocks-hint =
-    .dice = press dice to win a block
+    .dice = press dice: the miner wins
     .win = Let it win a block
     .split = Split the network here
     .heal = Heal the network

@@ -50,6 +50,8 @@ export const labelWidth = (roundCount) => (roundCount < 100 ? 70 : 96);
  */
 const COLUMN_WIDTH = { min: 20, max: 56 };
 const LATER_OPACITY = 0.25;
+/** The table stands beside the network if the stage is this many times as wide as it is high. */
+const BESIDE_ASPECT_MIN = 2;
 /** The minimum stage height, in px, for rows of full height. */
 const HIGH_ROWS_HEIGHT_MIN = 480;
 /** Cells up to this width, in px, get a smaller gap. */
@@ -68,7 +70,7 @@ export const marksSkippedNodes = ({ trace: { header } }) =>
   header.settings.update === 'random' && header.has_messages;
 
 /**
- * Lays out the table on the stage, under the network.
+ * Lays out the table on the stage: under the network, or beside it if the stage is flat.
  * `networkArea` is the size that remains for the network.
  * @param {Scene} scene
  * @param {Size} size
@@ -78,20 +80,22 @@ export function layOutTable(scene, { width, height }) {
   const { n } = scene.trace.header;
   const { roundCount } = scene.index.votes;
   const label = labelWidth(roundCount);
+  const isBeside = width >= BESIDE_ASPECT_MIN * height;
+  const tableWidth = isBeside ? width / 2 : width;
   const hasCounts =
-    hasLocalRounds(scene) && width - labelWidth(0) - COUNTS_WIDTH >= COLUMN_WIDTH.min * n;
-  const freeWidth = width - label - (hasCounts ? COUNTS_WIDTH : 14);
+    hasLocalRounds(scene) && tableWidth - labelWidth(0) - COUNTS_WIDTH >= COLUMN_WIDTH.min * n;
+  const freeWidth = tableWidth - label - (hasCounts ? COUNTS_WIDTH : 14);
   const cell = {
     width: clamp(freeWidth / n, 2, COLUMN_WIDTH.max),
     height: height >= HIGH_ROWS_HEIGHT_MIN ? 22 : 18,
   };
   const note = NOTE_LINE_HEIGHT * (hasLocalRounds(scene) ? 2 : 1) + 2;
-  const fittingRows = Math.floor((0.27 * height - note) / cell.height) - 1;
-  const rows = clamp(fittingRows, 3, 7);
+  const fittingRows = Math.floor(((isBeside ? 0.9 : 0.27) * height - note) / cell.height) - 1;
+  const rows = clamp(fittingRows, 3, 10);
   const tableHeight = (rows + 1) * cell.height + note;
-  const left = label + Math.max(0, freeWidth - n * cell.width - label) / 2;
-  const top = height - tableHeight + cell.height;
-  const networkArea = { width, height: height - tableHeight - 6 };
+  const left = width - tableWidth + label + Math.max(0, freeWidth - n * cell.width - label) / 2;
+  const top = (height - tableHeight) / (isBeside ? 2 : 1) + cell.height;
+  const networkArea = { width: tableWidth, height: isBeside ? height : height - tableHeight - 6 };
   return { nodes: range(n), rows, cell, left, top, hasCounts, networkArea, width };
 }
 

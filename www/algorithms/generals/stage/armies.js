@@ -16,7 +16,7 @@ import { drawSoldiers } from './glyphs.js';
 /** @typedef {Box & { camp: Camp, value: string, label: string, scale: number }} Army */
 
 /** Armies are drawn only up to this many generals, because more would crowd the picture. */
-const DRAWN_ARMIES_MAX = 4;
+const DRAWN_ARMIES_MAX = 7;
 /** The font size of an army's label, in px. */
 const LABEL_SIZE = 13;
 /** How far from its camp an army may stand, in px at scale 1, and how far off its way, in radians. */

@@ -124,6 +124,7 @@ function legend(frame) {
     frame.hasAnswers &&
       purchase?.block != null &&
       legendEntry(t('blocks-legend.confirmation'), (pen) => drawConfirmation(pen, 1)),
+    frame.hasAnswers && { text: t('blocks-legend') },
     hasStar && symbol('win', (pen) => drawDie(pen, 'win')),
     form === 'row' && tipGroups.length > 0 && symbol('dice', (pen) => drawDie(pen, 2)),
     hasSecret && symbol('secret', block('block-secret')),
@@ -131,7 +132,6 @@ function legend(frame) {
   const { links, areHidden } = minerLinks(frame);
   return {
     entries,
-    captions: [t('blocks-legend')],
     omissions: [
       nodesOnly && t('blocks-legend.hidden'),
       form && areHidden && t('stage-hidden.links', { links: links.length }),

@@ -36,7 +36,7 @@ import { drawPatches, edgeStyles, regionEntries } from './regions.js';
 /** @typedef {{node: number, turn: Turn}} Focus */
 
 /** With more nodes than this, the table is left to the tab "Diagram". */
-const TABLE_NODES_MAX = 12;
+const TABLE_NODES_MAX = 20;
 /** If the table would leave the network less room than this, in px, it is left out. */
 const NETWORK_HEIGHT_MIN = { withEdges: 200, withoutEdges: 100 };
 /** The radius of a vote on its way, and the distance between two votes in the bubble, in px. */
