@@ -9,6 +9,7 @@ lesson-course =
 lesson-step = Schritt { $step } von { $steps }
 lesson-finished = Abgeschlossen
 lesson-close = Lektion schließen
+lesson-choose = Gib eine Antwort. Dann läuft die Animation.
 lesson-number = Eine Zahl
     .hint = Eine Zahl wie 1200 oder 0,25, ohne Einheit
     .send = Antworten

@@ -9,6 +9,7 @@ lesson-course =
 lesson-step = Step { $step } of { $steps }
 lesson-finished = Finished
 lesson-close = Close the lesson
+lesson-choose = Give an answer. Then the run plays.
 lesson-number = A number
     .hint = A number such as 1200 or 0.25, without a unit
     .send = Answer

@@ -184,6 +184,7 @@ function questionPart(question, lesson, control, store) {
           )}</ul>`
         : numberField(lesson, control)
     }
+    <p class="lesson-hint quiet small">${t('lesson-choose')}</p>
     ${phase === 'playing' ? watchPart(store) : nothing}
     <div role="status">${phase === 'done' ? answerFeedback(question, lesson) : lesson.problem}</div>`;
 }
@@ -269,6 +270,16 @@ function goalPart(goal, store, lesson, control, tools) {
 }
 
 /**
+ * The mark of one world beside a choice of a trial. It repeats the choice's note at a glance.
+ * @param {boolean} hasFailed
+ * @param {number} index
+ */
+function worldMark(hasFailed, index) {
+  const verdict = hasFailed ? 'violated' : 'held';
+  return html`<b class="world-${verdict}" aria-hidden="true">${index + 1}${icons.verdict[verdict]}</b>`;
+}
+
+/**
  * Renders a lesson task in which the user tries several choices on side-by-side runs: a button for
  * each choice, which names the runs in which it fails. The latest result appears only when its
  * runs have played to the end.
@@ -291,7 +302,7 @@ function trialPart({ text, choices: all, successText }, store, lesson, control) 
       worlds &&
       html`<span class=${worlds.length > 0 ? 'lie' : ''}
       >${t('lesson-trial.result', { count: worlds.length, worlds: worlds.join(', ') })}</span>
-      ${fails?.map((hasFailed) => html`<i class=${hasFailed ? 'lie' : ''}>${icons.verdict[hasFailed ? 'violated' : 'held']}</i>`)}`;
+      ${fails?.map(worldMark)}`;
     return answerButton(label, { value, isChosen: value === guess, note }, () =>
       control.attempt(choice),
     );
@@ -389,9 +400,8 @@ export const mount = defineView(({ el, store }, control) => {
       ${question && questionPart(question, lesson, control, store)}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
       ${trial && trialPart(trial, store, lesson, control)}
-      <div class="lesson-end">
-        ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
-        ${lessonFooter(lesson, text.steps.length, control, store)}</div></div>${endMark}`;
+      ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
+      ${lessonFooter(lesson, text.steps.length, control, store)}</div>${endMark}`;
   };
   return {
     reads: ['lesson', 'preview', 'phase', hasEnded, isWaiting],

@@ -22,7 +22,7 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
     await expect(page.getByText('You have tried them all')).toBeHidden();
     await page.getByRole('button', { name }).press('Enter');
     // On a slow machine the run may have played to its end already, and then the button is gone.
-    const note = page.getByRole('button', { name }).locator('small');
+    const note = page.getByRole('button', { name }).locator('small > span');
     await expect(page.locator('[data-action=to-end]').or(note).first()).toBeVisible();
     await page.locator('#timeline [role=slider]').press('End');
     await expect(note).toHaveText(results);

@@ -79,7 +79,7 @@ blocks-hint =
     .heal = Das Netz wieder verbinden
 blocks-legend = Die längste Kette zählt.
     .win = letzter Gewinner
-    .dice = Leistung
+    .dice = mehr Leistung, mehr Würfel
     .dot = Miner, nach Zweig gefärbt
     .secret = geheim
     .merchant = zahlt an Händler
@@ -87,6 +87,7 @@ blocks-legend = Die längste Kette zählt.
     .confirmation = Bestätigung
     .stale = verwaist
     .hidden = Nachrichten sind nicht gezeichnet.
+blocks-role = Miner
 blocks-miner =
     hat { $share } der Rechenleistung{ $isMining ->
         [true] , schürft auf { $secret ->
@@ -326,7 +327,10 @@ story-switch =
     { CAPITALIZE($nodes) } { $count ->
         [one] wechselte
        *[other] wechselten
-    } { story-switch.change }
+    } { story-switch.change }{ $depth ->
+        [one] { "" }
+       *[other] { " " }Das ersetzte { $depth } Blöcke.
+    }
     .change =
         zu einer { $isLonger ->
             [true] längeren Kette: { $height } Blöcke statt { $oldHeight }

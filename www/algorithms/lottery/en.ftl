@@ -77,7 +77,7 @@ blocks-hint =
     .heal = Heal the network
 blocks-legend = The longest chain counts.
     .win = newest winner
-    .dice = power
+    .dice = more power, more dice
     .dot = miner, coloured by branch
     .secret = secret
     .merchant = pays the merchant
@@ -85,6 +85,7 @@ blocks-legend = The longest chain counts.
     .confirmation = confirmation
     .stale = stale
     .hidden = Messages are not drawn.
+blocks-role = Miner
 blocks-miner =
     has { $share } of the computing power{ $isMining ->
         [true] , mines on { $secret ->
@@ -325,7 +326,10 @@ story-fork =
     } block { $first }, so the chain forked.
 story-publication =
     { CAPITALIZE($node) } published its secret chain up to block { $name }.
-story-switch = { CAPITALIZE($nodes) } { story-switch.change }
+story-switch = { CAPITALIZE($nodes) } { story-switch.change }{ $depth ->
+        [one] { "" }
+       *[other] { " " }That replaced { $depth } blocks.
+    }
     .change =
         changed to { $isLonger ->
             [true] a longer chain: { $height } blocks instead of { $oldHeight }

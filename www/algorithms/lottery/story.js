@@ -228,7 +228,7 @@ function switchEntries(run, isWanted) {
   const violationTicks = new Set(run.report.violations.map(tickOf));
   const { reorganisations, heightOf } = chainOf(run);
   const changes = reorganisations.filter(isWanted);
-  const alike = groupBy(changes, ({ old, head }) => `${heightOf(old)} ${head}`);
+  const alike = groupBy(changes, ({ old, head, depth }) => `${heightOf(old)} ${head} ${depth}`);
   const switches = Array.from(alike.values(), (all) => {
     const reported = all.find(({ tick }) => violationTicks.has(tick)) ?? all[all.length - 1];
     const nodes = all.filter(({ tick }) => tick <= reported.tick).map(({ node }) => node);

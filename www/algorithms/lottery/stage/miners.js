@@ -24,6 +24,8 @@ import { chainOf } from '../chain.js';
 const DICE_COUNT = 10;
 /** How long a throw of the dice lasts, in real milliseconds at speed 1x. */
 const THROW_MS = 300;
+/** A panel that is this wide, in px, calls a miner without a name "Miner". */
+const ROLE_WIDTH_MIN = 130;
 
 /**
  * Draws all miners, with their panels unless they are dots. The newest winner has a star.
@@ -142,11 +144,12 @@ function drawPanel(pen, tree, node, hasWon) {
   });
 
   const size = Math.max(FONT_SIZE_MIN, Math.min(0.55 * line, panel.width / 10));
-  const parts = [scene.names[node], powerText(scene, node)].filter(Boolean);
+  const role = panel.width >= ROLE_WIDTH_MIN && t('blocks-role');
+  const parts = [scene.names[node] || role, powerText(scene, node)].filter(Boolean);
   const longTitle = parts.join(' · ');
   // If the title is too long, a custom name matters more, because the dice show the power.
   const isTooLong = scene.names[node] && estimateTextWidth(longTitle, size, 700) > panel.width;
-  const title = isTooLong ? shortenToFit(parts[0], panel.width, size, 700) : longTitle;
+  const title = isTooLong ? shortenToFit(scene.names[node], panel.width, size, 700) : longTitle;
   if (title) drawCenteredText(pen, title, lineStart(1, 0), minerStyles(tree, node).ink, size);
   if (!isMining(now, node)) return;
 

@@ -325,11 +325,11 @@ export function selfishLead(run, tick) {
   return tip(tick, miner).height > longest(tick)[0].height ? tip(tick, miner) : undefined;
 }
 
-/** How the Story and Details describe a change to another branch. The Story has only the lengths. */
+/** How the Story and Details describe a change to another branch. The Story names no blocks. */
 export const SWITCH =
   'changed to [a longer chain: {number} blocks instead of {number}|an equally long chain].' +
   '[ The branch from block {block} of {node}[ to block {block} of {node}|]' +
-  ' replaced [block {block}|{number} blocks].|]';
+  ' replaced [block {block}|{number} blocks].| That replaced {number} blocks.|]';
 
 /**
  * Whether the values of `SWITCH` describe the change from one chain to another.
@@ -345,6 +345,7 @@ export function isSwitch(old, next, said) {
     tipMiner = next.miner,
     lost = old,
     count = 1,
+    depth,
   ] = said;
   const { height } = forkOf(old, next);
   const areLengths = length
@@ -357,5 +358,5 @@ export function isSwitch(old, next, said) {
     tipMiner === next.miner &&
     lost === old &&
     count === old.height - height;
-  return areLengths && (!first || areBranches);
+  return areLengths && (!first || areBranches) && (!depth || depth === old.height - height);
 }

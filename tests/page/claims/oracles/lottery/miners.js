@@ -51,7 +51,9 @@ const miners = [
     const areEqual = new Set(honest.map((node) => share(tick, node).toFixed(6))).size === 1;
     for (const node of run.nodes) {
       const { panel } = marksOf(moment, node);
-      const said = panel.find(({ text, data }) => text && !data.builds)?.text;
+      const said = panel
+        .find(({ text, data }) => text && !data.builds)
+        ?.text?.replace(/^Miner( · )?/, '');
       const isRight =
         said === 'pool'
           ? pool(tick).indexOf(node) > 0
@@ -180,7 +182,7 @@ const legend = [
   }),
   ...labels(
     'newest winner',
-    'power',
+    'more power, more dice',
     'miner, coloured by branch',
     '[secret|stale|confirmation]',
     'Messages are not drawn.',
