@@ -1,13 +1,13 @@
 // The page header: the choice of algorithm, the buttons for lessons and for writing a program, an
 // overflow menu, and Share.
 
+import { group } from 'd3-array';
 import { html, nothing } from 'lit';
 import { algorithmTitle } from '../i18n/core-texts.js';
 import { language, t } from '../i18n/index.js';
 import { hasAddress, isFramed } from '../platform/browser.js';
 import { EXAMPLES } from '../store/examples.js';
 import { linkTo } from '../store/address.js';
-import { groupBy } from '../trace/binary-search.js';
 import { baseAlgorithm } from '../trace/scenario.js';
 import { button } from '../ui/buttons.js';
 import { dropDown, selectOptions } from '../ui/setting-fields.js';
@@ -91,7 +91,7 @@ function algorithmNav(current, { openRun }) {
     >${MAIN_ALGORITHMS.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
   const others = OPENING_EXAMPLES.filter((example) => !isMain(example));
   const label = html`${isWindowAtLeast(700) ? t(isWindowAtLeast(940) ? 'header-others' : 'header-others.short') : nothing}${icons.chevron}`;
-  const groups = [...groupBy(others, algorithmGroup)].map(
+  const groups = [...group(others, algorithmGroup)].map(
     ([name, examples]) =>
       html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(algorithmButton)}`,
   );

@@ -2,9 +2,8 @@
 // the story covers only lies, decisions, client commands, and changes of the conventional fields
 // that docs/programs.md lists.
 
-import { range } from 'd3-array';
+import { group, range } from 'd3-array';
 import { t } from '../i18n/index.js';
-import { groupBy } from '../trace/binary-search.js';
 import { commandHistory, nonClientCount } from '../trace/client-commands.js';
 import { truncate, compactDataText } from '../trace/fields.js';
 import { fieldHistory } from '../trace/node-state.js';
@@ -149,7 +148,7 @@ function roleEntries(run) {
       });
       return { tick, text };
     };
-  const byRole = groupBy(roles, ({ value }) => compactDataText(value));
+  const byRole = group(roles, ({ value }) => compactDataText(value));
   return [
     ...firstAfterEachFault(run, epochs, REPORTED_CHANGES_MAX, entryBuilder('story-state.epoch')),
     ...[...byRole.values()].flatMap((changes) =>

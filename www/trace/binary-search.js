@@ -105,24 +105,6 @@ export function indexPrefixSums({ start, items }, key, weight) {
     sums[bisectRightBy(items, key, limit, start[group], start[group + 1])] - sums[start[group]];
 }
 
-/**
- * Like `Map.groupBy`, which Node 20 lacks.
- * @template T, K
- * @param {Iterable<T>} items
- * @param {(item: T) => K} keyOf
- * @returns {Map<K, T[]>}
- */
-export function groupBy(items, keyOf) {
-  const groups = new Map();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
-}
-
 const INTERVALS_PER_BLOCK = 128;
 
 /**

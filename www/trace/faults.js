@@ -1,9 +1,10 @@
 // Queries about the faults in a run: which nodes are faulty or crashed, which links are cut, and
 // what happened to messages in transit. Each fault is an event of the trace.
 
+import { group } from 'd3-array';
 import { eventKind, readCell, recordedOutcome } from './decode.js';
 import { memoizeLast } from './memoize.js';
-import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
+import { groupItems, lastUpTo, rowsByNode } from './binary-search.js';
 
 /** @import { EventName } from '../pkg/types.js' */
 /** @import { Trace } from './decode.js' */
@@ -157,7 +158,7 @@ function indexCuts({ header: { n }, groups: table }, all) {
   }
   /** @type {Faults['partitionGroups']} */
   function partitionGroups(tick) {
-    const byGroup = groupBy(Array(n).keys(), (node) => groupOf(tick, node));
+    const byGroup = group(Array(n).keys(), (node) => groupOf(tick, node));
     byGroup.delete(null);
     return [...byGroup.values()].sort((a, b) => b.length - a.length);
   }

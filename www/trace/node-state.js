@@ -1,6 +1,7 @@
 // The state and the timers of a node at a moment, from the changes that the core recorded.
 
-import { groupBy, itemsUpTo, rowsByNode } from './binary-search.js';
+import { group } from 'd3-array';
+import { itemsUpTo, rowsByNode } from './binary-search.js';
 import { readString } from './decode.js';
 import { memoizeWeak } from './memoize.js';
 
@@ -137,7 +138,7 @@ export function changesUpTo(trace, tick, node) {
  */
 export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
   const assignments = changeIndex(trace).all.filter(({ kind, json }) => kind === 'field' && json);
-  return groupBy(assignments, ({ name }) => name);
+  return group(assignments, ({ name }) => name);
 });
 
 /**

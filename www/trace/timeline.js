@@ -1,8 +1,7 @@
 // Queries about the timeline of a run: the ticks that have events, the rounds, and the verdict of
 // each property at a tick.
 
-import { bisectRight } from 'd3-array';
-import { groupBy } from './binary-search.js';
+import { bisectRight, group } from 'd3-array';
 import { tickOf } from './time.js';
 
 /** @import { Trace } from './decode.js' */
@@ -41,7 +40,7 @@ export const isReached = ({ ticks }, moment, tick) => Math.min(tickOf(moment), t
  */
 export function indexTimeline({ header, events }) {
   const spans = header.round_spans.filter(({ earliest, to }) => earliest < to);
-  const verdicts = groupBy(header.verdicts, ({ property, subject }) => `${property} ${subject}`);
+  const verdicts = group(header.verdicts, ({ property, subject }) => `${property} ${subject}`);
   return {
     nextTick: (tick) => events.time[bisectRight(events.time, tick)] ?? null,
     previousTick: (tick) => events.time[bisectRight(events.time, tick - 1) - 1] ?? null,

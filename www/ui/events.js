@@ -2,10 +2,9 @@
 // circumstances, such as whether the run has rounds, can select a variant of that text (a Fluent
 // attribute).
 
-import { bisectRight } from 'd3-array';
+import { bisectRight, group } from 'd3-array';
 import { errorText } from '../i18n/core-texts.js';
 import { capitalize, hasTranslation, mostSpecificKey, t } from '../i18n/index.js';
-import { groupBy } from '../trace/binary-search.js';
 import { eventKind, readCell } from '../trace/decode.js';
 import {
   truncate,
@@ -191,7 +190,7 @@ export const joinSentences = (...parts) => parts.filter(Boolean).join(' ');
  * else to the last event up to that tick.
  */
 const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, report }) =>
-  groupBy(report.output?.printed ?? [], (line) => {
+  group(report.output?.printed ?? [], (line) => {
     const first = bisectRight(events.time, tickOf(line) - 1);
     const end = bisectRight(events.time, tickOf(line));
     const offset = events.node.subarray(first, end).indexOf(line.node);

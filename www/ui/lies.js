@@ -2,11 +2,10 @@
 // message, and shows its receiver and value. They appear at the top of the tab "Details", and in
 // the lesson task “Be the traitor”.
 
-import { sum } from 'd3-array';
+import { group, sum } from 'd3-array';
 import { html, nothing } from 'lit';
 import { capitalize, t } from '../i18n/index.js';
 import { faultyMessageGroups, setLies } from '../store/fault-schedule.js';
-import { groupBy } from '../trace/binary-search.js';
 import { messagesCarryValues } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
 import { sendableValueText, faultSection, sendableValues } from './fault-menus.js';
@@ -111,15 +110,15 @@ export function cycleLies(moment, node, targets) {
  * shown at a time.
  */
 const splitIntoSections = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node) => {
-  const rounds = groupBy(faultyMessageGroups(run, node), (group) => roundHeading(run, group));
+  const rounds = group(faultyMessageGroups(run, node), (one) => roundHeading(run, one));
   const sections = [...rounds].flatMap(([title, groups]) => {
-    const messages = groups.flatMap((group) => group.messages);
+    const messages = groups.flatMap((one) => one.messages);
     if (messages.length <= ROUND_MESSAGES_MAX || groups.length === 1)
       return { title, groups, messages };
-    return groups.map((group) => ({
-      title: `${title} · ${groupSubject(run, group)}`,
-      groups: [group],
-      messages: group.messages,
+    return groups.map((one) => ({
+      title: `${title} · ${groupSubject(run, one)}`,
+      groups: [one],
+      messages: one.messages,
     }));
   });
   const count = sum(sections, ({ messages }) => messages.length);
@@ -157,7 +156,7 @@ export function liesSection({ run, editRun }, node, sectionChoice) {
     ({ title, groups, messages }) => html`<ul class="answers lie-round">
         <li>${showsOneAtATime ? choice : html`<b>${title}</b>`}</li>
         ${messages.length > 1 ? lieButton(run, t('fault-to-all'), messages, toggle) : nothing}</ul>
-      ${groups.map((group) => lieToggles(run, groupSubject(run, group), group, toggle))}`,
+      ${groups.map((one) => lieToggles(run, groupSubject(run, one), one, toggle))}`,
   );
   return faultSection('lies', t('fault-lies'), renderedSections);
 }

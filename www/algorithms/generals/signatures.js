@@ -1,9 +1,9 @@
 // Queries about the signed messages of SM(m): chains of signers, forgeries, and each lieutenant's
 // set V of valid orders. The core checks the signatures; nothing is recomputed here.
 
+import { group } from 'd3-array';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { groupBy } from '../../trace/binary-search.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { readMessageFields } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -65,7 +65,7 @@ export function shownFate({ trace, index }, id) {
  */
 function createEventQuery(selectEvents) {
   const groups = memoizeWeak((/** @type {Trace} */ trace) =>
-    groupBy(selectEvents(trace), (event) => trace.events.node[event]),
+    group(selectEvents(trace), (event) => trace.events.node[event]),
   );
   return (trace, tick, node) =>
     (groups(trace).get(node) ?? []).filter((event) => trace.events.time[event] <= tick);

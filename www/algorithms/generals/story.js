@@ -1,8 +1,7 @@
 // The Story of a run of the generals, the status line, and the wording of event descriptions.
 
-import { sort } from 'd3-array';
+import { group, sort } from 'd3-array';
 import { t, tFor } from '../../i18n/index.js';
-import { groupBy } from '../../trace/binary-search.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { eventKind, readCell } from '../../trace/decode.js';
 import { hasOnlyRounds, isLockstep, lockstepRound } from '../../trace/lockstep.js';
@@ -130,7 +129,7 @@ function relayEntries(run) {
   const regularSends = eventsByKind(run.trace)
     .events('send', 'withhold')
     .filter((event) => !isOutsideLockstep(run, event));
-  const sends = groupBy(regularSends, (one) => events.round[one]);
+  const sends = group(regularSends, (one) => events.round[one]);
   const isRepeated = (/** @type {number} */ id, /** @type {number} */ before) =>
     [messages.from, messages.round, messages.value].every(
       (column) => column[id] === column[before],
@@ -198,7 +197,7 @@ function orderEntries(run) {
   // If a fault alters the order of a loyal commander, the fault's own entry reports that.
   const said = (/** @type {number} */ id) =>
     messages[run.index.deviates(id) ? 'value' : 'held'][id];
-  const groups = groupBy(orders, said);
+  const groups = group(orders, said);
   const texts = Array.from(groups, ([value, ids]) => {
     const to = ids.map((id) => messages.to[id]);
     const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';

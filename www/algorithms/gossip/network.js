@@ -1,8 +1,8 @@
 // Queries about a gossip network at a tick: which nodes listen to which, what waits in each inbox,
 // and which messages have failed to arrive. All answers come from the events of the trace.
 
-import { range } from 'd3-array';
-import { indexIntervals, bisectRightBy, groupBy } from '../../trace/binary-search.js';
+import { group, range } from 'd3-array';
+import { indexIntervals, bisectRightBy } from '../../trace/binary-search.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { EventsByKind } from '../../trace/events-by-kind.js' */
@@ -59,7 +59,7 @@ export function buildNetworkQueries(trace, kinds) {
 function buildLinks({ header, events }, kinds) {
   const changes = kinds.events('link', 'unlink');
   const link = header.kinds.indexOf('link');
-  const byPair = groupBy(changes, (event) => events.node[event] * header.n + events.peer[event]);
+  const byPair = group(changes, (event) => events.node[event] * header.n + events.peer[event]);
   /**
    * @param {number} tick
    * @param {number} node
@@ -90,5 +90,5 @@ function buildInboxQuery({ messages, header }) {
     .filter((id) => outcome[id] === delivered && handled[id] > arrived[id])
     .sort((one, other) => arrived[one] - arrived[other]);
   const waiting = indexIntervals(pending, arrived, handled);
-  return (tick) => groupBy(waiting(tick), (id) => to[id]);
+  return (tick) => group(waiting(tick), (id) => to[id]);
 }

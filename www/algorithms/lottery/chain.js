@@ -2,8 +2,8 @@
 // confirmation depth of a payment. Blocks are identified by their position in the order of mining.
 // The genesis block is not in the trace's tables, and has the position -1.
 
-import { bisectRight, range, sort } from 'd3-array';
-import { groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
+import { bisectRight, group, range, sort } from 'd3-array';
+import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { readCell } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
@@ -84,7 +84,7 @@ const buildChain = memoizeWeak((trace) => {
 
   const ticks = blocks.map((block) => block.tick);
   const letters = assignLetters(blocks);
-  const placements = groupBy(
+  const placements = group(
     blocks.flatMap(({ position, payments }) =>
       payments.map((version) => ({ ...version, block: position })),
     ),
@@ -177,7 +177,7 @@ function assignLetters(blocks) {
       : letterAt(Math.floor(index / LETTERS.length) - 1) + LETTERS[index % LETTERS.length];
   /** @type {string[]} */
   const letters = [];
-  for (const rivals of groupBy(blocks, (block) => block.height).values()) {
+  for (const rivals of group(blocks, (block) => block.height).values()) {
     const usedLetters = new Set(['']);
     let next = 0;
     for (const { position, parent } of rivals) {

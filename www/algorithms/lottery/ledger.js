@@ -2,7 +2,7 @@
 // shipped and are still paid for. Only version A of a payment pays the merchant. The core records
 // the sales in the trace.
 
-import { groupBy } from '../../trace/binary-search.js';
+import { group } from 'd3-array';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { VERSION } from '../gossip/payments.js';
 import { gossipQueries } from '../gossip/queries.js';
@@ -60,7 +60,7 @@ const buildLedger = memoizeWeak((trace) => {
     isPaid: table.paid[row] === 1,
     head: Number(chain.positionOf(table.head[row])),
   }));
-  const byPayment = groupBy(sales, ({ payment }) => payment);
+  const byPayment = group(sales, ({ payment }) => payment);
   /** @type {(tick: number, payment: Payment) => Entry} */
   const entry = (tick, payment) => {
     const head = chain.head(tick, merchant);

@@ -1,8 +1,8 @@
 // Looks up what the trace records about the miners of a lottery: their shares of the hash power,
 // the block that each mines on, and which blocks are secret.
 
-import { range } from 'd3-array';
-import { groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
+import { group, range } from 'd3-array';
+import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { chainOf, GENESIS_POSITION } from './chain.js';
 
@@ -43,7 +43,7 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   /** @type {Miners['isSecret']} */
   const isSecret = (tick, position) => tick < (chain.blocks[position]?.secretUntil ?? -Infinity);
   const candidates = chain.blocks.toSorted((one, other) => one.height - other.height);
-  const byHeight = groupBy(candidates, ({ height }) => height);
+  const byHeight = group(candidates, ({ height }) => height);
   const ids = range(n - clients);
   /** @type {Miners['tip']} */
   const tip = (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS_POSITION;

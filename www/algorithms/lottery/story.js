@@ -1,8 +1,7 @@
 // The Story of a lottery: blocks, forks, secret chains, and what happens to the merchant.
 
-import { rollup, sort, sum } from 'd3-array';
+import { group, rollup, sort, sum } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
-import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { joinSentences } from '../../ui/events.js';
@@ -139,7 +138,7 @@ function chainEntries(run, chain) {
  */
 function forkEntries(run, chain, publicBlocks) {
   const name = nodePhraseFor(run.trace.header);
-  const siblings = [...groupBy(publicBlocks, ({ parent }) => parent).values()];
+  const siblings = [...group(publicBlocks, ({ parent }) => parent).values()];
   const forks = siblings
     .flatMap(([first, second]) => (second ? { ...second, first } : []))
     .sort(earlierFirst);
@@ -166,7 +165,7 @@ function forkEntries(run, chain, publicBlocks) {
  * @returns {Entry[]}
  */
 function publicationEntries(run, chain, secretBlocks) {
-  const byTick = groupBy(secretBlocks, ({ secretUntil }) => Number(secretUntil));
+  const byTick = group(secretBlocks, ({ secretUntil }) => Number(secretUntil));
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick, blocks }) => blocks[0].tick < tick && tick < Infinity)
     .sort(earlierFirst);
@@ -228,7 +227,7 @@ function switchEntries(run, isWanted) {
   const violationTicks = new Set(run.report.violations.map(tickOf));
   const { reorganisations, heightOf } = chainOf(run);
   const changes = reorganisations.filter(isWanted);
-  const alike = groupBy(changes, ({ old, head, depth }) => `${heightOf(old)} ${head} ${depth}`);
+  const alike = group(changes, ({ old, head, depth }) => `${heightOf(old)} ${head} ${depth}`);
   const switches = Array.from(alike.values(), (all) => {
     const reported = all.find(({ tick }) => violationTicks.has(tick)) ?? all[all.length - 1];
     const nodes = all.filter(({ tick }) => tick <= reported.tick).map(({ node }) => node);

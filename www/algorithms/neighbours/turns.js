@@ -3,9 +3,9 @@
 // (crate/algorithms/src/neighbours/trace_tables.rs). A trace without messages has only the turns
 // that change a value, and no individual votes.
 
-import { rollup } from 'd3-array';
+import { group, rollup } from 'd3-array';
 import { t } from '../../i18n/index.js';
-import { groupBy, groupItems, itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
+import { groupItems, itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { emptyCellValue } from '../../trace/decode.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -125,7 +125,7 @@ export function findFlaw({ trace: { messages }, index }, turn, id) {
 export function turnNotes(run, turn) {
   const { header, messages } = run.trace;
   const { tie, rule, own_vote } = header.settings;
-  const flaws = [...groupBy(turn.heard, (id) => findFlaw(run, turn, id))].map(([flaw, ids]) => {
+  const flaws = [...group(turn.heard, (id) => findFlaw(run, turn, id))].map(([flaw, ids]) => {
     const senders = ids.map((id) => messages.from[id]);
     const args = { who: nodesPhrase(header, senders), count: ids.length };
     return flaw && t(`neighbours-flaw.${flaw}`, args);

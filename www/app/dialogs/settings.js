@@ -2,6 +2,7 @@
 // and the cost of running it. The fields and the text area edit the same working copy of the
 // scenario, which is kept exactly as the user typed it until the user runs it.
 
+import { group } from 'd3-array';
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -10,7 +11,6 @@ import { t } from '../../i18n/index.js';
 import { currentStepScenario, withoutStaleDigestAndTitle } from '../../store/history.js';
 import { LINK_LENGTH_MAX } from '../../store/address.js';
 import { isScenarioError } from '../../store/state.js';
-import { groupBy } from '../../trace/binary-search.js';
 import {
   decodeValue,
   isEditable,
@@ -126,7 +126,7 @@ function field({ explicitValues, parsed, errors, change }, { key, kind }) {
  */
 const fieldGroups = (form, params) =>
   repeat(
-    groupBy(params, ({ role }) => role),
+    group(params, ({ role }) => role),
     ([role]) => role,
     ([role, roleParams]) => html`<fieldset><legend><h3>${t(`settings-group.${role}`)}</h3></legend>
       ${repeat(

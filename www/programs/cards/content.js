@@ -2,11 +2,10 @@
 // the label of each message. This module knows no particular algorithm, only the conventional field
 // names that docs/programs.md lists, such as `role`, `term` and `log`.
 
-import { greatest, max, range, sort } from 'd3-array';
+import { greatest, group, max, range, sort } from 'd3-array';
 import { estimateTextWidth } from '../../draw/pen.js';
 import { FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
-import { groupBy } from '../../trace/binary-search.js';
 import { nonClientCount } from '../../trace/client-commands.js';
 import { readMessageFields, compactDataText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -207,7 +206,7 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
   const initialRoles = (history.get('role') ?? [])
     .slice(0, nonClientCount(trace.header))
     .map(({ json }) => json);
-  const commonestRoles = greatest(groupBy(initialRoles, String).values(), (group) => group.length);
+  const commonestRoles = greatest(group(initialRoles, String).values(), ({ length }) => length);
   const longestLog = greatest(history.get('log') ?? [], ({ json }) => json.length);
   const entries = asArray(JSON.parse(longestLog?.json ?? '[]')).map(parseLogEntry);
   return {

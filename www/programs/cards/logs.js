@@ -1,8 +1,7 @@
 // Queries about a replicated log, derived from the nodes' states: which entries are committed, and
 // what became of a client's command.
 
-import { range } from 'd3-array';
-import { groupBy } from '../../trace/binary-search.js';
+import { group, range } from 'd3-array';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, asArray, stateAt } from '../../trace/node-state.js';
 import { earlierFirst } from '../../trace/time.js';
@@ -37,7 +36,7 @@ const logHistory = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   /** @type {Record<string, Data>[]} */
   const states = [];
   // Look at a node only after all its changes of one tick.
-  for (const all of groupBy(changes, ({ tick, node }) => `${tick} ${node}`).values()) {
+  for (const all of group(changes, ({ tick, node }) => `${tick} ${node}`).values()) {
     const [{ tick, node }] = all;
     const state = (states[node] ??= {});
     for (const { name, json } of all) state[name] = JSON.parse(json);

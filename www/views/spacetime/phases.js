@@ -2,10 +2,9 @@
 // same kind and epoch (term, view or ballot). Only Python programs give kinds to their messages;
 // other runs have rounds instead.
 
-import { sort } from 'd3-array';
+import { group, sort } from 'd3-array';
 import { KIND_LENGTH_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { groupBy } from '../../trace/binary-search.js';
 import { isClient } from '../../trace/client-commands.js';
 import { truncate, programMessageKind } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -73,7 +72,7 @@ const messageKinds = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
     .filter(
       (id) => programMessageKind(trace, id) && !isClient(trace.header, Math.max(from[id], to[id])),
     );
-  const byArrow = groupBy(ids, (id) => `${from[id]} ${to[id]} ${departed[id]}`);
+  const byArrow = group(ids, (id) => `${from[id]} ${to[id]} ${departed[id]}`);
   return [...byArrow.values()].map(([id]) => ({
     id,
     kind: truncate(programMessageKind(trace, id), KIND_LENGTH_MAX),
@@ -92,7 +91,7 @@ export const hasSeveralEpochs = memoizeWeak(
 
 /** @type {(run: Run) => Phase[]} the phases of a run, sorted by time */
 export const findPhases = memoizeWeak((run) => {
-  const byName = groupBy(messageKinds(run), ({ kind, epoch }) =>
+  const byName = group(messageKinds(run), ({ kind, epoch }) =>
     hasSeveralEpochs(run) && epoch !== null ? `${kind} ${epoch}` : kind,
   );
   const phases = [...byName].flatMap(([name, messages]) => {

@@ -1,8 +1,7 @@
 // Draws the lines between nodes on the stage: network links, links that a fault has cut, the routes
 // of messages, and the hops of a relayed message.
 
-import { pairs } from 'd3-array';
-import { groupBy } from '../../trace/binary-search.js';
+import { group, pairs } from 'd3-array';
 import { UNCROWDED_MESSAGES_MAX, reachedFraction } from './messages.js';
 import { addPath, drawArrow } from '../../draw/arrow.js';
 import { addCrossbar } from './route.js';
@@ -35,7 +34,7 @@ export function drawLinks(pen, frame, styleOf = linkStyle) {
       ? edges.filter((edge) => touchesHighlightedNode(frame, edge))
       : edges;
   const uncutEdges = visibleEdges.filter((edge) => !frame.index.faults.isCut(frame.now, ...edge));
-  for (const [style, links] of groupBy(uncutEdges, (edge) => styleOf(frame, edge))) {
+  for (const [style, links] of group(uncutEdges, (edge) => styleOf(frame, edge))) {
     for (const ends of links) addPath(pen, linkPath(frame.layout, ends));
     pen.paint(style);
   }
@@ -126,10 +125,10 @@ function drawRoutes(pen, frame) {
     if (carriesFalseValue) return showsAllRoutes && touchesHighlight ? 'lie-strong' : 'lie';
     return touchesHighlight && hasFewEmphasized ? 'route-strong' : 'route';
   };
-  for (const [style, group] of groupBy(routedMessages, styleOf)) {
+  for (const [style, alike] of group(routedMessages, styleOf)) {
     if (style === null) continue;
     const hasArrows = !style.endsWith('faint') && (showsAllRoutes ? isPaused : style !== 'route');
-    for (const route of new Set(group.map((message) => message.route))) {
+    for (const route of new Set(alike.map((message) => message.route))) {
       drawArrow(pen, route, style, { tip: hasArrows ? 'head' : null });
     }
   }

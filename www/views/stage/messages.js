@@ -1,11 +1,10 @@
 // Positions the messages in flight, and chooses how to draw them. A few messages are drawn as the
 // renderer's figures (such as flags), thousands as dots, and even more are only counted.
 
-import { sort } from 'd3-array';
+import { group, sort } from 'd3-array';
 import { addShape } from '../../draw/glyphs.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
-import { groupBy } from '../../trace/binary-search.js';
 import { recordedOutcome } from '../../trace/decode.js';
 import { sentValue } from '../../trace/votes.js';
 import { showsOnlyFollowedNode } from '../../store/lesson-state.js';
@@ -245,11 +244,11 @@ export function drawDots(pen, { messages, form }) {
   }
   // Dots that look alike are batched into one path. The styles are drawn in a fixed order, so that
   // overlapping dots do not flicker.
-  const styles = groupBy(dots, (dot) => dotStyle(dot, isCrowded));
+  const styles = group(dots, (dot) => dotStyle(dot, isCrowded));
   for (const [style, dotsWithStyle] of sort(styles, ([style]) => DOT_RANKS[style] ?? 0)) {
-    const values = groupBy(dotsWithStyle, (dot) => dot.value);
-    for (const [, group] of sort(values, ([value]) => value).reverse()) {
-      paintDots(pen, group, style, r);
+    const values = group(dotsWithStyle, (dot) => dot.value);
+    for (const [, alike] of sort(values, ([value]) => value).reverse()) {
+      paintDots(pen, alike, style, r);
     }
   }
 }
@@ -274,14 +273,14 @@ function dotStyle({ content, carriesFalseValue, touchesHighlight }, isCrowded) {
 
 /**
  * @param {Pen} pen
- * @param {Message[]} group
+ * @param {Message[]} alike
  * @param {string} style
  * @param {number} r
  */
-function paintDots(pen, group, style, r) {
-  const [{ content, value, carriesFalseValue, touchesHighlight }] = group;
+function paintDots(pen, alike, style, r) {
+  const [{ content, value, carriesFalseValue, touchesHighlight }] = alike;
   const { shape } = valueStyle(value);
-  for (const { x, y } of group) {
+  for (const { x, y } of alike) {
     if (content === 'value') addShape(pen, shape, x, y, carriesFalseValue ? r + 0.8 : r);
     else if (content !== 'other') pen.rect(x - 2.4, y - 2.4, 4.8, 4.8);
     else if (style === 'speck') pen.rect(x - 0.7, y - 0.7, 1.4, 1.4);

@@ -1,7 +1,7 @@
 // Story entries for algorithms in which nodes hold values, may lie about them, and decide on one.
 
+import { group } from 'd3-array';
 import { t, tFor } from '../../i18n/index.js';
-import { groupBy } from '../../trace/binary-search.js';
 import { readCell, recordedOutcome } from '../../trace/decode.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { lockstepRound } from '../../trace/lockstep.js';
@@ -107,7 +107,7 @@ export function honestDecisions({ trace, index }) {
  */
 export function decisionEntries(run, decisions, textOf = (event) => eventText(run, event)) {
   const { time, value } = run.trace.events;
-  const byValue = groupBy(decisions, (event) => value[event]);
+  const byValue = group(decisions, (event) => value[event]);
   const firstPerValue = Array.from(byValue.values(), ([first]) => first);
   const last = decisions[decisions.length - 1];
   // A decision at the very end of the run is left to the story's final entry.

@@ -5,10 +5,9 @@
 // The sentence above the stage, the tab "Story", the marks on the timeline and the playback speed
 // are all derived from the Story. views/story/displayed.js decides which Story is displayed.
 
-import { pairs, sort } from 'd3-array';
+import { group, pairs, sort } from 'd3-array';
 import { errorText, limitText, violationText } from '../../i18n/core-texts.js';
 import { hasTranslation, mostSpecificKey, t, tFor } from '../../i18n/index.js';
-import { groupBy } from '../../trace/binary-search.js';
 import { nonClientCount } from '../../trace/client-commands.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -123,7 +122,7 @@ function violationEntries(run) {
     ({ property }) => run.ui.propertyRelevance?.(run)[property] !== 'main',
     ({ ms }) => -ms,
   );
-  const byTick = groupBy(violations, (violation) => Math.min(tickOf(violation), header.ticks));
+  const byTick = group(violations, (violation) => Math.min(tickOf(violation), header.ticks));
   return Array.from(byTick, ([tick, [main, ...others]]) => {
     const { failure, text } = violationTexts(run, main);
     const otherFailures = others.map((violation) => violationTexts(run, violation).failure);
@@ -244,10 +243,10 @@ function faultEntries(run, faults) {
     ({ kind, message }) => !(kind === 'alter' && message !== null && run.index.deviates(message)),
   );
   // Group faults of the same kind on the same link, and report only the first of each group.
-  const faultGroups = groupBy(others, ({ event, kind, node, peer, message }) =>
+  const faultGroups = group(others, ({ event, kind, node, peer, message }) =>
     message === null ? event : `${kind} ${node} ${peer}`,
   );
-  return [...groupBy(faultGroups.values(), ([{ kind }]) => kind).values()].flatMap((groupsOfKind) =>
+  return [...group(faultGroups.values(), ([{ kind }]) => kind).values()].flatMap((groupsOfKind) =>
     groupsOfKind.slice(0, REPORTED_FAULTS_MAX).map(([{ event }, ...repeats], i) => {
       const omitted =
         i === REPORTED_FAULTS_MAX - 1 ? groupsOfKind.slice(REPORTED_FAULTS_MAX).flat().length : 0;
@@ -313,7 +312,7 @@ export const eventEntry = (run, event, text = eventText(run, event)) => ({
 export function firstAfterEachFault(run, all, maxPerPeriod, entryOf) {
   const faults = reportedFaults(run).filter(({ message }) => message === null);
   const firstFaults = faults.slice(0, REPORTED_FAULTS_MAX);
-  const periods = groupBy(all, ({ tick }) =>
+  const periods = group(all, ({ tick }) =>
     firstFaults.findLastIndex((fault) => fault.tick <= tick),
   );
   return [...periods.values()].flatMap((items) => items.slice(0, maxPerPeriod).map(entryOf));

@@ -1,9 +1,9 @@
 // The data for the execution graph, the diagram of who sent what to whom: the messages of each
 // round, grouped by sender and receiver.
 
-import { range, sort, union } from 'd3-array';
+import { group, range, sort, union } from 'd3-array';
 import { t } from '../../../i18n/index.js';
-import { groupBy, bisectRightBy } from '../../../trace/binary-search.js';
+import { bisectRightBy } from '../../../trace/binary-search.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { COMMANDER, isOral, isSigned } from '../orders.js';
 import { shownFate } from '../signatures.js';
@@ -49,7 +49,7 @@ export const executionGraph = memoizeWeak((/** @type {Run} */ run) => {
   const ids = range(messages.length)
     .filter((id) => shownIds.has(from[id]) && shownIds.has(to[id]))
     .sort((a, b) => ends[a] - ends[b]);
-  const byPair = groupBy(ids, (id) => (round[id] * header.n + to[id]) * header.n + from[id]);
+  const byPair = group(ids, (id) => (round[id] * header.n + to[id]) * header.n + from[id]);
   /** @type {Bundle[]} */
   const bundles = sort(byPair, ([key]) => key).map(([, all]) => ({
     round: round[all[0]],
@@ -108,7 +108,7 @@ export function messageOutcome(run, id) {
  */
 const summaryCache = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({
-    byOutcome: groupBy(ids.slice(0, count), (id) => messageOutcome(run, id)),
+    byOutcome: group(ids.slice(0, count), (id) => messageOutcome(run, id)),
     hasFalse: ids.slice(0, count).some(run.index.carriesFalseValue),
   })),
 );

@@ -3,14 +3,13 @@
 // single message, a small label (tag) on the arrow shows its order. In SM(m), each message has a
 // tag, with its chain of signers.
 
-import { range, sort } from 'd3-array';
+import { group, range, sort } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN, pointAround } from '../../../draw/points.js';
 import { boxAround, boxCenter, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
 import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
@@ -105,7 +104,7 @@ export const buildArrows = memoizeWeak((frame) => {
   const endedIds = (branch ? [...branch.messageIds] : range(length).filter(isWanted)).filter(
     (id) => arrived[id] <= frame.now && recordedOutcome(trace, id) !== 'withheld',
   );
-  return Array.from(groupBy(endedIds, (id) => from[id] * n + to[id]).values(), (ids) => ({
+  return Array.from(group(endedIds, (id) => from[id] * n + to[id]).values(), (ids) => ({
     route: shortenRoute(frame, ids),
     data: { arrow: `${from[ids[0]]}-${to[ids[0]]}` },
     values: ids.map((id) => (shownFate(frame, id) === 'delivered' ? values[value[id]] : null)),

@@ -2,8 +2,7 @@
 // the miners grouped by the block that they extend, the merchant's payment, and which blocks are
 // visible.
 
-import { bisectRight, extent, greatest, sort, sum } from 'd3-array';
-import { groupBy } from '../../../trace/binary-search.js';
+import { bisectRight, extent, greatest, group, sort, sum } from 'd3-array';
 import { eventsByKind } from '../../../trace/events-by-kind.js';
 import { chainOf, GENESIS_POSITION } from '../chain.js';
 import { ledgerOf } from '../ledger.js';
@@ -45,7 +44,7 @@ export const assignLanes = memoizeLast((/** @type {Run} */ run) => {
   const { blocks } = chainOf(run);
   /** @type {number[]} */
   const lanes = [];
-  const byHeight = groupBy(blocks, ({ height }) => height);
+  const byHeight = group(blocks, ({ height }) => height);
   for (const { position, parent, height, secretUntil } of blocks) {
     const usedLanes = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
     lanes[position] = freeLane(lanes[parent] ?? 0, secretUntil !== null, usedLanes);
@@ -164,7 +163,7 @@ function groupMinersByTip(scene) {
     sum(nodes, (node) => miners.share(now, node));
   const total = totalPower(active);
   return Array.from(
-    groupBy(active, (node) => miners.tip(now, node)),
+    group(active, (node) => miners.tip(now, node)),
     ([tip, nodes]) => ({ tip, share: totalPower(nodes) / total }),
   ).sort((a, b) => chain.heightOf(b.tip) - chain.heightOf(a.tip) || a.tip - b.tip);
 }

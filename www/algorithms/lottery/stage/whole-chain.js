@@ -1,11 +1,10 @@
 // Two summaries below the block tree. A strip shows every block once the tree has to leave some out,
 // and two bars compare the attackers' share of the power with their share of the chain.
 
-import { mean, sum } from 'd3-array';
+import { group, mean, sum } from 'd3-array';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { formatPercent, t } from '../../../i18n/index.js';
-import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
 import { minersOf } from '../miners.js';
 import { classifyBlock, minerHue } from './blocks.js';
@@ -60,7 +59,7 @@ function drawStrip(pen, tree, publicChain, box) {
   const others = mined
     .filter((block) => publicChain[block.height - 1] !== block)
     .map((block) => ({ block, kind: classifyBlock(tree, block.position) }));
-  const bySection = groupBy(others, ({ block }) => Math.ceil(block.height / SECTION_LENGTH));
+  const bySection = group(others, ({ block }) => Math.ceil(block.height / SECTION_LENGTH));
 
   // A thousand cells would take most of a frame, so each complete section is cached. Its last block
   // determines its part of the chain.
@@ -101,7 +100,7 @@ function drawStrip(pen, tree, publicChain, box) {
 function drawCells(pen, tree, { chain, below }, { left, top, row, width, isOutlined }) {
   for (const block of chain)
     pen.rect(left(block.height), top, width, row).paint(stripStyle(tree, block, 'strip'));
-  for (const [height, rivals] of groupBy(below, ({ block }) => block.height)) {
+  for (const [height, rivals] of group(below, ({ block }) => block.height)) {
     const part = row / rivals.length;
     rivals.forEach(({ block, kind }, i) => {
       const look = kind !== 'stale' ? 'strip' : isOutlined ? 'wasted' : 'faded';

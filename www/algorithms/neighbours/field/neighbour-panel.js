@@ -2,13 +2,13 @@
 // as a picture and a sentence. It uses the neighbours' values, because the trace of a large vote
 // has no messages.
 
+import { group } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
 import { drawCross } from '../../../draw/glyphs.js';
 import { angleBetween, pointAround } from '../../../draw/points.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, t } from '../../../i18n/index.js';
-import { groupBy } from '../../../trace/binary-search.js';
 import { listNeighbours } from '../../../trace/run.js';
 import { nodePhrase } from '../../../ui/names.js';
 import { drawMaskedDisc } from '../../../views/stage/dots/nodes.js';
@@ -69,7 +69,7 @@ function shownNeighbours(run, now, node) {
 export function neighbourStatesText(run, now, node) {
   const { ids, tick, round } = shownNeighbours(run, now, node);
   const states = ids.map((id) => squareState(run, tick, id));
-  const parts = [...groupBy(states.sort(), String)].map(([state, { length: count }]) =>
+  const parts = [...group(states.sort(), String)].map(([state, { length: count }]) =>
     t('field-neighbours.part', { state, count, letter: valueStyle(state).letter }),
   );
   const args = { parts: parts.join(', '), count: states.length, round };

@@ -1,13 +1,12 @@
 // The renderer for a vote on a large network. It is the field with its panels and its brush, but the
 // nodes are dots in a force layout, over faint edges.
 
-import { maxIndex } from 'd3-array';
+import { group, maxIndex } from 'd3-array';
 import { addPath } from '../../../draw/arrow.js';
 import { addShape } from '../../../draw/glyphs.js';
 import { boxCenter } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
 import { listNeighbours } from '../../../trace/run.js';
 import { linkPath } from '../../../views/stage/links.js';
@@ -41,9 +40,7 @@ export const networkRenderer = {
       addPath(pen, linkPath(frame.layout, [focusNode(frame), other])).paint('link-related', {
         width: 1,
       });
-    for (const [state, ids] of groupBy(nodes.keys(), (id) =>
-      squareState(frame.run, frame.now, id),
-    )) {
+    for (const [state, ids] of group(nodes.keys(), (id) => squareState(frame.run, frame.now, id))) {
       const shape = state in FAULTY_STYLES ? 'square' : valueStyle(state).shape;
       for (const id of ids) addShape(pen, shape, nodes[id].x, nodes[id].y, r);
       pen.paint(FAULTY_STYLES[state] ?? `cell.${state}`);

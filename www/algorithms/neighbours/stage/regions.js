@@ -1,9 +1,9 @@
 // The regions of a vote on a sparse graph: honest neighbours that agree stand on a common patch, and
 // the edges between those that disagree are dark.
 
+import { group } from 'd3-array';
 import { addPath } from '../../../draw/arrow.js';
 import { t } from '../../../i18n/index.js';
-import { groupBy } from '../../../trace/binary-search.js';
 import { heldValueName } from '../../../views/stage/dots/nodes.js';
 import { legendEntry, lineSymbol } from '../../../views/stage/legend.js';
 import { linkPath, linkStyle } from '../../../views/stage/links.js';
@@ -54,7 +54,7 @@ export function drawPatches(pen, frame) {
     ([one, other]) =>
       values[one] && values[one] === values[other] && !index.faults.isCut(now, one, other),
   );
-  for (const [value, edges] of groupBy(agreeing, ([one]) => values[one])) {
+  for (const [value, edges] of group(agreeing, ([one]) => values[one])) {
     for (const id of new Set(edges.flat())) pen.ellipse(nodes[id].x, nodes[id].y, PATCH.bulge * r);
     for (const ends of edges) addPath(pen, linkPath(layout, ends));
     pen.paint(`patch.${value}`, { width: PATCH.width * r });

@@ -1,6 +1,7 @@
 // Draws nodes as discs that show their value, with marks for their role and state. With hundreds of
 // nodes, each is a plain square.
 
+import { group } from 'd3-array';
 import {
   drawValueSymbol,
   drawMask,
@@ -12,7 +13,6 @@ import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { FONT_SIZE_MIN, boxAround, boxCenter } from '../../../draw/text-layout.js';
 import { fitValueText, valueStyle } from '../../../draw/values.js';
-import { groupBy } from '../../../trace/binary-search.js';
 import { valueName } from '../../../trace/votes.js';
 import { faultKind, highlightStyle, isByzantine, isCrashed, nodeOpacity } from '../scene.js';
 import { LABEL_RADIUS_MIN } from './arrangements.js';
@@ -147,7 +147,7 @@ export function drawCheck(pen, r, at) {
 function drawSquares(pen, frame, look) {
   const { nodes, r } = frame.layout;
 
-  for (const [style, ids] of groupBy(nodes.keys(), (id) => squareStyle(frame, id, look))) {
+  for (const [style, ids] of group(nodes.keys(), (id) => squareStyle(frame, id, look))) {
     for (const id of ids) addRect(pen, boxAround(nodes[id], r * (r > 3 ? 0.9 : 0.96)));
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
     const [, value] = style.split(/\.(.*)/);
