@@ -38,12 +38,12 @@ test('a cycle, a fixed point and agreement are named, but only at the end', () =
   }
 });
 
-test('at the end, only the turn of a selected node is explained', () => {
-  const run = load(GROUPS);
+test('at the end of a sampled vote, only the turn of a selected node is explained', () => {
+  const run = load(`${GROUPS}&sample=2`);
   const tick = run.trace.header.ticks;
-  assert.doesNotMatch(draw(sceneAt(run, { now: tick })).text, /data-(explains|heard)/);
+  assert.doesNotMatch(draw(sceneAt(run, { now: tick })).text, /data-explains/);
   const scene = sceneAt(run, { now: tick, selection: { kind: 'node', id: 4 } });
-  assert.match(draw(scene).text, /data-heard="3".*data-heard="5".*data-explains="4"/);
+  assert.match(draw(scene).text, /data-explains="4"/);
 });
 
 test('every node has its number, at the same place', () => {
@@ -54,7 +54,7 @@ test('every node has its number, at the same place', () => {
       const names = marksOn(scene, size).filter(({ style }) => style === 'disc-name');
       assert.equal(names.length, nodes.length, graph);
       for (const [id, { x, y }] of names.entries())
-        assert.ok(x > nodes[id].x + outline.rx / 2 && y < nodes[id].y - outline.ry / 2, graph);
+        assert.ok(x > nodes[id].x + outline.rx / 2 && y < nodes[id].y - outline.ry / 4, graph);
     }
   }
 });

@@ -88,7 +88,6 @@ details-no-messages =
     Ein so großer Lauf zeichnet nur die Werte der Knoten auf. Wähle höchstens 256 Knoten, um
     Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
 
-neighbours-heard = Knoten { $name } hörte
 neighbours-asked = fragte { $who }
 neighbours-flaw =
     .lie =
@@ -169,9 +168,12 @@ field-caption =
     .ring = der Ring wendet am Ende jeder Zeile
     .other = Nachbarn stehen nicht nebeneinander
     .network = { $n } Knoten und { $edges } Kanten
-neighbours-edge =
-    .inside = einig
-    .border = uneinig
+neighbours-resting =
+    { $own ->
+        [on] erhaltene/eigene Stimme
+       *[off] erhaltene Stimme
+    }
+neighbours-border = uneinig
 neighbours-turn = Runde { $round }, Zug { $turn }
 neighbours-skipped = schmal: kein Zug
 neighbours-sample = wurde gefragt

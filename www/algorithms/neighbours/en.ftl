@@ -90,7 +90,6 @@ details-no-messages =
 
 ## What a node hears, the table of nodes by rounds, and the buttons over the stage
 
-neighbours-heard = Node { $name } heard
 neighbours-asked = asked { $who }
 neighbours-flaw =
     .lie =
@@ -176,9 +175,12 @@ field-caption =
     .ring = the ring turns at the end of each row
     .other = neighbours do not stand beside each other
     .network = { $n } nodes and { $edges } edges
-neighbours-edge =
-    .inside = agree
-    .border = disagree
+neighbours-resting =
+    { $own ->
+        [on] received or own vote
+       *[off] received vote
+    }
+neighbours-border = disagree
 neighbours-turn = round { $round }, turn { $turn }
 neighbours-skipped = narrow: no turn
 neighbours-sample = was asked

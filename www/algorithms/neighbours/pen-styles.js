@@ -4,10 +4,7 @@ import { addStyles } from '../../draw/styles.js';
 
 addStyles({
   'link-asked': { stroke: 'accent', width: 11, opacity: 0.25 },
-  // Styles for regions.
-  patch: { stroke: 'value', width: 11, opacity: 0.17 },
-  'link-inside': { stroke: 'value', opacity: 0.75 },
-  'link-border': { stroke: 'ink', width: 1.3 },
+  'link-border': { stroke: 'ink', width: 1.8 },
   // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },

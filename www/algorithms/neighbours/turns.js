@@ -96,6 +96,38 @@ export function lastTurn({ trace, index }, tick, node) {
   };
 }
 
+/** The messages that have arrived, by receiver and sender. */
+const arrivalsByLink = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { n } = trace.header;
+  const { from, to } = trace.messages;
+  const links = Uint32Array.from(to, (receiver, id) => receiver * n + from[id]);
+  return groupItems(eventsByKind(trace).messages('arrive'), links, n * n);
+});
+
+/**
+ * The votes that a node would count at a tick: the latest of each neighbour. If all vote at once, a
+ * count uses them up. They then remain only in the tick of the count, and at the end of the run.
+ * @param {Run} run a vote without `sample`, whose trace has messages
+ * @param {number} tick
+ * @param {number} node
+ * @returns {{ own: number | null, messageFrom: (sender: number) => number }} the node's own value,
+ *   and the id of a neighbour's message, or -1
+ */
+export function votesToCount(run, tick, node) {
+  const { header, messages } = run.trace;
+  const turn = header.settings.update === 'sync' && lastTurn(run, tick, node);
+  const isCounting = turn && (turn.tick === tick || tick >= header.ticks);
+  return {
+    own: isCounting ? turn.before : run.index.votes.heldValue(tick, node),
+    messageFrom(sender) {
+      if (isCounting) return turn.heard.find((id) => messages.from[id] === sender) ?? -1;
+      const link = node * header.n + sender;
+      const id = lastUpTo(arrivalsByLink(run.trace), link, messages.arrived, tick) ?? -1;
+      return turn && (messages.arrived[id] < turn.tick || turn.heard.includes(id)) ? -1 : id;
+    },
+  };
+}
+
 /**
  * How often each neighbour was drawn, by its id.
  * @param {number[]} asked

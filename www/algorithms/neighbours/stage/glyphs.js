@@ -1,5 +1,6 @@
-// Draws a vote as a coloured disc with its letter.
+// Draws a vote as a coloured disc with its letter, or as its shape if a letter does not fit.
 
+import { drawValueSymbol } from '../../../draw/glyphs.js';
 import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 
@@ -15,8 +16,9 @@ import { valueStyle } from '../../../draw/values.js';
  * @param {boolean} [isFlawed] adds a red ring, for a vote that is false, late or outdated
  */
 export function drawVote(pen, value, x, y, r, isFlawed) {
-  pen.ellipse(x, y, r).paint(`decided.${value}`);
-  if (isFlawed) pen.ellipse(x, y, r + 3).paint('flag-lie');
   const size = Math.max(FONT_SIZE_MIN, 1.2 * r);
-  if (2 * r > size) pen.text(valueStyle(value).letter, x, y + 0.35 * size, 'disc-letter', { size });
+  if (isFlawed) pen.ellipse(x, y, r + 2).paint('flag-lie');
+  if (2 * r <= size) return drawValueSymbol(pen, value, x, y, r);
+  pen.ellipse(x, y, r).paint(`decided.${value}`);
+  pen.text(valueStyle(value).letter, x, y + 0.35 * size, 'disc-letter', { size });
 }

@@ -1,12 +1,12 @@
 // The renderer for a small vote: the network, drawn as in views/stage/dots/, and the table of nodes
-// by rounds. In a vote among neighbours, it also shows the votes that one node hears and the
-// result, in a speech bubble.
+// by rounds. Among neighbours, votes rest where they arrive. A sampled vote instead shows the draws of
+// one node and their result, in a speech bubble.
 
-import { greatest, sort } from 'd3-array';
-import { addPath, drawArrow, pathPrefix } from '../../../draw/arrow.js';
+import { greatest } from 'd3-array';
+import { addPath } from '../../../draw/arrow.js';
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
-import { distanceBetween, pointBeside } from '../../../draw/points.js';
+import { pointBeside } from '../../../draw/points.js';
 import { boxAround, boxesBeside, boxCenter, placeLabel } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
@@ -18,14 +18,15 @@ import { nodeLabel } from '../../../ui/names.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
 import { legendEntry, lineSymbol, translatedEntry } from '../../../views/stage/legend.js';
-import { drawLinks, linkPath } from '../../../views/stage/links.js';
-import { drawDots } from '../../../views/stage/messages.js';
+import { drawLinks, linkPath, linkStyle } from '../../../views/stage/links.js';
 import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
 import { highlightStyle, isByzantine } from '../../../views/stage/scene.js';
+import { isSmallVote } from '../stage-choice.js';
 import { drawTable, layOutTable, marksSkippedNodes, nodeInTable } from '../table.js';
 import { edgeTargets, inputTargets } from '../targets.js';
+import { borderStyle, hasBorders } from './borders.js';
 import { drawVote } from './glyphs.js';
-import { drawPatches, edgeStyles, regionEntries } from './regions.js';
+import { drawRestingVotes, hasRestingVotes, layOutVotes, VOTE_RADIUS } from './resting-votes.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
@@ -33,77 +34,59 @@ import { drawPatches, edgeStyles, regionEntries } from './regions.js';
 /** @import { Frame, Scene, Renderer } from '../../../views/stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
-/** @typedef {{node: number, turn: Turn}} Focus */
 
 /** With more nodes than this, the table is left to the tab "Diagram". */
 const TABLE_NODES_MAX = 20;
 /** If the table would leave the network less room than this, in px, it is left out. */
 const NETWORK_HEIGHT_MIN = { withEdges: 200, withoutEdges: 100 };
-/** The radius of a vote on its way, and the distance between two votes in the bubble, in px. */
-const VOTE_DIMENSIONS = { r: 8, pitch: 24 };
+/** The distance between two votes in the bubble, in px. */
+const BUBBLE_PITCH = 24;
 /** The distances from its node at which the bubble is tried, in px. */
 const BUBBLE_DISTANCES = [4, 10, 24];
 
 /**
- * The renderer for a vote that has too many nodes to show the votes that one of them counts.
- * @type {typeof dotsRenderer}
+ * The renderer for a vote whose single messages and edges are too small to read or to touch.
+ * @type {Renderer<ReturnType<typeof layOut>>}
  */
 export const discRenderer = {
   ...dotsRenderer,
+  layOut,
   messageFilter,
-  drawBackground: drawPatches,
-  drawLinks(pen, frame) {
-    drawLinks(pen, frame, edgeStyles(frame));
-    if (frame.trace.header.settings.sample) drawTurn(pen, frame, chooseFocus(frame));
-  },
+  drawLinks: drawEdges,
+  drawNodes,
   legend,
   targets: inputTargets,
 };
 
-/** @type {Renderer<ReturnType<typeof layOut>>} */
+/** @type {typeof discRenderer} */
 export const neighbourRenderer = {
   ...discRenderer,
-  layOut,
-  obstacles: (frame) => nodeBoxes(frame.layout).concat(layOutExplanation(frame).bubble?.box ?? []),
-  reservedBoxes: (_, layout) => nodeBoxes(layout),
+  obstacles: (frame) => nodeBoxes(frame.layout).concat(layOutBubble(frame)?.box ?? []),
+  reservedBoxes: (_, layout) => (layout.votes.showsAll ? layout.names : nodeBoxes(layout)),
   drawLinks(pen, frame) {
     const { clickedEdge, edge: draggedEdge } = frame.editPreview ?? {};
     const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : draggedEdge;
-    // Only false votes get a line of their own. More lines would hide the edges and arrows.
-    drawLinks(
-      pen,
-      {
-        ...frame,
-        messages: frame.messages.filter(({ carriesFalseValue }) => carriesFalseValue),
-      },
-      edgeStyles(frame),
-    );
+    // Only false votes get a line of their own. More lines would hide the edges.
+    const messages = frame.messages.filter(({ carriesFalseValue }) => carriesFalseValue);
+    drawEdges(pen, { ...frame, messages });
     if (edge) addPath(pen, edge).paint('relay-path');
   },
   drawNodes(pen, frame) {
-    const { focus, arrowMessageIds, bubble } = layOutExplanation(frame);
+    const bubble = layOutBubble(frame);
     const { nodes } = frame.layout;
-    drawTurn(pen, frame, focus);
-    for (const id of arrowMessageIds) drawCountedVote(pen, frame, id);
     if (bubble)
       addPath(pen, { from: nodes[bubble.node], to: boxCenter(bubble.box) }).paint('link-related');
-    dotsRenderer.drawNodes(pen, frame);
+    drawNodes(pen, frame);
     drawLiarsLastVotes(pen, frame);
   },
-  messageBox: (_scene, _layout, message) => boxAround(message, 0.7 * VOTE_DIMENSIONS.r),
-  drawDots: (pen, frame) =>
-    drawDots(pen, {
-      ...frame,
-      messages: frame.messages.filter(({ id }) => !opposesArrow(frame, id)),
-    }),
-  drawMessage(pen, frame, { id, x, y, value, carriesFalseValue, isHighlighted }) {
-    if (isHighlighted) pen.ellipse(x, y, 2 * VOTE_DIMENSIONS.r).paint('halo');
-    if (isHighlighted || !opposesArrow(frame, id))
-      drawVote(pen, value, x, y, VOTE_DIMENSIONS.r, carriesFalseValue);
+  messageBox: (_scene, _layout, message) => boxAround(message, 0.7 * VOTE_RADIUS.max),
+  drawMessage(pen, _frame, { x, y, value, carriesFalseValue, isHighlighted }) {
+    if (isHighlighted) pen.ellipse(x, y, 2 * VOTE_RADIUS.max).paint('halo');
+    drawVote(pen, value, x, y, VOTE_RADIUS.max, carriesFalseValue);
   },
   drawForeground(pen, frame) {
-    const { focus, bubble } = layOutExplanation(frame);
-    if (frame.layout.table) drawTable(pen, frame, frame.layout.table, focus?.node);
+    const bubble = layOutBubble(frame);
+    if (frame.layout.table) drawTable(pen, frame, frame.layout.table, chooseFocus(frame)?.node);
     dotsRenderer.drawForeground?.(pen, frame);
     if (bubble) drawBubble(pen, frame, bubble);
   },
@@ -134,7 +117,7 @@ export const neighbourRenderer = {
 };
 
 /**
- * @param {Parameters<typeof dotsRenderer.legend>[0]} frame
+ * @param {NeighbourFrame} frame
  * @param {(Entry | false)[]} [details] entries for the marks that only a small vote has
  */
 function legend(frame, details = []) {
@@ -144,8 +127,17 @@ function legend(frame, details = []) {
   const omission = algorithm === 'neighbours' && complete && t('field-caption.complete');
   const asked =
     Boolean(settings.sample) && legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
+  const { showsAll, radius } = frame.layout.votes;
+  const resting =
+    hasRestingVotes(frame) &&
+    (showsAll || chooseFocus(frame) !== null) &&
+    legendEntry(t('neighbours-resting', { own: settings.own_vote }), (pen) =>
+      drawVote(pen, 'a', 0, 0, radius),
+    );
+  const border =
+    hasBorders(frame) && legendEntry(t('neighbours-border'), lineSymbol('link-border', 9));
   return {
-    entries: [...entries, asked, ...details, ...regionEntries(frame)],
+    entries: [resting, ...entries, asked, ...details, border],
     omissions: [omission],
   };
 }
@@ -164,17 +156,30 @@ function messageFilter(scene) {
 }
 
 /**
- * Marks the node of a turn, and the edges to the neighbours that it has asked.
  * @param {Pen} pen
- * @param {Frame} frame
- * @param {Focus | null} [focus]
+ * @param {NeighbourFrame} frame
  */
-function drawTurn(pen, { layout }, focus) {
-  if (!focus) return;
-  for (const asked of new Set(focus.turn.asked))
-    addPath(pen, linkPath(layout, [asked, focus.node])).paint('link-asked');
-  const { x, y } = layout.nodes[focus.node];
-  pen.ellipse(x, y, layout.outline.rx + 4).paint('selected');
+function drawEdges(pen, frame) {
+  drawLinks(pen, frame, hasBorders(frame) ? borderStyle : linkStyle);
+}
+
+/**
+ * Draws the nodes with their votes. It marks the node of a turn, and the edges to those that it has
+ * asked.
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ */
+function drawNodes(pen, frame) {
+  const { nodes, r, votes } = frame.layout;
+  const focus = chooseFocus(frame);
+  if (focus) {
+    for (const asked of new Set(focus.turn?.asked))
+      addPath(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
+    pen.ellipse(nodes[focus.node].x, nodes[focus.node].y, r + 4).paint('selected');
+  }
+  dotsRenderer.drawNodes(pen, frame);
+  if (votes.showsAll) for (const node of nodes.keys()) drawRestingVotes(pen, frame, node);
+  else if (focus && hasRestingVotes(frame)) drawRestingVotes(pen, frame, focus.node);
 }
 
 /**
@@ -188,18 +193,29 @@ function layOut(scene, size) {
   const hasEdges = algorithm === 'neighbours';
   const heightMin = hasEdges ? NETWORK_HEIGHT_MIN.withEdges : NETWORK_HEIGHT_MIN.withoutEdges;
   const fits = n <= TABLE_NODES_MAX && fullTable.networkArea.height >= heightMin;
+  const isSmall = isSmallVote(scene);
   // An exam question asks the student to fill in the table.
-  const table = fits || !scene.hasAnswers ? fullTable : null;
-  // Without edges or the table, only the bar with the counts shows which value leads.
-  const network = layOutDots(scene, table?.networkArea ?? size, !hasEdges && !table);
+  const table = fits || (isSmall && !scene.hasAnswers) ? fullTable : null;
+  // Without readable edges or the table, only the bar with the counts shows which value leads.
+  const hasTally = !(hasEdges && isSmall) && !table;
+  const network = layOutDots(scene, table?.networkArea ?? size, hasTally, hasRestingVotes(scene));
   const networkArea = { width: network.size.width, height: network.tally.nodesBottom };
+  const votes = layOutVotes(scene, network);
+  const { nodes, bendOf } = network;
   // A vote starts at the centre of its sender. Its route bends sideways, so that it does not
   // overlap the vote that travels in the opposite direction.
-  const alongEdge = cacheRoutes(network.nodes, (from, to) =>
-    bentRoute(from, network.bendOf(from, to) ?? pointBeside(from, to, 2 * VOTE_DIMENSIONS.r), to),
-  );
-  const route = complete ? network.route : alongEdge;
-  return { ...network, route, size, networkArea, table };
+  const alongEdge = cacheRoutes(nodes, (from, to) => {
+    const place = votes.showsAll && votes.placesAt(nodes.indexOf(to)).get(nodes.indexOf(from));
+    return bentRoute(
+      from,
+      bendOf(from, to) ?? pointBeside(from, to, 2 * VOTE_RADIUS.max),
+      place || to,
+    );
+  });
+  const route = votes.showsAll || (isSmall && !complete) ? alongEdge : network.route;
+  // Votes are smaller than the flags for which the network has made room.
+  const figuresMax = (votes.showsAll ? 2 : 1) * network.figuresMax;
+  return { ...network, figuresMax, route, size, networkArea, table, votes };
 }
 
 /**
@@ -219,79 +235,31 @@ const isCurrent = ({ trace, index: { votes }, now }, turn) =>
     .every((node) => votes.heldValue(now, node) === votes.heldValue(turn.tick - 1, node));
 
 /**
- * The turn that the stage explains, its speech bubble, and the votes that are drawn as arrows. The
- * arrows are omitted once a sender has changed its value, because they would suggest that it still
- * sends the old value.
- */
-const layOutExplanation = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
-  const focus = chooseFocus(frame);
-  if (!focus) return { arrowMessageIds: [] };
-  const arrowMessageIds = isCurrent(frame, focus.turn) ? focus.turn.heard : [];
-  return { focus, bubble: layOutBubble(frame, focus), arrowMessageIds };
-});
-
-/**
- * Whether a message travels against an arrow. It is then hidden, so that an edge shows one vote.
- * @param {NeighbourFrame} frame
- * @param {number} id
- */
-function opposesArrow(frame, id) {
-  const { from, to } = frame.trace.messages;
-  return layOutExplanation(frame).arrowMessageIds.some(
-    (vote) => from[vote] === to[id] && to[vote] === from[id],
-  );
-}
-
-/**
  * Chooses the node whose turn the stage explains in a vote among neighbours: the selected one.
  * Without a selection, and only until the run ends, it is the node that voted last, or, if all vote
  * at the same time, the node that the headline is about. A sampled vote then has some node as
  * an example, because it shows no travelling votes.
- * @param {Scene} scene
- * @returns {Focus | null}
  */
-function chooseFocus(scene) {
+const chooseFocus = memoizeWeak((/** @type {Scene} */ scene) => {
   const { run, now, selection, storyNode } = scene;
   const { algorithm, settings, ticks } = scene.trace.header;
   const isSelected = selection?.kind === 'node';
   if (algorithm !== 'neighbours' || (now >= ticks && !isSelected)) return null;
   const voters = runningHonestNodes(scene, now);
-  const example = () => voters.find((id) => isCurrent(scene, lastTurn(run, now, id))) ?? voters[0];
+  const example = () => greatest(voters, (id) => isCurrent(scene, lastTurn(run, now, id)));
   const active =
     settings.update === 'sync'
       ? (storyNode ?? (settings.sample ? example() : null))
       : greatest(voters, (id) => lastTurn(run, now, id)?.tick);
   const node = isSelected ? selection.id : (active ?? -1);
-  const turn = voters.includes(node) && lastTurn(run, now, node);
-  return turn ? { node, turn } : null;
-}
+  return voters.includes(node) ? { node, turn: lastTurn(run, now, node) } : null;
+});
 
 /**
  * @param {Scene} scene
  * @param {number | null} value
  */
 const valueNameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
-
-/**
- * Draws a vote that was counted as an arrow on its edge, which is dashed if the vote is false.
- * @param {Pen} pen
- * @param {NeighbourFrame} frame
- * @param {number} id a message
- */
-function drawCountedVote(pen, frame, id) {
-  const { layout, trace, index } = frame;
-  const ends = [trace.messages.from[id], trace.messages.to[id]];
-  const edge = linkPath(layout, ends);
-  // The arrow must stop at the receiver's rim. At its end, a quadratic curve moves as fast as a
-  // straight line of twice the distance from its control point (`bend`) to that end.
-  const length = (edge.bend ? 2 : 1) * distanceBetween(edge.bend ?? edge.from, edge.to);
-  const share = 1 - (layout.r + 8) / (length || 1);
-  const value = valueNameOf(frame, trace.messages.value[id]);
-  const style = index.carriesFalseValue(id) ? 'lie-strong' : `ripple.${value}`;
-  pen.group({ data: { heard: ends[0] } }, () =>
-    drawArrow(pen, pathPrefix(edge, share), style, { width: Math.max(2, layout.r / 5.5) }),
-  );
-}
 
 /**
  * Draws the value that each liar last sent, next to its mask.
@@ -309,27 +277,20 @@ function drawLiarsLastVotes(pen, frame) {
 
 /**
  * The texts and the box of the speech bubble; undefined if it would cover a node or one of the
- * edges on which the votes came. In a sampled vote, `votes` has the message of each draw, or
- * undefined if that neighbour had no vote.
- * @param {NeighbourFrame} frame
- * @param {Focus} focus
+ * edges on which the votes came. `votes` has the message of each draw, or undefined if that
+ * neighbour had no vote.
  */
-function layOutBubble(frame, { node, turn }) {
-  const { nodes, r, networkArea, route } = frame.layout;
-  const { asked, heard, before, after, outcome } = turn;
-  const { from, value } = frame.trace.messages;
-  const [name, ...names] = [node, ...asked].map((id) => nodeLabel(frame.names, id));
-  const askedNames = names.join(', ');
-  const votes = askedNames
-    ? asked.map((sender) => heard.find((id) => from[id] === sender))
-    : sort(heard, (id) => value[id]);
+const layOutBubble = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
+  const focus = chooseFocus(frame);
   // There is no bubble at tick 0, because no vote has arrived, and it would cover the node's first
   // messages.
-  if (votes.length === 0 || frame.now === 0) return;
-  const heading = t(askedNames ? 'neighbours-asked' : 'neighbours-heard', {
-    name,
-    who: askedNames,
-  });
+  if (!focus?.turn?.asked.length || frame.now === 0) return;
+  const { node, turn } = focus;
+  const { nodes, r, networkArea, route } = frame.layout;
+  const { asked, heard, before, after, outcome } = turn;
+  const votes = asked.map((sender) => heard.find((id) => frame.trace.messages.from[id] === sender));
+  const who = asked.map((id) => nodeLabel(frame.names, id)).join(', ');
+  const heading = t('neighbours-asked', { who });
   const resultLetter = valueStyle(valueNameOf(frame, after)).letter;
   const result = t(before === after ? 'neighbours-keeps' : 'neighbours-takes', {
     is: resultLetter,
@@ -338,11 +299,10 @@ function layOutBubble(frame, { node, turn }) {
   const widths = [
     estimateTextWidth(heading, 12),
     estimateTextWidth(result, 14),
-    VOTE_DIMENSIONS.pitch * votes.length,
+    BUBBLE_PITCH * votes.length,
   ];
   const size = { width: 14 + Math.max(...widths), height: 64 };
-  const senders = askedNames ? asked : heard.map((id) => from[id]);
-  const onEdges = senders.flatMap((sender) => [0.3, 0.5, 0.7].map(route(sender, node).at));
+  const onEdges = asked.flatMap((sender) => [0.3, 0.5, 0.7].map(route(sender, node).at));
   const occupiedBoxes = [
     ...nodeBoxes(frame.layout),
     ...onEdges.map((point) => boxAround(point, 4)),
@@ -353,7 +313,7 @@ function layOutBubble(frame, { node, turn }) {
     networkArea,
   );
   return box && { node, turn, votes, box, heading, result };
-}
+});
 
 /**
  * @param {Pen} pen
@@ -367,7 +327,7 @@ function drawBubble(pen, frame, { node, turn, votes, box, heading, result }) {
     addRoundedRect(pen, box, 8).paint('bubble');
     pen.text(heading, center.x, box.y + 15, 'axis-text');
     votes.forEach((id, i, { length }) => {
-      const x = center.x + VOTE_DIMENSIONS.pitch * (i - (length - 1) / 2);
+      const x = center.x + BUBBLE_PITCH * (i - (length - 1) / 2);
       if (id === undefined) return pen.ellipse(x, box.y + 31, 8).paint('silence');
       const isFlawed = findFlaw(frame.run, turn, id) !== null;
       drawVote(pen, valueNameOf(frame, value[id]), x, box.y + 31, 9, isFlawed);

@@ -31,6 +31,8 @@ import { layOutTally } from './tally.js';
 
 /** With more nodes than this, each is drawn as a small square instead of a disc. */
 const DISCS_MAX = 300;
+/** A disc does not shrink below this radius, in px, to leave room around it. */
+const ORBIT_RADIUS_MIN = 13;
 const FLAGS_MAX = 100;
 /** The stage area that one message flag needs, in px². It limits how many flags are drawn. */
 const FLAG_AREA = 3300;
@@ -48,8 +50,10 @@ const LINK_CLEARANCE = 1.35;
  * Lays out a network of discs, or of squares if there are many nodes.
  * @param {Scene} scene
  * @param {Size} size
+ * @param {boolean} [hasTally]
+ * @param {boolean} [hasOrbit] true to leave room around each disc, at the ends of its links
  */
-export function layOut(scene, size, hasTally = true) {
+export function layOut(scene, size, hasTally = true, hasOrbit = false) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;
   const tally = layOutTally(size, hasTally);
   const margin = nodesOnly ? 18 : 0;
@@ -63,7 +67,10 @@ export function layOut(scene, size, hasTally = true) {
     ? arrangeAsSquares(scene.trace.header.n, area)
     : cachedArranger(scene.trace)(area);
   const { nodes } = arrangement;
-  const { bendOf, r } = bendLinks(scene.trace.header.edges, arrangement, area);
+  const { bendOf, r: fullRadius } = bendLinks(scene.trace.header.edges, arrangement, area);
+  const r = hasOrbit
+    ? Math.max(0.8 * fullRadius, Math.min(fullRadius, ORBIT_RADIUS_MIN))
+    : fullRadius;
   const center = boxCenter(area);
   return {
     nodes,
@@ -71,7 +78,7 @@ export function layOut(scene, size, hasTally = true) {
     size,
     tally,
     nodesOnly,
-    names: nodesOnly ? [] : layOutNames(scene, { nodes, r }, area),
+    names: nodesOnly ? [] : layOutNames(scene, { nodes, r }, area, r < fullRadius),
     outline: { rx: r, ry: r },
     bendOf,
     route: cacheRoutes(nodes, (from, to) => {
@@ -129,9 +136,10 @@ function bendLinks(edges, { nodes, r }, area) {
  * @param {Scene} scene
  * @param {Arrangement} arrangement
  * @param {Box} area
+ * @param {boolean} hasOrbit if true, an id sits lower, between a level link and a diagonal one
  * @returns {(Box & { text: string, fits: boolean })[]}
  */
-function layOutNames({ names, hasIds }, { nodes, r }, area) {
+function layOutNames({ names, hasIds }, { nodes, r }, area, hasOrbit) {
   /** @type {Box[]} */
   const occupiedBoxes = [];
   return nodes.map((node, id) => {
@@ -139,8 +147,9 @@ function layOutNames({ names, hasIds }, { nodes, r }, area) {
     const plates = [name, shortenToFit(name, SHORT_NAME_WIDTH, FONT_SIZE_MIN), String(id)].map(
       (text) => {
         const width = Math.max(NAME_HEIGHT, estimateTextWidth(text, FONT_SIZE_MIN) + 4);
-        const x = clamp(node.x + 0.75 * r - width / 2, 0, area.width - width);
-        return { x, y: node.y - 0.6 * r - NAME_HEIGHT, width, height: NAME_HEIGHT, text };
+        const [right, up] = hasOrbit && !names[id] ? [0.5 * r + 7, 3] : [0.75 * r, 0.6 * r];
+        const x = clamp(node.x + right - width / 2, 0, area.width - width);
+        return { x, y: node.y - up - NAME_HEIGHT, width, height: NAME_HEIGHT, text };
       },
     );
     const isClear = (/** @type {Box} */ plate) =>

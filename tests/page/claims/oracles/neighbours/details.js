@@ -149,7 +149,6 @@ const reasons = [
 ];
 
 const explanations = [
-  aboutTurn('Node {number} heard', (turn, _, node) => turn.node === node && turn.votes.length > 0),
   aboutTurn('takes {value}', ({ before, after }, _, value) => before !== value && after === value),
   aboutTurn('tie:', (turn, { run }) => isTieBroken(run, turn, run.settings.tie)),
   ...Object.entries({

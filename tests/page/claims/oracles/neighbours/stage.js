@@ -1,5 +1,5 @@
-// The network on the stage of a majority vote: its discs, its messages, the arrows and the bubble
-// that explain one turn, and the bar that counts the values.
+// The network on the stage of a majority vote: its discs, its messages, the edges and the bubble
+// that explain a sampled turn, and the bar that counts the values.
 
 import { areCounts, colourOf, fact, labels, sentence, take } from '../oracle.js';
 import { isFalse } from '../shared/stage.js';
@@ -20,9 +20,6 @@ import {
 
 /** With more nodes, a liar has only its mask. */
 const TABLE_NODES_MAX = 60;
-
-/** How far the tip of an arrow may be from the centre of the largest disc, in px. */
-const TIP_MAX = 60;
 
 /** @type {(marks: Mark[]) => (string | undefined)[]} the values of their colours and letters */
 const valuesIn = (marks) => [
@@ -90,8 +87,7 @@ const edges = fact(
   (moment, run, expect) => {
     const { stage } = moment.pictures;
     const marks = take(stage, /^link-asked/);
-    if (marks.length === 0 && !stage.some(({ data }) => 'explains' in data || 'heard' in data))
-      return;
+    if (marks.length === 0 && !stage.some(({ data }) => 'explains' in data)) return;
     const node = explainedNode(moment);
     const ends = marks.map(({ points }) =>
       [points[0], points[points.length - 1]].map((end) =>
@@ -102,32 +98,6 @@ const edges = fact(
     expect(ends, drawn, `the draws of node ${node}`);
   },
 );
-
-const arrows = fact('the arrows have the votes of a turn', (moment, run, expect) => {
-  const { stage } = moment.pictures;
-  const heard = take(stage, /./, ({ data }) => data.heard !== undefined);
-  if (heard.length === 0) return;
-  const node = explainedNode(moment);
-  const turn = lastTurn(run, moment.tick, node);
-  if (!turn) return expect('arrows', 'none', `node ${node} before its first turn`);
-  const senders = turn.votes.map(({ from }) => from);
-  expect([...new Set(heard.map(({ data }) => data.heard))], senders, `the senders of ${node}`);
-  for (const vote of turn.votes) {
-    const marks = heard.filter(({ data }) => data.heard === vote.from);
-    const [start, tip] = marks[0]?.points ?? [];
-    const [from, to] = [vote.from, node].map((id) => moment.nodes[id]);
-    // The arrow starts at the sender, and ends at the receiver.
-    const [before, after] = [start, tip].map(({ x, y }) => Math.hypot(x - to.x, y - to.y));
-    const isPlaced = start.x === from.x && start.y === from.y && after < Math.min(before, TIP_MAX);
-    expect(isPlaced, true, `the place of the arrow from ${vote.from}`);
-    const shown = valuesIn(marks).filter(Boolean);
-    if (shown.length > 0) expect(shown, [vote.value], `the arrow from ${vote.from}`);
-    expect(marks[0]?.style === 'lie-strong', isFalse(vote), `the dashes from ${vote.from}`);
-    // Otherwise a node that shows A would seem to send B.
-    if (!flawOf(run, turn, vote) && !run.isByzantine(moment.tick, vote.from))
-      expect(vote.value, valueAt(run, moment.tick, vote.from), `the disc of ${vote.from}`);
-  }
-});
 
 const bubble = fact('the bubble has the votes of a turn', ({ pictures, tick }, run, expect) => {
   const marks = take(
@@ -142,7 +112,7 @@ const bubble = fact('the bubble has the votes of a turn', ({ pictures, tick }, r
   const votes = turn.asked.map((node) => turn.votes.find(({ from }) => from === node));
   // Each draw has a place, in the order of the heading. It is empty if there was no vote.
   const drawn = votes.map((vote) => vote?.value);
-  expect(values, run.settings.sample ? drawn : drawn.filter(Boolean).sort(), 'the bubble');
+  expect(values, drawn, 'the bubble');
   const rings = marks.filter(({ style }) => style === 'flag-lie');
   const flawed = votes.filter((vote) => vote && flawOf(run, turn, vote));
   expect(rings.length, flawed.length, 'the marks in the bubble');
@@ -177,7 +147,6 @@ export const oracles = [
   ),
   discs,
   edges,
-  arrows,
   bubble,
   tally,
   messages,

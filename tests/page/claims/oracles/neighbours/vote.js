@@ -15,6 +15,7 @@ import { isFalse } from '../shared/stage.js';
  * @property {number[]} asked all neighbours, or with `sample` the neighbour of each draw
  * @property {Message[]} votes the latest of each neighbour that was asked, by sender
  * @property {string[]} values of these votes, as often as they were asked for, and its own if that counts
+ * @property {number} arrived how many messages have reached the node before the turn
  * @property {string} before
  * @property {string} after
  */
@@ -221,6 +222,7 @@ export function turnsOf(record, node) {
       asked,
       votes: [...new Set(votes)],
       values: [...votes.map((one) => one.value), ...own],
+      arrived: known.length,
       before,
       after,
     });
@@ -235,6 +237,21 @@ export const lastTurn = (run, tick, node) =>
 /** @type {(run: RunRecord, tick: number, node: number) => Turn | undefined} */
 export const lastChange = (run, tick, node) =>
   turnsOf(run, node).findLast((turn) => turn.tick <= tick && turn.before !== turn.after);
+
+/**
+ * The votes that a node has, and its own. Nodes that vote at the same time have the counted ones in
+ * the tick of a turn, and at the end.
+ * @type {(run: RunRecord, tick: number, node: number) => { votes: Message[], own?: string }}
+ */
+export function votesAt(run, tick, node) {
+  const turn = isSync(run) ? lastTurn(run, tick, node) : undefined;
+  if (turn && (turn.tick === tick || tick >= run.end)) return { ...turn, own: turn.before };
+  const arrivals = run.upTo(tick, 'arrive').filter((event) => event.node === node);
+  const votes = neighboursOf(run, node)
+    .flatMap((from) => arrivals.slice(turn?.arrived).findLast(({ peer }) => peer === from) ?? [])
+    .map(({ message }) => run.messages[message]);
+  return { votes, own: valueAt(run, tick, node) };
+}
 
 /** @type {(turn: Turn) => number} a turn at tick 0 finds the starting values */
 export const justBefore = ({ tick }) => Math.max(0, tick - 1);

@@ -1,0 +1,99 @@
+// The votes that rest at their receivers, the borders of regions, the votes that travel in a sampled
+// vote, and the names of moments.
+
+import { colourOf, fact, labels, sentence, take } from '../oracle.js';
+import { aboutMessage } from '../shared/details.js';
+import { isFalse } from '../shared/stage.js';
+import { isField } from './field.js';
+import { countsOwnVote, decisionAt, momentOf, runningAt, valueAt, votesAt } from './vote.js';
+
+/** @import { Moment } from '../../observe.js' */
+
+/** @param {Moment} moment */
+const hasBorders = ({ passages }) => passages.some(({ text }) => text === 'disagree');
+
+const resting = fact(
+  'the votes around a node are those that it would count',
+  (moment, run, expect) => {
+    const { pictures, tick, selection, nodes } = moment;
+    const marks = take(pictures.stage, /./, ({ data }) => 'vote' in data);
+    if (run.algorithm !== 'neighbours' || run.settings.sample || isField(moment))
+      return expect(marks.length, 0);
+    const voters = runningAt(run, tick).filter((node) => !decisionAt(run, tick, node));
+    const receivers = new Set(marks.map(({ data }) => Number(data.vote.split('-')[1])));
+    if (selection?.kind === 'node') receivers.add(selection.id);
+    // Either all nodes have their votes, or one.
+    const expected = voters
+      .filter((node) => receivers.size > 1 || receivers.has(node))
+      .flatMap((node) => {
+        const { votes, own } = votesAt(run, tick, node);
+        return [
+          ...votes.map(({ from, value }) => `${from}-${node} ${value}`),
+          ...votes.filter(isFalse).map(({ from }) => `${from}-${node} flag-lie`),
+          ...(countsOwnVote(run) && own ? [`${node}-${node} ${own}`] : []),
+        ];
+      });
+    const shown = marks.map(
+      (mark) => `${mark.data.vote} ${mark.text?.toLowerCase() ?? colourOf(mark) ?? mark.style}`,
+    );
+    expect([...new Set(shown)].sort(), expected.sort());
+    if (receivers.size < 2) return;
+    for (const { x, y, data } of marks.filter(({ text }) => !text)) {
+      const distances = nodes.map((node) => Math.hypot(node.x - x, node.y - y));
+      const nearest = distances.indexOf(Math.min(...distances));
+      expect(data.vote.endsWith(`-${nearest}`), true, `the place of the vote ${data.vote}`);
+    }
+  },
+);
+
+const borders = fact('dark edges join honest neighbours that disagree', (moment, run, expect) => {
+  const { pictures, tick, selection, nodes } = moment;
+  const ends = take(pictures.stage, /^link-border/)
+    .flatMap(({ points }) => points)
+    .map((end) => nodes.findIndex(({ x, y }) => x === end.x && y === end.y));
+  if (ends.length === 0 && !hasBorders(moment)) return;
+  const values = run.nodes.map(
+    (node) => !run.isByzantine(tick, node) && !run.isDown(tick, node) && valueAt(run, tick, node),
+  );
+  const expected = run.edges
+    ?.filter(([one, other]) => values[one] && values[other] && values[one] !== values[other])
+    .filter(([one, other]) => !run.areSeparated(tick, one, other))
+    .filter((edge) => selection?.kind !== 'node' || !edge.includes(selection.id));
+  expect(ends, expected?.flat());
+});
+
+const sampled = fact(
+  'in a sampled vote, only selected votes travel, and those that a fault hits',
+  ({ travelling, selection, tick }, run, expect) => {
+    if (!run.settings.sample || run.nodes.length > 62) return;
+    const expected = run
+      .inFlight(tick)
+      .filter(
+        ({ id, faults, outcome }) =>
+          faults.length > 0 ||
+          outcome === 'lose' ||
+          (selection?.kind === 'message' && selection.id === id),
+      );
+    expect(new Set(travelling), new Set(expected.map(({ id }) => id)));
+  },
+);
+
+export const oracles = [
+  resting,
+  borders,
+  sampled,
+  ...labels('disagree'),
+  sentence('received vote', ({ run }) => !countsOwnVote(run)),
+  sentence('received or own vote', ({ run }) => countsOwnVote(run)),
+  sentence('was asked', ({ run }) => run.settings.sample),
+  aboutMessage(
+    '{Ready to send|Sent|Arrived}: {start|round \\d+(?:, turn \\d+)?}',
+    (message, { run }, step, said) => {
+      const tick =
+        { Sent: message.departed, Arrived: message.ended }[String(step)] ?? message.events[0].tick;
+      return (
+        said === momentOf(run, tick) && run.all('offline', 'partition', 'restart').length === 0
+      );
+    },
+  ),
+];

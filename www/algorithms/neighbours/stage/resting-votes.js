@@ -1,0 +1,121 @@
+// The votes that have arrived. They rest around their receiver, each at the edge on which it came, so
+// a node shows what it would count now. If there is no room for all, the stage shows those of one node.
+
+import { extent, min, range, sort } from 'd3-array';
+import { distanceToSegment } from '../../../draw/arrow.js';
+import { angleBetween, distanceBetween, pointAround } from '../../../draw/points.js';
+import { boxCenter } from '../../../draw/text-layout.js';
+import { clamp } from '../../../trace/clamp.js';
+import { memoize } from '../../../trace/memoize.js';
+import { listEdges } from '../../../trace/run.js';
+import { sentValue, valueName } from '../../../trace/votes.js';
+import { isByzantine, isCrashed } from '../../../views/stage/scene.js';
+import { votesToCount } from '../turns.js';
+import { drawVote } from './glyphs.js';
+
+/** @import { Pen, Point } from '../../../draw/pen.js' */
+/** @import { DotLayout } from '../../../views/stage/dots/layout.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+
+/** The radius of a vote, in px. Below `readable`, only one node has its votes. */
+export const VOTE_RADIUS = { min: 3, readable: 7, max: 8 };
+/** With more neighbours than this on average, only one node has its votes. */
+const MEAN_DEGREE_MAX = 5;
+const FULL_TURN = 2 * Math.PI;
+
+/**
+ * Whether votes rest. In a sampled vote most are never counted, and an exam asks for them.
+ * @param {Scene} scene
+ */
+export const hasRestingVotes = ({ trace: { header }, hasAnswers }) =>
+  header.algorithm === 'neighbours' && !header.settings.sample && hasAnswers;
+
+/** @param {Scene} scene */
+export const isSparse = ({ trace: { header } }) =>
+  (header.complete ? header.n - 1 : (2 * header.edges.length) / header.n) <= MEAN_DEGREE_MAX;
+
+/**
+ * Lays out the resting votes. `placesAt` gives the circles around a node, by the id of the sender.
+ * @param {Scene} scene
+ * @param {DotLayout} network
+ */
+export function layOutVotes(scene, network) {
+  const { header } = scene.trace;
+  const { nodes, r } = network;
+  const distance =
+    min(nodes, (node, id) => min(nodes.slice(0, id), (other) => distanceBetween(node, other))) ??
+    Infinity;
+  // Two votes lie between two nodes, with a gap that tells whose they are.
+  const room = (distance - 2 * r) / 5;
+  const showsAll = hasRestingVotes(scene) && isSparse(scene) && room >= VOTE_RADIUS.readable;
+  const radius = clamp(showsAll ? room : 2 * room, VOTE_RADIUS.min, VOTE_RADIUS.max);
+  const placesAt = memoize((/** @type {number} */ node) => {
+    const senders = listEdges(header).flatMap(([a, b]) => (a === node ? b : b === node ? a : []));
+    if (header.settings.own_vote === 'on') senders.push(node);
+    return placeAround(network, node, senders, radius);
+  });
+  return { showsAll, radius, placesAt };
+}
+
+/**
+ * Places the votes of a node on a circle around it, as near to their edges as its name and the other
+ * votes allow. The node's own vote lies opposite its name. Many votes become smaller.
+ * @param {DotLayout} network
+ * @param {number} node
+ * @param {number[]} senders
+ * @param {number} radius
+ * @returns {Map<number, Point & { r: number }>}
+ */
+function placeAround({ nodes, names, r, bendOf }, node, senders, radius) {
+  const center = nodes[node];
+  const orbit = r + radius + 1;
+  const { x, y } = boxCenter(names[node]);
+  const { width, height } = names[node];
+  const [from, to] = [-1, 1].map((side) => ({ x: x + (side * (width - height)) / 2, y }));
+  // All angles are counted from the name.
+  const zero = angleBetween(center, { x, y });
+  const pointAt = (/** @type {number} */ angle) => pointAround(center, zero + angle, orbit);
+  const free = range(0, FULL_TURN, 0.03).filter(
+    (angle) => distanceToSegment({ from, to }, pointAt(angle)) >= radius + height / 2 - 1,
+  );
+  const [first = 0, last = 0] = extent(free);
+  const pitch = Math.min((2.1 * radius) / orbit, (last - first) / senders.length);
+
+  /** @param {number} sender */
+  function edgeAngle(sender) {
+    const angle = angleBetween(center, bendOf(center, nodes[sender]) ?? nodes[sender]);
+    return sender === node ? Math.PI : (angle - zero + FULL_TURN) % FULL_TURN;
+  }
+  const ordered = sort(senders, edgeAngle);
+  // Votes keep their distance exactly if these numbers do not fall.
+  const shifts = ordered.map((sender, i) =>
+    clamp(edgeAngle(sender) - i * pitch, first, last - (senders.length - 1) * pitch),
+  );
+  return new Map(
+    ordered.map((sender, i) => {
+      const shift = (Math.max(...shifts.slice(0, i + 1)) + Math.min(...shifts.slice(i))) / 2;
+      return [sender, { ...pointAt(shift + i * pitch), r: (pitch * orbit) / 2.1 }];
+    }),
+  );
+}
+
+/**
+ * Draws the votes of a node, unless it lies, is down or has decided.
+ * @param {Pen} pen
+ * @param {Scene & { layout: { votes: ReturnType<typeof layOutVotes> } }} frame
+ * @param {number} node
+ */
+export function drawRestingVotes(pen, frame, node) {
+  const { run, trace, index, now, layout } = frame;
+  if (isByzantine(frame, node) || isCrashed(frame, node) || index.decision(now, node) !== null)
+    return;
+  const { own, messageFrom } = votesToCount(run, now, node);
+  for (const [sender, { x, y, r }] of layout.votes.placesAt(node)) {
+    const id = messageFrom(sender);
+    const value = sender === node ? valueName(trace.header, own) : id >= 0 && sentValue(trace, id);
+    if (value)
+      pen.group({ data: { vote: `${sender}-${node}` } }, () =>
+        drawVote(pen, value, x, y, r, id >= 0 && index.carriesFalseValue(id)),
+      );
+  }
+}
