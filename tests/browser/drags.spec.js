@@ -118,7 +118,7 @@ test.describe('on a phone', () => {
   test.use({ ...PHONE, viewport: { width: 390, height: 664 } });
 
   test('an edge that is dragged in a lesson can be undone', async ({ page }) => {
-    await page.goto('./#lesson=neighbours.2');
+    await page.goto('./#lesson=neighbours.4');
     const digest = () => page.locator('[data-digest]').getAttribute('data-digest');
     const before = await digest();
     await positionOf(page, 0);

@@ -14,8 +14,9 @@ import { expect, test } from './support/test.js';
 /** @import { Frame, Page } from '@playwright/test' */
 /** @import { Step } from '../../www/lessons/parse.js' */
 
-/** An inbox, three worlds, a tree, two charts, the execution graph and the blocks. */
-const SAMPLE = /three-generals\.[123]|oral-messages\.2|attacks\.3|sample=3|view=(diagram|blocks)/;
+/** An inbox, three worlds, a tree, a puzzle, two charts, the execution graph and the blocks. */
+const SAMPLE =
+  /three-generals\.[123]|oral-messages\.2|neighbours\.4|attacks\.3|sample=3|view=(diagram|blocks)/;
 const PROJECTOR = { viewport: { width: 1920, height: 1080 } };
 const LAPTOP = { viewport: { width: 1280, height: 600 } };
 const SCREENS = {
@@ -41,7 +42,7 @@ const PARTS = [
   '.same-inboxes',
   '.runs-legend',
 ];
-const CONTROLS = '#lesson :is(.answers, .stepper, .number-answer, .winners .buttons)';
+const CONTROLS = '#lesson :is(.answers, .stepper, .number-answer, .puzzle, .winners .buttons)';
 const STAGE_HEIGHT_MIN = 260;
 
 /**
@@ -99,7 +100,8 @@ async function auditStep(frame, step, label = '') {
   const isPhone = frame.page().viewportSize()?.width === PHONE.viewport.width;
   const { question, goal, trial, show, heading } = step;
   const hasTask = Boolean(question ?? goal ?? trial);
-  const hasControl = question || trial || goal?.settings.length || show.parts.includes('winners');
+  const hasControl =
+    question || trial || goal?.settings.length || goal?.moves || show.parts.includes('winners');
   const isEnglish = await frame.evaluate(() => navigator.language !== 'de');
   if (isEnglish) await expect(frame.locator('#lesson h2')).toHaveText(heading);
   await audit(frame, `${label} 1 start`, [

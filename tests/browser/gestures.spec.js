@@ -102,19 +102,49 @@ for (const [device, verb] of /** @type {const} */ ([
       await hears(page, 'The merchant was cheated');
     });
 
+    /**
+     * Plays the arrangement of a puzzle, once it has all moves.
+     * @param {Page} page
+     */
+    async function solves(page) {
+      await expect(page.locator('.puzzle')).toContainText('0 moves left');
+      await (verb ? page.getByText('Try it')[verb]() : press(page, 'Try it'));
+      await lessonSays(page, 'Goal reached');
+    }
+
+    for (const [step, nodes, action] of /** @type {const} */ ([
+      [2, [1, 5, 8], 'Change its starting value'],
+      [5, [4], 'the mask'],
+    ]))
+      test(`nodes solve the puzzle of neighbours.${step}`, async ({ page }) => {
+        await page.goto(`./#lesson=neighbours.${step}`);
+        for (const node of nodes)
+          await act(page, [node], async () => {
+            await selectByKeys(page, node);
+            await expect(page.locator('.action-row b')).toHaveText(`Node ${node}`);
+            await expect(page.locator('.action-row button')).toHaveCount(1);
+            await press(page, action);
+            await stageOf(page).press('Escape');
+          });
+        await solves(page);
+      });
+
     test('edges join two groups of neighbours', async ({ page }) => {
       await page.goto('./#lesson=neighbours.4');
-      await page.locator('[data-answer=violated]:visible').press('Enter');
-      await lessonSays(page, 'fixed point');
-      if (verb) for (const peer of [0, 1]) await drag(page, verb, [3, peer]);
+      if (verb)
+        for (const peer of [3, 4, 5]) {
+          await drag(page, verb, [0, peer]);
+          await expect(page.locator('.puzzle')).toContainText(`${5 - peer} move`);
+        }
       else {
-        await selectByKeys(page, 3);
+        await selectByKeys(page, 0);
+        await expect(page.locator('.action-row button')).toHaveCount(1);
         await press(page, 'Edges…');
-        for (const key of ['ArrowLeft', 'ArrowLeft', 'Enter', 'ArrowLeft', 'Enter'])
+        for (const key of Array(3).fill(['ArrowLeft', 'Enter']).flat())
           await page.keyboard.press(key);
         await press(page, 'Add or remove');
       }
-      await hears(page, 'All honest nodes agreed on A');
+      await solves(page);
     });
   });
 }

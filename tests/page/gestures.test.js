@@ -349,7 +349,6 @@ test('in a lesson, Undo takes back the moves of this step and nothing else', asy
   const { store, control, commands, watch } = lessonPage();
   await control.open('neighbours', 0);
   await control.go(3);
-  await control.answer('held');
   await watch();
   const scenarios = [store.state().scenario];
   for (const node of [0, 1]) {

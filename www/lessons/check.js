@@ -4,6 +4,7 @@
 
 import { t } from '../i18n/index.js';
 import { typesetFormulas } from '../markdown/parse.js';
+import { movesLeft } from '../store/lesson-state.js';
 import { isEditable, splitNamedMoment, parseParams, withParams } from '../trace/scenario.js';
 import { errorText, noticeText, requestErrorText } from '../i18n/core-texts.js';
 import { LessonError, parseLesson } from './parse.js';
@@ -13,6 +14,7 @@ import {
   canEnterSolution,
   MISSING_LINE,
   parseNumber,
+  puzzleOf,
   withSettings,
 } from './tasks.js';
 
@@ -43,6 +45,9 @@ const UNCONFIRMED_BANDS = ['draw', 'run'];
  * would show a different run than its author meant. In a link they are only warnings.
  */
 const FATAL_NOTICE_CODES = ['UNKNOWN', 'MISSPELT', 'E_CUT'];
+
+/** On a phone, more nodes would be too small to press. */
+const PUZZLE_NODES_MAX = 25;
 
 /** @param {Preview} preview */
 const fatalNoticeTexts = ({ notices }) =>
@@ -91,7 +96,7 @@ export async function checkRuns({ steps }, { preview }) {
   }
   for (const step of steps) {
     const scenario = splitNamedMoment(await toPlainScenario(step.scenario, preview)).plain;
-    for (const check of [checkShow, checkRemarks, checkSettings])
+    for (const check of [checkShow, checkRemarks, checkSettings, checkPuzzle])
       if (problems.length === 0) await check({ ...step, scenario }, preview, report);
   }
   return problems;
@@ -159,6 +164,27 @@ async function checkSettings({ scenario, goal }, preview, report) {
   );
   const result = await preview(withParams(scenario, changes));
   report(goal.line, ...fatalNoticeTexts(result));
+}
+
+/**
+ * Checks that the stage has a puzzle's moves, and that its solution keeps to their kind and number.
+ * @param {Step} step
+ * @param {Core['preview']} preview
+ * @param {ReportProblem} report
+ */
+async function checkPuzzle({ scenario, goal }, preview, report) {
+  if (!goal?.change && !goal?.moves) return;
+  const puzzle = puzzleOf({ scenario, goal });
+  const { parsed } = await preview(scenario);
+  const isSmallVote = parsed?.algorithm === 'neighbours' && parsed.n <= PUZZLE_NODES_MAX;
+  if (!puzzle || !['inputs', 'edges', 'faulty'].includes(puzzle.key) || !isSmallVote)
+    return report(goal.line, t('lesson-problem-puzzle', { most: PUZZLE_NODES_MAX }));
+  const { key, moves } = puzzle;
+  if (
+    Object.keys(parseParams(goal.solution)).join() !== key ||
+    movesLeft(puzzle, goal.solution) < 0
+  )
+    report(goal.line, t('lesson-problem-moves', { key, moves }));
 }
 
 /** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} ParseResult */

@@ -22,8 +22,8 @@ import { firstViolatedProperty } from '../views/worlds.js';
 import { checkAnswers, readLesson } from './check.js';
 import { hasLabelForEachLie } from './lies.js';
 import { worldScenario } from './show.js';
-import { findCorrectAnswer, withSettings } from './tasks.js';
-import { parseTime } from '../trace/time.js';
+import { findCorrectAnswer, puzzleOf, startTick, withSettings } from './tasks.js';
+import { t } from '../i18n/index.js';
 import { requestErrorText } from '../i18n/core-texts.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -39,6 +39,9 @@ import { requestErrorText } from '../i18n/core-texts.js';
  *   loadLesson: (name: string) => Promise<Lesson> }} Services
  */
 /** @typedef {ReturnType<typeof createLessonOpener>} Opener */
+
+/** How long the end of a failed try at a puzzle stays on the stage. */
+const FAILED_TRY_MS = 2500;
 
 /**
  * Returns the comments of a lesson step (its remarks) that apply to the displayed runs. Each
@@ -170,6 +173,7 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
         show,
         solutionTicks: [],
         hasLieLabels: false,
+        puzzle: puzzleOf({ goal, scenario }),
         runs: [],
         attempts: [],
         phase: (question ?? trial) ? 'asking' : goal ? 'trying' : 'done',
@@ -259,7 +263,7 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
  */
 function replayFromStepStart(store, { scenario }) {
   if (stepShowsPart(store.state(), 'chart')) return store.dispatch({ type: 'seek', now: Infinity });
-  store.dispatch({ type: 'seek', now: parseTime(parseParams(scenario).at) ?? 0 });
+  store.dispatch({ type: 'seek', now: startTick(scenario) });
   store.dispatch({ type: 'play', on: true });
 }
 
@@ -462,7 +466,21 @@ export function createLessonController(store, { commands, progress, opener, name
     return finishStep();
   }
 
+  /** After a failed try at a puzzle, shows its end for a moment, and then the arrangement again. */
+  function returnToArrangement() {
+    const { now, opened } = store.state();
+    update({ problem: t('lesson-not-yet') });
+    setTimeout(() => {
+      const later = store.state();
+      if (later.lesson?.puzzle && later.opened === opened && later.now === now)
+        store.dispatch({ type: 'seek', now: later.lesson.puzzle.start });
+    }, FAILED_TRY_MS);
+  }
+
   store.subscribe((after, before) => {
+    const hasPlayedOut = before.playing && after.now >= after.ticks && after.phase === 'ready';
+    if (hasPlayedOut && after.lesson?.puzzle && after.lesson.phase === 'trying')
+      returnToArrangement();
     if (before.lesson && !after.lesson) progress.leave();
     const hasActed =
       after.lesson && after.opened?.from === 'faults' && after.preview !== before.preview;
@@ -484,9 +502,10 @@ export function createLessonController(store, { commands, progress, opener, name
     watch: (scenario) => showRun(scenario, true),
     /** Plays the step's run again, without the faults that the user has added. */
     playAgain: () =>
-      stepShowsPart(store.state(), 'winners') || state().hasLieLabels
+      stepShowsPart(store.state(), 'winners') || state().hasLieLabels || state().puzzle
         ? opener.go(state().step)
         : showRun(step().scenario, true),
+    play: () => replayFromStepStart(store, step()),
     attempt,
     showSolution,
     commands,

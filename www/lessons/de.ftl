@@ -30,6 +30,14 @@ lesson-tries =
     }.
 lesson-checking = Das Ergebnis wird berechnet …
 lesson-not-yet = Noch nicht. Versuche es weiter.
+lesson-puzzle =
+    { $count ->
+        [one] Noch 1 Zug
+       *[other] Noch { $count } Züge
+    }
+    .play = Testen
+    .solution = Lösung
+    .refused = Kein Zug übrig. Wiederhole einen, um ihn aufzuheben.
 lesson-waiting = Der Lauf wartet auf dich.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile
@@ -100,6 +108,10 @@ lesson-problem-answer-missing = Die Antwort ist „{ $answer }“, aber zur Wahl
     { $choices }.
 lesson-problem-out-of-reach = Mit den Einstellungen der Liste lässt sich die Lösung { $solution }
     nicht einstellen.
+lesson-problem-puzzle = Ein Rätsel braucht change="inputs", "edges" oder "faulty" und einen Lauf mit
+    höchstens { $most } Nachbarn.
+lesson-problem-moves = Die Lösung darf nur { $key } setzen und von dieser Liste im Lauf des Schritts
+    höchstens um moves="{ $moves }" abweichen.
 lesson-problem-reached-before = Das Ziel ist erreicht, bevor etwas geändert wurde.
 lesson-problem-not-reached = Die Lösung { $solution } erreicht das Ziel nicht.
 

@@ -30,6 +30,14 @@ lesson-tries =
     }.
 lesson-checking = Computing the result …
 lesson-not-yet = Not yet. Keep trying.
+lesson-puzzle =
+    { $count ->
+        [one] 1 move left
+       *[other] { $count } moves left
+    }
+    .play = Try it
+    .solution = Solution
+    .refused = No move left. Repeat one to take it back.
 lesson-waiting = The run waits for you.
 lesson-program = The program
 lesson-missing-line = The missing line
@@ -94,6 +102,10 @@ lesson-problem-answer-missing = The correct answer is "{ $answer }", but the ans
     are { $choices }.
 lesson-problem-out-of-reach = The student cannot set the solution { $solution } with the settings in
     the list.
+lesson-problem-puzzle = A puzzle needs change="inputs", "edges" or "faulty", and a run of at most
+    { $most } neighbours.
+lesson-problem-moves = The solution may set only { $key }, and differ from that list in the step’s run
+    by at most moves="{ $moves }".
 lesson-problem-reached-before = The goal is reached before the student has changed anything.
 lesson-problem-not-reached = The solution { $solution } does not reach the goal.
 

@@ -10,7 +10,7 @@ import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/library.js';
 import { errorText } from '../i18n/core-texts.js';
 import { renderMarkdown, problemList } from '../markdown/render.js';
-import { nextActionTick, stepShowsPart } from '../store/lesson-state.js';
+import { movesLeft, nextActionTick, stepShowsPart } from '../store/lesson-state.js';
 import { lessonButtons } from '../ui/fault-menus.js';
 import { defineView, withSubmittedValue, withInputValue } from '../ui/view.js';
 import { splitAtMissingLine, isCorrectAnswer, MISSING_LINE, NUMBER_PATTERN } from './tasks.js';
@@ -244,6 +244,20 @@ function goalStatus({ successText, tries }, { phase, problem, answer, attempts }
 }
 
 /**
+ * Renders the moves that are left in a puzzle, and the buttons that play an arrangement.
+ * @param {State} state
+ * @param {LessonController} control
+ */
+function puzzlePart({ lesson, scenario }, control) {
+  if (!lesson?.puzzle || lesson.phase === 'done') return nothing;
+  const count = movesLeft(lesson.puzzle, scenario || lesson.puzzle.scenario);
+  return html`<p class="lesson-row puzzle">
+    ${button('try-moves', t('lesson-puzzle.play'), control.play, 'primary')}
+    <span role="status">${lesson.problem || t('lesson-puzzle', { count })}</span>
+    ${linkButton('solution', t('lesson-puzzle.solution'), control.showSolution)}</p>`;
+}
+
+/**
  * @param {Goal} goal
  * @param {Store} store
  * @param {LessonState} lesson
@@ -254,12 +268,12 @@ function goalPart(goal, store, lesson, control, tools) {
   const { preview } = store.state();
   const hasSettings = Object.keys(lesson.settings).length > 0;
   const hasTried = hasSettings || hasFinishedStageAttempt(store.state());
-  // The user chooses several winners in a row, so one choice is not reported as a failed attempt.
-  const isMidGame = stepShowsPart({ lesson }, 'winners') && !hasSettings;
+  // The user chooses several winners or moves in a row, so one is not reported as a failed attempt.
+  const isMidGame = lesson.puzzle || (stepShowsPart({ lesson }, 'winners') && !hasSettings);
   const valueOf = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.parsed?.values[key] ?? '');
   return html`<div class="lesson-question">${renderMarkdown(goal.text)}</div>
-    ${tools}
+    ${tools}${puzzlePart(store.state(), control)}
     ${goal.settings
       .filter(({ range, choices: all }) => range || all.length > 0)
       .map((setting) =>
@@ -336,7 +350,7 @@ const hasFinishedStageAttempt = (state) => state.opened?.from === 'faults' && ha
  * @param {LessonController} control
  * @param {Store} store
  */
-function lessonFooter({ step, phase }, steps, control, store) {
+function lessonFooter({ step, phase, puzzle }, steps, control, store) {
   const next = control.next();
   const isLastStep = step === steps - 1;
   const go = isLastStep ? () => next && control.open(next, 0) : () => control.go(step + 1);
@@ -346,7 +360,7 @@ function lessonFooter({ step, phase }, steps, control, store) {
   const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
   const forward = button('lesson-next', text, go, isDone ? 'primary' : 'ghost');
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
-    ${hasFinishedStageAttempt(store.state()) ? again : nothing}
+    ${puzzle || hasFinishedStageAttempt(store.state()) ? again : nothing}
     ${isLastStep && !next ? nothing : forward}</footer>`;
 }
 

@@ -63,6 +63,8 @@ import { parseNumber, expandRange } from './tasks.js';
  * @property {RootContent[]} successText the text that is shown once the user has solved the task
  * @property {string} against the property that the user must violate by choosing the traitors'
  *   lies; empty for a goal with settings
+ * @property {string | null} [change] in a puzzle, the setting that a move changes
+ * @property {number} [moves] in a puzzle, how many moves are allowed
  * @property {number} [until] the user can turn only those messages into lies that are sent up to
  *   this tick
  * @property {number} [tries] set for a goal that is deliberately unreachable: the step ends after
@@ -297,6 +299,8 @@ function parseGoal(node, show, report) {
     settings,
     successText,
     against: '',
+    change: node.attributes?.change,
+    moves: numberAttribute(node, 'moves', report),
   };
 }
 

@@ -7,7 +7,8 @@ import { programIn } from '../programs/library.js';
 import { parseTime, formatScenarioTime } from '../trace/time.js';
 
 /** @import { QuestionAnswer } from '../pkg/types.js' */
-/** @import { Goal, Question } from './parse.js' */
+/** @import { Puzzle } from '../store/lesson-state.js' */
+/** @import { Goal, Question, Step } from './parse.js' */
 /** @import { Core } from './check.js' */
 
 /**
@@ -95,6 +96,22 @@ export function canEnterSolution({ solution, settings }) {
     );
   });
 }
+
+/**
+ * The puzzle of a step, or null if its goal is not one.
+ * @param {Pick<Step, 'goal' | 'scenario'>} step
+ * @returns {Puzzle | null}
+ */
+export function puzzleOf({ goal, scenario }) {
+  const key = /** @type {Puzzle['key']} */ (goal?.change);
+  return key ? { key, moves: Number(goal?.moves), scenario, start: startTick(scenario) } : null;
+}
+
+/**
+ * The tick at which a step's run opens.
+ * @param {string} scenario
+ */
+export const startTick = (scenario) => parseTime(parseParams(scenario).at) ?? 0;
 
 /**
  * The pattern for a number with a decimal point or comma. It also serves as the `pattern` of the

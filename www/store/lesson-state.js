@@ -1,6 +1,7 @@
 // The part of the state that describes the open lesson, with its selectors and the actions that a
 // lesson blocks.
 
+import { difference } from 'd3-array';
 import { defaultNode } from '../trace/run.js';
 import { splitList, parseParams } from '../trace/scenario.js';
 
@@ -79,6 +80,15 @@ export const DEFAULT_SHOW = {
 };
 
 /**
+ * A goal in which the user arranges the start of a vote with a limited number of moves.
+ * @typedef {object} Puzzle
+ * @property {'inputs' | 'edges' | 'faulty'} key the setting that a move changes
+ * @property {number} moves how many are allowed
+ * @property {string} scenario the step's run
+ * @property {number} start the tick at which the arrangement is shown
+ */
+
+/**
  * @typedef {object} LessonState
  * @property {string} name the file name of a built-in lesson, or the id of a custom one
  * @property {string} packed the compressed text of a custom lesson, for the URL; empty for a
@@ -104,6 +114,7 @@ export const DEFAULT_SHOW = {
  *   step's solution
  * @property {boolean} hasLieLabels true if the step lets the user choose lies, and each has a label
  *   on the stage
+ * @property {Puzzle | null} puzzle
  * @property {readonly Run[]} runs the step's side-by-side runs, once they are computed
  * @property {readonly Attempt[]} attempts the choices that the user has tried, the newest last
  */
@@ -129,6 +140,7 @@ const INITIAL_LESSON = Object.freeze({
   remarks: [],
   solutionTicks: [],
   hasLieLabels: false,
+  puzzle: null,
   runs: [],
   attempts: [],
 });
@@ -155,6 +167,21 @@ export const NODE_ACTION_PARTS = ['actions', 'timeouts', 'winners'];
  */
 export const allowsNodeActions = ({ lesson }) =>
   lesson?.phase !== 'asking' && NODE_ACTION_PARTS.some((part) => stepShowsPart({ lesson }, part));
+
+/**
+ * How many moves of a puzzle a scenario leaves; negative if it needs too many. Moves are differences
+ * from the step's run, so taking one back frees it.
+ * @param {Puzzle} puzzle
+ * @param {string} scenario
+ */
+export function movesLeft({ key, moves, scenario: original }, scenario) {
+  const [before, after] = [original, scenario].map((text) =>
+    // The edges 1-0 and 0-1 are the same.
+    splitList(parseParams(text)[key]).map((item) => item.split('-').sort().join()),
+  );
+  if (key === 'inputs') return moves - after.filter((value, node) => value !== before[node]).length;
+  return moves - difference(before, after).size - difference(after, before).size;
+}
 
 /**
  * The tick at which playback pauses for the user to act, which is the tick of the next action in

@@ -111,7 +111,8 @@ const REDUCERS = {
     comparison,
     preview,
     scenario,
-    notices,
+    // A puzzle may name a strategy for the liar that is yet to be chosen.
+    notices: state.lesson?.puzzle ? [] : notices,
     ...carriedOverSelection(state, preview),
     edit: currentStep(state.history)?.edit ?? null,
     stage: carriedOverStage(state),

@@ -34,11 +34,12 @@ import { stepShowsPart } from './lesson-state.js';
  * After any edit, the run plays from the moment at which the edit takes effect. If the user prefers
  * reduced motion, the run pauses there instead, except in a lesson, whose task waits for the
  * run's end. A step in which the user chooses the winners shows the result of each move at once.
+ * In a puzzle, a move only rearranges the start.
  * @type {Source['start']}
  */
 const startAtEdit = ({ edit, prefersReducedMotion }, { lesson }) => ({
-  at: stepShowsPart({ lesson }, 'winners') ? Infinity : (edit?.tick ?? 0),
-  play: !prefersReducedMotion || lesson !== null,
+  at: stepShowsPart({ lesson }, 'winners') ? Infinity : (lesson?.puzzle?.start ?? edit?.tick ?? 0),
+  play: lesson ? !lesson.puzzle : !prefersReducedMotion,
 });
 
 /** @type {Source} */

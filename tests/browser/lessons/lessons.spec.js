@@ -115,17 +115,6 @@ test('a presenter has the keys M, B, F and Page Up', async ({ page }) => {
   await expect(page.locator(':fullscreen')).toHaveCount(1);
 });
 
-test('the reader changes the value of a neighbour, and the lesson stays', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('./#lesson=neighbours.2');
-  await expect(page.locator('#narration')).toContainText('Two of six nodes start with B');
-  for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
-  await page.locator('[data-choice=b]').click();
-  await expect(page.locator('[data-choice=b]')).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.locator('#narration')).not.toContainText('Two of six');
-  await expect(page).toHaveURL(/#lesson=neighbours\.2$/);
-});
-
 test('a link to a run shows that run, without a lesson', async ({ page }) => {
   await page.goto(`./#${RUN}`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();

@@ -31,6 +31,7 @@ async function secondsOf({ store, control, act, watch }, { question, goal, trial
     for (let done = splitList(parseParams(scenario).schedule).length; done < entries.length; done++)
       moves.push(() => act({ schedule: entries.slice(0, done + 1) }));
     if (!schedule) moves.push(() => act(others));
+    if (goal.moves) moves.push(control.play);
   }
   let seconds = await watch();
   for (const move of moves) {

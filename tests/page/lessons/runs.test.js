@@ -194,20 +194,6 @@ test('while a remark is read, the block tree already shows what it tells', () =>
   assert.deepEqual(shown.slice(1), ['leads by 1', 'leads by 2', 'leads by 1', undefined]);
 });
 
-test('the tasks among neighbours can be solved as their texts say', () => {
-  const moreB = withParams(scenarioOf('neighbours', 1), { inputs: 'b,b,b,b,a,a' });
-  assert.equal(ask('decision of 5', moreB).answer, 'b');
-  const groups = scenarioOf('neighbours', 3);
-  const joined = withParams(groups, { edges: `${parseParams(groups).edges},0-3,1-3` });
-  assert.equal(ask('convergence', joined).answer, 'held');
-});
-
-test('seven liars are the fewest that keep 25 neighbours apart in half of the runs', () => {
-  const { goal, scenario } = lessonOf('neighbours').steps[5];
-  const reached = [3, 4, 5, 6, 7].map((t) => ask(goal?.want ?? '', withParams(scenario, { t })));
-  assert.equal(reached.map(({ answer }) => answer).join(), 'no,no,no,no,yes');
-});
-
 test('the lesson on Ben-Or states the longest run with local coins', () => {
   const ownCoins = withParams(scenarioOf('ben-or', 4), { coin: 'local', seed: 26 });
   assertStates('ben-or', Number(ask('greatest rounds in 500 runs', ownCoins).answer));

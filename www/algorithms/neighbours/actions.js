@@ -3,10 +3,11 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { setInputs } from '../../store/fault-schedule.js';
+import { setInputs, toggleFaulty } from '../../store/fault-schedule.js';
 import { listEdges } from '../../trace/run.js';
 import { paramKeysWithRole, withoutParams, withParams } from '../../trace/scenario.js';
 import { valueNames } from '../../trace/votes.js';
+import { button } from '../../ui/buttons.js';
 import { choiceButtons } from '../../ui/setting-fields.js';
 import { letterLabel } from '../../ui/values.js';
 import { computePositions } from '../../views/stage/dots/arrangements.js';
@@ -47,6 +48,19 @@ export function nextInput({ run, scenario }, node) {
   return setInputs(run, scenario, [node], values[(inputs[node] + 1) % values.length]);
 }
 
+/**
+ * What pressing a node does in a puzzle, by the puzzle's key.
+ * @type {Record<string, (moment: RunAtPlayhead, node: number) => EditedRun>}
+ */
+export const NODE_MOVES = {
+  inputs: nextInput,
+  faulty(moment, node) {
+    const { text, edit } = toggleFaulty(moment, node);
+    // The author's strategy stays, also while there is no liar.
+    return { text: withParams(text, { strategy: moment.parsed.values.strategy }), edit };
+  },
+};
+
 /** @type {import('../../views/stage/actions.js').GroupAction} */
 const TOGGLE_EDGES_ACTION = { name: 'edges', edit: toggleEdges };
 
@@ -64,9 +78,14 @@ export function valueChoice({ trace }, label, selectedValue, choose) {
 }
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi['actions']} */
-export const actions = ({ run, editRun, pickButton }, node) => {
+export const actions = ({ run, editRun, pickButton, puzzleKey }, node) => {
   const { algorithm, inputs, values } = run.trace.header;
   if (algorithm !== 'neighbours') return null;
+  if (puzzleKey === 'edges') return pickButton(TOGGLE_EDGES_ACTION, node);
+  if (puzzleKey)
+    return button('move', t(`neighbours-move.${puzzleKey}`), () =>
+      editRun((moment) => NODE_MOVES[puzzleKey](moment, node)),
+    );
   const choose = (/** @type {number} */ value) =>
     editRun((newest) =>
       newest.run.trace.header.inputs[node] === value

@@ -10,7 +10,7 @@ import { setInputs } from '../../store/fault-schedule.js';
 import { valueNames } from '../../trace/votes.js';
 import { linkPath } from '../../views/stage/links.js';
 import { nearestInRange, TARGET_SIZE_MIN } from '../../views/stage/targets.js';
-import { nextInput, toggleEdges } from './actions.js';
+import { NODE_MOVES, nextInput, toggleEdges } from './actions.js';
 
 /** @import { Point } from '../../draw/pen.js' */
 /** @import { Frame } from '../../views/stage/scene.js' */
@@ -96,10 +96,28 @@ export function inputTargets({ trace, selection, layout: { nodes, outline } }) {
     gesture: 'network',
     name: `input-${selection.id}`,
     box: boxAround(center, outline.rx + (outline.isBox ? 0 : 6)),
-    hint: t('neighbours-next-input'),
+    hint: t('neighbours-move.inputs'),
     edit: (moment) => nextInput(moment, selection.id),
   };
   return isCrowded ? [] : [target];
+}
+
+/**
+ * The nodes of a puzzle in which pressing one is a move.
+ * @param {Frame} frame
+ * @returns {StageTarget[]}
+ */
+export function puzzleTargets({ gestures: [gesture], layout: { nodes, outline } }) {
+  const move = NODE_MOVES[gesture];
+  if (!move) return [];
+  return nodes.map((center, id) => ({
+    gesture,
+    name: `move-${id}`,
+    box: boxAround(center, outline.rx + HIT_DISTANCE),
+    isUnmarked: true,
+    hint: t(`neighbours-move.${gesture}`),
+    edit: (moment) => move(moment, id),
+  }));
 }
 
 /**
@@ -136,9 +154,9 @@ export function edgeTargets({ trace: { header }, layout }) {
   }
   /** @type {StageTarget[]} */
   const ends = layout.nodes.map((center, id) => ({
-    gesture: 'network',
+    gesture: 'edges',
     box: boxAround(center, layout.outline.rx + HIT_DISTANCE),
     drag: () => startConnecting(layout, id),
   }));
-  return [...ends, { gesture: 'network', box: { ...ORIGIN, ...layout.size }, previewAt }];
+  return [...ends, { gesture: 'edges', box: { ...ORIGIN, ...layout.size }, previewAt }];
 }

@@ -3,11 +3,11 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { allowsNodeActions } from '../../store/lesson-state.js';
 import { button } from '../../ui/buttons.js';
 import { withNote } from '../../ui/fault-menus.js';
 import { customNames, nodeLabel } from '../../ui/names.js';
 import { defineView } from '../../ui/view.js';
+import { allowedGestures } from '../../views/stage/targets.js';
 import { toggleEdges, valueChoice } from './actions.js';
 import { SMALL_VOTE_MAX, isSmallVote, isDrawnAsField } from './stage-choice.js';
 
@@ -33,10 +33,10 @@ function removeButton(run, commands, ends) {
 
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store }, { commands }) => ({
-  reads: ['lesson', 'comparison', 'brush', 'editPreview', store.run],
+  reads: ['lesson', 'comparison', 'picked', 'brush', 'editPreview', store.run],
   render(state, run) {
-    const { lesson, comparison, brush, editPreview } = state;
-    const isEditable = lesson ? allowsNodeActions(state) : !comparison;
+    const { brush, editPreview } = state;
+    const isEditable = allowedGestures(state).includes('edges');
     if (run?.trace.header.algorithm !== 'neighbours' || !isEditable) return nothing;
     if (editPreview?.clickedEdge) return removeButton(run, commands, editPreview.clickedEdge);
     const hint = t(isSmallVote(run) ? 'neighbours-drag' : 'neighbours-no-drag', {

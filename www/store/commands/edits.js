@@ -9,6 +9,7 @@ import {
 } from '../history.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
+import { movesLeft } from '../lesson-state.js';
 import { sideEffectNotice } from '../side-effects.js';
 import { editTick, isScenarioError, noticeAction } from '../state.js';
 
@@ -69,6 +70,8 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const { text, edit, droppedCount = 0 } = edited;
       const { history, lesson } = store.state();
       const scenario = withoutStaleDigestAndTitle(history, text);
+      if (lesson?.puzzle && movesLeft(lesson.puzzle, text) < 0)
+        return store.dispatch({ type: 'lesson', change: { problem: t('lesson-puzzle.refused') } });
       // Ignore a broken worker here: opening the run will report the failure.
       const preview = await client.parse(scenario, true).catch(() => null);
       const error = preview?.errors.find(isScenarioError);

@@ -50,8 +50,9 @@ import { defineView } from '../../ui/view.js';
  *   change nothing
  */
 /**
- * @typedef {Menu & { pickButton: (action: GroupAction, node: number, note?: string) => unknown }}
- *   ActionMenu `note` says when the action applies, by default from the start
+ * @typedef {Menu & { pickButton: (action: GroupAction, node: number, note?: string) => unknown,
+ *   puzzleKey?: string }} ActionMenu `note` says when the action applies, by default from the start.
+ *   `puzzleKey` is the only setting that a puzzle lets the user change
  */
 
 /** The maximum number of buttons for changing a message's value. */
@@ -200,7 +201,12 @@ export const mount = defineView(({ el, store }, { commands }) => {
       if (!menu) return nothing;
       const row = picked
         ? pickingRow(store, menu, pendingAction, picked)
-        : selection && selectionRow({ ...menu, pickButton }, selection, lesson !== null);
+        : selection &&
+          selectionRow(
+            { ...menu, pickButton, puzzleKey: lesson?.puzzle?.key },
+            selection,
+            lesson !== null,
+          );
       const canHeal = !picked && menu.run.index.faults.isPartitioned(menu.now);
       return html`${row && html`<div class="action-row">${row}</div>`}
         ${canHeal ? actionButton(menu, { kind: 'heal' }, () => menu.editRun(healPartitions)) : nothing}

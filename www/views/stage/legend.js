@@ -98,7 +98,7 @@ export function stageLegend(frame) {
   const partition =
     markedGroups(frame).length > 0 &&
     translatedEntry(frame.trace.header, 'stage-group', (pen) => drawGroupMark(pen, 1));
-  const controls = targetsOf(frame).filter(({ edit }) => edit);
+  const controls = targetsOf(frame).filter(({ edit, isUnmarked }) => edit && !isUnmarked);
   const outlineText = controls.find(({ legend }) => legend)?.legend ?? t('stage-target');
   const outline = (/** @type {Pen} */ pen) => drawOutline(pen, boxAround(ORIGIN, 9, 7));
   return [

@@ -15,8 +15,9 @@ import { memoizeWeak } from '../../trace/memoize.js';
 
 /**
  * What a gesture changes: what a faulty node says, who is faulty and what the commander orders, the
- * moves of miners, or the network and its inputs. A lesson allows only some of these.
- * @typedef {'lies' | 'roles' | 'winners' | 'network'} GestureKind
+ * moves of miners, the network and its inputs, or a vote's edges. A lesson allows only some of these.
+ * With `inputs` and `faulty`, which only puzzles allow, a press on a node is a move.
+ * @typedef {'lies' | 'roles' | 'winners' | 'network' | 'edges' | 'inputs' | 'faulty'} GestureKind
  */
 /**
  * @typedef {object} StageTarget
@@ -26,6 +27,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
  *   gesture. Required for all of the following
  * @property {string} [name] identifies the target from one frame to the next, such as `mask-3`
  * @property {Edit} [edit] what a click does. The stage outlines a target that has an edit
+ * @property {boolean} [isUnmarked] true to leave out that outline, if a task says what to press
  * @property {string} [hint] says what the edit does, while the mouse is over the target
  * @property {string} [legend] explains the outline in the legend, if the usual words would mislead
  * @property {(pen: Pen) => void} [draw] draws a control that figures do not have, around the origin
@@ -54,12 +56,15 @@ const HINT = { fontSize: 13, height: 24, padding: 16, distance: 6 };
 export function allowedGestures(state, hasControls = true) {
   const { lesson, picked, comparison } = state;
   if (picked || comparison) return [];
-  if (!lesson) return hasControls ? ['lies', 'roles', 'winners', 'network'] : [];
+  if (!lesson) return hasControls ? ['lies', 'roles', 'winners', 'network', 'edges'] : [];
+  if (lesson.puzzle) return [lesson.puzzle.key];
   if (lesson.hasLieLabels) return ['lies'];
   const allows = (/** @type {string} */ part) =>
     allowsNodeActions(state) && stepShowsPart(state, part);
   return /** @type {GestureKind[]} */ (
-    [allows('winners') && 'winners', allows('actions') && 'network'].filter(Boolean)
+    [allows('winners') && 'winners', allows('actions') && ['network', 'edges']]
+      .flat()
+      .filter(Boolean)
   );
 }
 
@@ -160,9 +165,9 @@ export function drawOutline(pen, box, style = 'target') {
  */
 export function drawTargets(pen, frame) {
   if (frame.gestures.length === 0) return;
-  for (const { box, edit, draw, name = '' } of targetsOf(frame)) {
+  for (const { box, edit, draw, isUnmarked, name = '' } of targetsOf(frame)) {
     const bounds = boxAround(boxCenter(box), box.width / 2 + 1, box.height / 2 + 1);
-    if (edit)
+    if (edit && !isUnmarked)
       pen.cached(`target ${box.width} ${box.height}`, bounds, (pen) => drawOutline(pen, box));
     if (draw) pen.group({ ...boxCenter(box), data: { target: name } }, draw);
   }

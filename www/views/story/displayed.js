@@ -41,7 +41,7 @@ export function displayedStory(state, run) {
   // Hide the comments that a lesson adds to the Story while its question is open (they would give
   // the answer away), and after the user edits the run (they describe the original run).
   const hasRemarks = lesson?.phase !== 'asking' && !edit && !state.isOpening;
-  return composeStory(
+  const story = composeStory(
     run,
     scenario,
     report,
@@ -50,7 +50,13 @@ export function displayedStory(state, run) {
     followed,
     state.ticks,
   );
+  return lesson?.puzzle && lesson.answer === 'yes' ? withoutFailures(story) : story;
 }
+
+/** A solved puzzle shows no red verdict, even if its goal was to violate a property. */
+const withoutFailures = memoizeLast((/** @type {Entry[]} */ story) =>
+  story.map((entry) => ({ ...entry, failure: '', earlierFailure: '' })),
+);
 
 const composeStory = memoizeLast(
   /**

@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { built } from '../../../browser/support/site.js';
-import { count, tally } from './moment.js';
+import { tally } from './moment.js';
 
 /** @import { Moment, Predicates } from './moment.js' */
 
@@ -38,18 +38,19 @@ const coins = ({ record, tick }, round) =>
 /** @type {Record<string, Predicates>} */
 export const VOTES = {
   neighbours: {
-    'Each node tells its three neighbours its value.': ({ now }) =>
-      now.record.inputs.every(
-        (value, from) => tally(now.sent({ from, round: 1 })) === value.repeat(3),
+    'Each node counts the votes around it.': ({ now }) =>
+      now.record.nodes.every(
+        (to) => now.heard({ to, round: 1 }).length === now.neighbours(to).length,
       ),
-    'Nodes 0 and 1 heard mostly A, and node 2 mostly B. All three change.': ({ now }) =>
-      [0, 1, 2].map((to) => tally(now.heard({ to, round: 1 }))).join() === 'aab,aab,abb' &&
-      now.record.inputs.join('').startsWith('bba') &&
-      now.values('hold').startsWith('aab'),
-    'After two rounds, all nodes hold A.': ({ now }) =>
-      now.values('hold') === 'aaaaaa' && now.record.report.rounds === 2,
-    'Two of six nodes start with B. That is not enough.': ({ now, end }) =>
-      count(now.record.inputs, 'b') === 2 && end.values('hold') === 'aaaaaa',
+    'Node 0 had two B against one A. Node 4 had four A against two B. Both change.': ({ now }) =>
+      [0, 4, 8].map((to) => tally(now.heard({ to, round: 1 }))).join() === 'abb,aaaabb,aabb' &&
+      now.record.inputs.join('') === 'aaabbaabaa' &&
+      now.values('hold') === 'baabaaabaa',
+    'Now nodes 0 and 7 had mostly A, and change.': ({ now }) =>
+      [0, 7].every((to) => tally(now.heard({ to, round: 2 })) === 'aab') &&
+      now.values('hold') === 'aaabaaaaaa',
+    'After three rounds, all nodes hold A.': ({ now }) =>
+      now.values('hold') === 'a'.repeat(10) && now.record.report.rounds === 3,
     'Each node hears the other value twice.': ({ then }) =>
       then.record.inputs.every(
         (value, to) => tally(then.heard({ to, round: 1 })) === (value === 'a' ? 'bb' : 'aa'),
@@ -60,11 +61,6 @@ export const VOTES = {
           now.field(node, 'round') > 0 &&
           now.eventsAt(node, 'hold').length === 1 + now.field(node, 'round'),
       ),
-    'Each node has most of its neighbours in its own group.': ({ now }) =>
-      [...now.values('hold')].every((value, node, values) => {
-        const around = now.neighbours(node).map((other) => values[other]);
-        return 2 * count(around, value) > around.length;
-      }),
     'Each square is a node. They start with random values.': ({ now: { record } }) =>
       record.nodes.length > 1000 && !record.settings.inputs && new Set(record.inputs).size === 2,
     'Regions form, and grow. Only nodes at their borders still change.': ({ now, then }) => {
@@ -85,7 +81,6 @@ export const VOTES = {
           links.every((around, node) => 2 * opponents(node) < around.length)
         );
       },
-    'The nodes with masks are the liars.': ({ now }) => now.record.faultyAtStart.length > 1,
   },
   'ben-or': {
     'Nodes 3 and 4 have crashed. The others tell each other their values.': ({ now }) =>
