@@ -1,6 +1,7 @@
 // What a reader does with the execution graph and with a majority among neighbours, with the
 // mouse and with the keyboard.
 
+import { pack } from '../../www/platform/packed-text.js';
 import { expect, test } from './support/test.js';
 import { pointBetween } from '../../www/draw/points.js';
 import { draw, sceneAt } from '../page/support/stage.js';
@@ -106,7 +107,15 @@ test('the execution graph tells the paths of a square, and can be enlarged', asy
 });
 
 test('after the guess, each of many runs is a square that opens it', async ({ page }) => {
-  await page.goto('./#lesson=attacks.2');
+  const lesson = [
+    '# Risk',
+    '## Six confirmations',
+    '::run{scenario="v=2&alg=lottery&n=4&t=1&strategy=private&power=0.3"}',
+    ':::question{ask="percent of 100 runs where shipped_lost=1" tolerance="7"}',
+    '- `0` None\n- `16` A sixth',
+    '---\nIt needs luck.\n:::',
+  ];
+  await page.goto(`./#lesson-text=${pack(lesson.join('\n\n'))}.1`);
   await expect(page.locator('[data-answer="0"]')).toBeVisible();
   const squares = page.getByRole('radio');
   await expect(squares).toHaveCount(0);

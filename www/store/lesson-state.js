@@ -63,6 +63,7 @@ export const STEP_PARTS = [
   'diagram',
   'chart',
   'votes',
+  'summary',
 ];
 
 /**

@@ -47,7 +47,7 @@ function assertStates(name, ...numbers) {
 
 const LOSSES = 'percent of 100 runs where shipped_lost=1';
 const BLOCKS = 'mean faulty_blocks in 100 runs';
-const MERCHANT = withParams(scenarioOf('attacks', 1), { seed: null });
+const MERCHANT = 'v=2&alg=lottery&n=4&faulty=3&strategy=private&power=35,20,15,30';
 const SELFISH = withParams(scenarioOf('attacks', 4), { power: '0.3' });
 
 /**
@@ -98,6 +98,23 @@ test('the merchant needs five confirmations, by the runs and by the formula', ()
       'the run shown',
     );
   }
+});
+
+test('the lesson on attacks states the risk of two confirmations, and a selfish miner’s blocks', () => {
+  const risk = formulaOf(LOSSES, scenarioOf('attacks', 2), { confirmations: '2' });
+  const blocks = formulaOf(BLOCKS, scenarioOf('attacks', 4), {});
+  assertStates('attacks', Math.round(Number(risk) / 10), Math.round(Number(blocks) / 1000));
+});
+
+test('a selfish miner answers a block with one of its own, or with both if it led by two', () => {
+  const published = [1, 2, 3, 4].map((lead) => {
+    const wins = [...Array(lead).keys()].map((i) => `win-2-at-${i + 1}ms`);
+    const schedule = [...wins, 'win-0-at-50ms'];
+    const { trace } = load(withParams(SELFISH, { block_time: '900000s', until: '1s', schedule }));
+    const { from, to, about } = trace.messages;
+    return new Set(about.filter((_, id) => from[id] === 2 && to[id] === 0)).size;
+  });
+  assert.deepEqual(published, [1, 2, 1, 1]);
 });
 
 test('selfish mining pays from a third of the power on, by the runs and by the formula', () => {

@@ -78,6 +78,7 @@ blocks-hint =
     .split = Das Netz hier teilen
     .heal = Das Netz wieder verbinden
 blocks-legend = Die längste Kette zählt.
+    .summary = Rote Blöcke sind vom Angreifer. Die unteren gehören nicht zur Kette.
     .win = letzter Gewinner
     .dice = mehr Leistung, mehr Würfel
     .dot = Miner, nach Zweig gefärbt

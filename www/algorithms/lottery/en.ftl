@@ -76,6 +76,7 @@ blocks-hint =
     .split = Split the network here
     .heal = Heal the network
 blocks-legend = The longest chain counts.
+    .summary = Red blocks are the attacker’s. Those below the chain are not in it.
     .win = newest winner
     .dice = more power, more dice
     .dot = miner, coloured by branch

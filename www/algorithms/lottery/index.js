@@ -11,7 +11,7 @@ import { blockName, details, event, merchantLabel } from './details.js';
 import { manyRuns } from './many-runs.js';
 import { MINER_ACTIONS, minerMoveButtons, pauseAfter, winnerButtons } from './moves.js';
 import { describeMiner } from './stage/miners.js';
-import { lotteryRenderer } from './stage/renderer.js';
+import { lotteryRenderer, summaryRenderer } from './stage/renderer.js';
 import { speedAt, status, story } from './story.js';
 import { exam, treeFigure } from './tree-figure.js';
 import './pen-styles.js';
@@ -44,7 +44,7 @@ export default {
   manyRuns,
   controls,
   changesWithFaulty,
-  renderer: () => lotteryRenderer,
+  renderer: ({ isSummary }) => (isSummary ? summaryRenderer : lotteryRenderer),
   describeNode: (scene, node) => [merchantLabel(scene.run, node), describeMiner(scene, node)],
   nodeMoveButtons: minerMoveButtons,
   continuingKinds: [...MINER_ACTIONS, 'isolate', 'cut', 'crash'],

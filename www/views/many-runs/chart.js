@@ -43,7 +43,7 @@ const LOG_SCALE_RATIO_MIN = 100;
  * A setting's axis is logarithmic if its largest value is at least this many times its smallest.
  * Shares are always linear, so that a proportional result is a straight line.
  */
-const LOG_AXIS_RATIO_MIN = 8;
+const LOG_AXIS_RATIO_MIN = 16;
 
 /**
  * The bar for the runs whose result is open. It is stacked on the data point, or starts at the axis

@@ -136,6 +136,7 @@ export function buildScene(run, state) {
     /** Only the stage itself allows any, so figures and side-by-side runs have no controls. */
     gestures: /** @type {GestureKind[]} */ ([]),
     changedNodes: state.changedResults?.nodes ?? [],
+    isSummary: stepShowsPart(state, 'summary') && state.lesson?.phase !== 'asking',
     hasIds: stepShowsPart(state, 'ids'),
   };
 }

@@ -57,6 +57,24 @@ export const lotteryRenderer = {
 };
 
 /**
+ * Only the strip of the whole chain and the bars, for a lesson.
+ * @type {typeof lotteryRenderer}
+ */
+export const summaryRenderer = {
+  ...lotteryRenderer,
+  layOut(scene, size) {
+    const layout = layOut(scene, size);
+    const { width, height } = size;
+    const strip = { x: 12, y: 0.1 * height, width: width - 24, height: 0.4 * height };
+    const bars = { ...strip, y: 0.65 * height, height: 0.25 * height };
+    return { ...layout, grid: { ...layout.grid, strip, bars }, nodesOnly: true };
+  },
+  drawBackground: (pen, frame) => drawSummaries(pen, placeTree(frame)),
+  drawNodes() {},
+  legend: () => ({ entries: [{ text: t('blocks-legend.summary') }], isComplete: true }),
+};
+
+/**
  * The links between the miners, and whether they are too many to draw. A complete graph needs none.
  * @param {LotteryFrame} frame
  */
