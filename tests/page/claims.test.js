@@ -101,6 +101,13 @@ test('the numeral of a partition does not cover what the next node of a tight ri
   );
 });
 
+test('the counts of folded blocks stay on a stage with many low lanes', () => {
+  const miners = 'v=2&alg=lottery&n=8&t=2&strategy=silent&graph=regular&draw=normal&client=none';
+  const pace = 'block_time=100ms&delay=200ms&blocks=6&confirmations=1&until=1800ms';
+  const faults = 'schedule=crash-0-at-150ms,restart-0-at-900ms';
+  assert.deepEqual(overlapsIn(`${miners}&${pace}&${faults}&seed=1622`), []);
+});
+
 test('a node that only crashes is not called a liar when one of its messages is dropped', () => {
   const scenario = 'v=2&alg=neighbours&n=3&faulty=0&strategy=crash&schedule=drop-0-to-1-round-1';
   checker.check(scenario, [...neighbours.oracles, ...shared.oracles]);

@@ -133,8 +133,9 @@ export function drawTree(pen, tree) {
     if (skippedBlocks === 0 || earlier === null) continue;
     const x = at.x - 0.75 * grid.pitch;
     const more = t('blocks-more', { count: skippedBlocks });
-    pen.text(more, x, at.y - 6, 'count');
-    boxes.push(boxAround({ x, y: at.y - 11 }, estimateTextWidth(more, FONT_SIZE_MIN) / 2, 5));
+    const y = at.y - Math.min(6, grid.block.height / 2);
+    pen.text(more, x, y, 'count');
+    boxes.push(boxAround({ x, y: y - 5 }, estimateTextWidth(more, FONT_SIZE_MIN) / 2, 5));
   }
   for (const [position, at] of tree.blocks) {
     // If the rest of a branch is hidden, draw a dotted stub, so that the branch does not seem to
