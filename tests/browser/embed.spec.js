@@ -231,10 +231,10 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
     { content: '', fragment: 'v=2&alg=om&n=7&t=2' },
     { content: '', fragment: `lesson-text=${pack(lessonText(question(), goal()))}.1` },
     { content: 'The end' },
-  ].map((slide) => ({ title: 'A slide', source: '', ...slide }));
+  ].map((slide) => ({ title: 'A slide', note: '', ...slide }));
   // The first frame is loaded at once, and plays by itself.
   const body = deck({ title: 'A deck', file: '', slides })
-    .replace('data-src', 'src')
+    .replace('data-address', 'src')
     .replace('slide=hold&amp;', '');
   await page.route('**/slides.html', (route) => route.fulfill({ body, contentType: 'text/html' }));
   await page.setViewportSize({ width: 1920, height: 1080 });
@@ -251,7 +251,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
   // A click in the frame does not take the keys from the slides.
   await page.locator('iframe').first().click();
   await next();
-  await expect(page.locator('section.present iframe[data-src]')).toBeVisible();
+  await expect(page.locator('section.present iframe[data-address]')).toBeVisible();
   await expect(run.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');
 
   const frame = page.frameLocator('section.present iframe');

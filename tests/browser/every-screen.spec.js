@@ -3,7 +3,6 @@
 // TEST_LEVEL=long visits them all. With SCREENSHOTS=folder, each screen is also saved there.
 
 import { readOutlines } from '../../www/build/decks.js';
-import { guide } from '../../www/build/guides.js';
 import { lessonOf, MAIN_LESSONS } from '../page/support/lessons.js';
 import { IS_LONG } from '../page/support/level.js';
 import { troubles } from './support/covered-texts.js';
@@ -180,7 +179,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
   });
 }
 
-for (const { title, file, slides } of readOutlines(guide('teaching'))) {
+for (const { title, file, slides } of readOutlines()) {
   test.describe(title, () => {
     test.use(PROJECTOR);
     test('Page Down alone leads through the deck', async ({ page }) => {
@@ -194,8 +193,7 @@ for (const { title, file, slides } of readOutlines(guide('teaching'))) {
         .poll(press, { intervals: [200], timeout: 0 })
         .toBeGreaterThanOrEqual(IS_LONG ? slides.length : 4);
     });
-    slides.forEach((slide, i) => {
-      const fragment = slide.fragment?.replaceAll('&amp;', '&');
+    slides.forEach(({ fragment }, i) => {
       if (!fragment || !isVisited(fragment)) return;
       // The tests above show each lesson in full screen.
       if (!fragment.startsWith('lesson='))

@@ -186,7 +186,7 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
   page,
 }) => {
   await page.goto('./docs/slides.html#/2');
-  const frame = page.frameLocator('iframe[data-src*=three-generals]');
+  const frame = page.frameLocator('iframe[data-address*=three-generals]');
   await frame.locator('[data-lesson=asking]').waitFor();
   const opening = page.waitForEvent('popup');
   await page.evaluate("Reveal.getPlugin('notes').open()");
@@ -194,7 +194,7 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
   await speaker.frameLocator('#current-slide iframe').locator('.reveal.ready').waitFor();
   await speaker.keyboard.press('PageDown');
   await expect(frame.locator('body')).not.toHaveAttribute('data-lesson', 'asking');
-  await expect(page.locator('section.present iframe[data-src*=lesson]')).toBeVisible();
+  await expect(page.locator('section.present iframe[data-address*=lesson]')).toBeVisible();
   await speaker.keyboard.press('PageUp');
   await expect(page.locator('section.present h2')).toHaveText('The problem');
 });
@@ -234,10 +234,10 @@ test('no focused control takes the keys of a presenter @firefox', async ({ page 
 async function showLateFrame(page, address) {
   await page.goto('./docs/slides.html');
   await page.locator('.reveal.ready').waitFor();
-  const frame = page.locator('iframe[data-src]').first();
+  const frame = page.locator('iframe[data-address]').first();
   const loading = await frame.evaluateHandle((el, hash) => {
     el.removeAttribute('sandbox');
-    el.dataset.src = `../#lang=de&controls=basic&${hash}`;
+    el.dataset.address = `../#lang=de&controls=basic&${hash}`;
     return { done: new Promise((resolve) => el.addEventListener('load', () => resolve(true))) };
   }, address);
   const loaded = loading.evaluate(({ done }) => done);
@@ -263,7 +263,7 @@ test('Page Down leaves a lesson that starts after its slide', async ({ page }) =
 
 test('the arrows of the deck cover no button of a frame', async ({ page }) => {
   await page.goto('./docs/slides.html#/2');
-  const frame = page.frameLocator('iframe[data-src*=three-generals]');
+  const frame = page.frameLocator('iframe[data-address*=three-generals]');
   await frame.locator('[data-action=lesson-next]').waitFor();
   const edgesOf = (/** @type {Element[]} */ all) =>
     all.map((el) => el.getBoundingClientRect().toJSON());

@@ -139,12 +139,24 @@ test('each result of the two notebooks links to runs on the same site', () => {
 test('the three decks have a frame for each link of their outlines', () => {
   const outlines = guide('teaching').split('id="a-lecture-on').slice(1);
   const links = outlines.map((html) => html.split('</table>')[0].match(/(?<=index\.html#)[^"]*/g));
-  const decks = readOutlines(guide('teaching')).map(deck);
+  const decks = readOutlines().map(deck);
   assert.equal(decks.length, 3);
   assert.deepEqual(
     decks.map((html) => html.match(/(?<=slide=\w+&amp;)[^"]*/g)),
     links,
   );
+});
+
+test('each slide has a note of two or three sentences', () => {
+  for (const { note, title } of readOutlines().flatMap(({ slides }) => slides))
+    assert.ok([2, 3].includes(note.split(/(?<=[.?]) (?=[A-Z])/).length), title);
+});
+
+test('a deck keeps the dollars, quotes and braces of its outline', () => {
+  const text = '$$5 $& "{title}" {slides}';
+  const outline = `### ${text}\n\n[Deck][d]\n\n|a|b|c|\n|-|-|-|\n|${text}|${text}|${text}|\n\n[d]: /docs/a.html`;
+  const html = deck(readOutlines(outline)[0]);
+  assert.equal(html.split('$$5 $&amp; &quot;{title}&quot; {slides}').length - 1, 5);
 });
 
 test('the build driver and Cargo have every command that the documents name', () => {

@@ -129,7 +129,10 @@ function connectToSlideDeck(store, commands, lessons, waitsForClicker) {
    * once the run is ready.
    */
   let isPlayPending = false;
-  store.subscribe(({ phase }) => {
+  let isShown = true;
+  store.subscribe(({ phase, playing }) => {
+    // An answer can be ready, and start its run, after the slide was left.
+    if (playing && !isShown) store.dispatch({ type: 'play', on: false });
     if (!isPlayPending || phase !== 'ready') return;
     isPlayPending = false;
     store.dispatch({ type: 'play', on: true });
@@ -140,7 +143,7 @@ function connectToSlideDeck(store, commands, lessons, waitsForClicker) {
     if (!direction && data !== 'slide:start' && data !== 'slide:stop') return;
     document.documentElement.dataset.inDeck = '';
     if (direction) return handleClickerKey(store, commands, lessons, direction);
-    const isShown = data === 'slide:start';
+    isShown = data === 'slide:start';
     isPlayPending = isShown && !waitsForClicker && store.state().phase !== 'ready';
     if (isShown && waitsForClicker) window.focus();
     else store.dispatch({ type: 'play', on: isShown });

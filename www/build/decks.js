@@ -1,52 +1,96 @@
-// Makes a reveal.js deck from each lecture outline in docs/teaching.md. An outline is a section with
-// a link to its deck, and a table whose rows are the slides: a title, a link or a text, and a source.
+// Makes a reveal.js deck from each lecture outline in docs/teaching.md. An outline is a heading, a
+// paragraph with a link to its deck, and a table whose rows are the slides: a title, a link or a
+// text, and a note for the speaker.
 
 import { readFileSync } from 'node:fs';
+import { fromMarkdown } from 'mdast-util-from-markdown';
+import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
+import { toString } from 'mdast-util-to-string';
+import { micromark } from 'micromark';
+import { gfmTable } from 'micromark-extension-gfm-table';
+
+/** @import { Nodes, TableCell } from 'mdast' */
 
 /**
- * @typedef {object} Slide all fields are HTML
- * @property {string} title
- * @property {string} content
- * @property {string} source
+ * @typedef {object} Slide
+ * @property {string} title plain text
+ * @property {string} content Markdown
+ * @property {string} note Markdown
  * @property {string} [fragment] that of the run or lesson which `content` links to
  */
 /** @typedef {{ title: string, file: string, slides: Slide[] }} Outline */
 
-const OUTLINE = /<h3.*>(.*)<\/h3>\s*<p><a href="(slides[\w-]*\.html)"[^]*?<tbody>([^]*?)<\/tbody>/g;
-const ROW = /<td>(.*)<\/td>\s*<td>(.*)<\/td>\s*<td>(.*)<\/td>/g;
-const INSTRUCTIONS = 'Page Down plays on, or turns the slide.<br>S opens the speaker view.';
+const GUIDE = new URL('../../docs/teaching.md', import.meta.url);
+const TITLE_SLIDE = {
+  content: 'Page Down plays on, or turns the slide.<br>S opens the speaker view.',
+  note: 'Let the class guess before you reveal an answer with Page Down. The last three slides stay as you left them.',
+};
 
 /**
- * @param {string} guide the HTML of the guide for teachers
+ * @param {string} [guide] the Markdown of the guide for teachers
  * @returns {Outline[]}
  */
-export const readOutlines = (guide) =>
-  Array.from(guide.matchAll(OUTLINE), ([, title, file, rows]) => ({
-    title,
-    file,
-    slides: Array.from(rows.matchAll(ROW), ([, title, content, source]) => ({
-      title,
-      content,
-      source,
-      fragment: /index\.html#([^"]*)/.exec(content)?.[1],
-    })),
-  }));
+export function readOutlines(guide = readFileSync(GUIDE, 'utf8')) {
+  const options = { extensions: [gfmTable()], mdastExtensions: [gfmTableFromMarkdown()] };
+  const blocks = fromMarkdown(guide, options).children;
+  const definitions = blocks.filter((block) => block.type === 'definition');
 
-/** @param {Slide} slide */
+  /**
+   * The address of the link with which a node begins.
+   * @param {Nodes} node
+   */
+  function linkOf(node) {
+    const first = 'children' in node ? node.children[0] : null;
+    if (first?.type !== 'linkReference') return undefined;
+    return definitions.find(({ identifier }) => identifier === first.identifier)?.url;
+  }
+
+  /** @param {TableCell} cell */
+  const sourceOf = ({ children }) =>
+    children
+      .map(({ position }) => guide.slice(position?.start.offset, position?.end.offset))
+      .join('');
+
+  return blocks.flatMap((block, i) => {
+    const file = block.type === 'table' && linkOf(blocks[i - 1])?.split('/docs/')[1];
+    if (!file) return [];
+    const slides = block.children.slice(1).map(({ children: [title, content, note] }) => ({
+      title: toString(title),
+      content: sourceOf(content),
+      note: sourceOf(note),
+      fragment: linkOf(content)?.split('#')[1],
+    }));
+    return { title: toString(blocks[i - 2]), file, slides };
+  });
+}
+
+/** @param {string} text */
+const escaped = (text) =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
+
+/** @param {string} cell Markdown, in which `<br>` begins a paragraph */
+const paragraphs = (cell) =>
+  micromark(cell.replaceAll('<br>', '\n\n'), { allowDangerousHtml: true });
+
+/**
+ * A frame has the deck's theme and language, whatever the browser prefers.
+ * @param {Slide} slide
+ */
 function slideBody({ title, content, fragment }) {
-  if (!fragment) return `<p>${content.replaceAll('<br>', '</p><p>')}</p>`;
+  if (!fragment) return paragraphs(content);
   const mode = /^lesson=.*\.\d+$/.test(fragment) ? 'step' : 'hold';
-  return `<iframe data-src="../embed.html#controls=basic&amp;slide=${mode}&amp;${fragment}"
-        title="${title}" width="1120" height="590"
+  const address = `../embed.html#theme=light&lang=en&controls=basic&slide=${mode}&${fragment}`;
+  return `<iframe data-address="${escaped(address)}"
+        title="${escaped(title)}" width="1120" height="590"
         sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads"
         allow="fullscreen; clipboard-write"></iframe>`;
 }
 
 /** @param {Slide} slide */
 const section = (slide) => `    <section>
-      <h2>${slide.title}</h2>
+      <h2>${escaped(slide.title)}</h2>
       ${slideBody(slide)}
-      <aside class="notes">${slide.source}</aside>
+      <aside class="notes">${paragraphs(slide.note)}</aside>
     </section>`;
 
 /**
@@ -54,8 +98,8 @@ const section = (slide) => `    <section>
  * @returns {string} the HTML page of its deck
  */
 export function deck({ title, slides }) {
-  const titleSlide = { title, content: INSTRUCTIONS, source: '' };
+  // In a replacement that is a string, `$` would have a meaning.
   return readFileSync(new URL('deck.html', import.meta.url), 'utf8')
-    .replace('{title}', title)
-    .replace('{slides}', [titleSlide, ...slides].map(section).join('\n'));
+    .replace('{slides}', () => [{ title, ...TITLE_SLIDE }, ...slides].map(section).join('\n'))
+    .replace('{title}', () => escaped(title));
 }

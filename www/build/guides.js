@@ -17,6 +17,7 @@ const LINKED_PAGE = JSON.parse(readFileSync(new URL('package.json', ROOT), 'utf8
 const LINKED_FILES = ['notebooks/agreement.ipynb'];
 /** The files of reveal.js that the slide decks need. */
 const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'dist/plugin/notes.js', 'LICENSE'];
+const SERIF = '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2';
 
 /** @typedef {{ name: string, title: string, about: string }} Entry */
 /** @typedef {{ heading: string, entries: Entry[] }} Group */
@@ -149,7 +150,9 @@ export function writeGuides(site) {
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
   write('icon.svg', read('www/icon.svg'));
   for (const path of LINKED_FILES) copy(path);
-  for (const outline of readOutlines(guide('teaching'))) write(outline.file, deck(outline));
+  for (const outline of readOutlines()) write(outline.file, deck(outline));
+  write('tokens.css', read('www/style/tokens.css'));
+  cpSync(new URL(`node_modules/${SERIF}`, ROOT), new URL('serif.woff2', folder));
   for (const path of REVEAL) {
     cpSync(
       new URL(`node_modules/reveal.js/${path}`, ROOT),

@@ -37,7 +37,6 @@ lesson-puzzle =
     }
     .play = Testen
     .solution = Lösung
-    .refused = Kein Zug übrig. Wiederhole einen, um ihn aufzuheben.
 lesson-waiting = Der Lauf wartet auf dich.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile

@@ -37,7 +37,6 @@ lesson-puzzle =
     }
     .play = Try it
     .solution = Solution
-    .refused = No move left. Repeat one to take it back.
 lesson-waiting = The run waits for you.
 lesson-program = The program
 lesson-missing-line = The missing line

@@ -176,8 +176,8 @@ for (const { name, step, wrong, right } of [
   {
     name: 'neighbours',
     step: 1,
-    wrong: { inputs: 'b,b,b,a,a,a' },
-    right: { inputs: 'b,b,b,b,b,a' },
+    wrong: { inputs: 'a,b,a,a,b,a,a,a,a,a' },
+    right: { inputs: 'a,b,a,a,b,b,a,a,b,a' },
   },
   {
     name: 'raft-election',

@@ -6,10 +6,10 @@
 // the model goes without saying: nothing fails that the lesson or deck has not introduced.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { range, sum } from 'd3-array';
+import { cross, range, sum } from 'd3-array';
 import { votesOf } from '../../../www/algorithms/generals/votes.js';
+import { readOutlines } from '../../../www/build/decks.js';
 import { strategiesOf } from '../claims/strategies.js';
 import { ask, run, sample } from '../support/core.js';
 import { lessonText, MAIN_LESSONS } from '../support/lessons.js';
@@ -120,7 +120,6 @@ const GENERALS = [
       'Without signatures, three generals cannot tolerate one traitor',
       'Without signatures, two traitors are too many for four generals',
       'Without signatures, three have no rule against one traitor, so six have none against two',
-      'Without signatures, m traitors defeat 3m generals',
       'Against m traitors, OM(m) needs 3m + 1 generals',
       'Oral messages need at least 3m + 1 generals',
     ],
@@ -172,10 +171,7 @@ const GENERALS = [
     },
   },
   {
-    says: [
-      'Each further round multiplies the messages',
-      'Each round of OM multiplies the messages',
-    ],
+    says: ['Each further round multiplies the messages'],
     always(pick) {
       const [n, m] = [pick(5, 7, 10), pick(1, 2, 3)];
       const scenario = `v=2&alg=om&n=${n}&m=${m}`;
@@ -221,25 +217,7 @@ const GENERALS = [
     },
   },
   { says: ['Both take m + 1 rounds'], source: `${LAMPORT}, sections 3 and 4` },
-  {
-    says: ['With one traitor of four, the loyal get the same vector'],
-    source: 'Pease, Shostak and Lamport (1980), section 2',
-    always: exchangesVectors(1),
-    butNot: exchangesVectors(2),
-  },
 ];
-
-/**
- * @param {number} traitors
- * @returns {Trial}
- */
-function exchangesVectors(traitors) {
-  return (pick) => {
-    const lies = `faulty=${someOf(pick, traitors, 4)}&strategy=${pick(...strategiesOf('program'))}`;
-    const scenario = seeded(pick, `consistency&n=4&f=1&${lies}`);
-    return [scenario, succeeds(scenario)];
-  };
-}
 
 // Neighbours
 
@@ -309,6 +287,17 @@ const stripeStays =
     return [scenario, stripe.every((id) => nodes[id].holds === 'a')];
   };
 
+/** @type {(keys: string) => Trial} */
+const hasShortPeriod = (keys) => (pick) => {
+  const graph = pick('ring', 'grid', 'star', 'complete', 'random&p=0.15', 'random&p=0.3');
+  const scenario = seeded(
+    pick,
+    `neighbours&n=${pick(5, 8, 13, 30)}&graph=${graph}&update=sync&${keys}`,
+  );
+  const hasAgreed = answer('convergence', scenario) === 'held';
+  return [scenario, hasAgreed || [1, 2].includes(run(scenario).report.measures.stuck_period)];
+};
+
 /** @type {Entry[]} */
 const NEIGHBOURS = [
   {
@@ -343,13 +332,33 @@ const NEIGHBOURS = [
     butNot: stripeStays(1),
   },
   {
-    says: ['If all vote at once, they can alternate for ever'],
-    example: ['neighbours&n=4&graph=ring&inputs=a,b,a,b&update=sync', 'stuck_period is 2'],
+    says: [
+      'With this rule, two values and no faults, every vote ends in a fixed point or a cycle of two rounds',
+      'With this rule, two values and no faults, every vote ends in a fixed point or a cycle of two rounds (Goles and Olivos, 1980)',
+    ],
+    source: 'Goles and Olivos (1980)',
+    always: hasShortPeriod('tie=own'),
+    butNot: hasShortPeriod('tie=own&t=2&strategy=equivocate'),
+  },
+  {
+    says: [
+      'Take complete graphs of 16, 64 and 256 nodes that vote at once',
+      'Copying one neighbour took 20, 79 and 346 rounds',
+      'Asking three took 5, 8 and 11 rounds',
+    ],
+    always() {
+      const scenario = 'v=2&alg=neighbours&graph=complete&update=sync&tie=random&rounds=5000';
+      const rounds = cross([1, 3], [16, 64, 256], (asked, n) =>
+        Math.round(mean('rounds', `${scenario}&n=${n}&sample=${asked}`, 100)),
+      );
+      return [`${scenario}: ${rounds}`, rounds.join() === '20,79,346,5,8,11'];
+    },
+    tries: 1,
   },
   {
     says: [
       'Following your neighbours is simple, but it guarantees nothing',
-      'A fixed point without agreement',
+      'A fixed point need not be an agreement',
     ],
     example: [
       'neighbours&n=6&edges=0-1,0-2,1-2,2-3,3-4,3-5,4-5&inputs=a,a,a,b,b,b',
@@ -363,7 +372,6 @@ const NEIGHBOURS = [
     ],
     example: ['neighbours&n=9&graph=star&faulty=0&strategy=split', 'convergence is violated'],
   },
-  { says: ['On a large grid, regions can grow'], source: 'Spirin, Krapivsky and Redner (2001)' },
 ];
 
 // The lottery
@@ -416,8 +424,37 @@ const agreesOnOldBlocks =
     return [scenario, percent('finality=violated', scenario, 20) <= 10];
   };
 
+/**
+ * Whether an attacker gains k blocks as often as the formula says, within four standard errors. It
+ * has one block, and the others have just mined k.
+ * @type {(...powers: number[]) => Trial}
+ */
+const gainsByFormula =
+  (...powers) =>
+  (pick) => {
+    const [q, k] = [pick(...powers), pick(1, 2, 3)];
+    const wins = range(k).map((i) => `win-0-at-${50 + 30 * i}ms`);
+    const scenario = `${attack(pick, 'private', q)}&confirmations=${k}&block_time=60s&schedule=${wins}`;
+    const chance = (q / (1 - q)) ** k;
+    const error = Math.sqrt((chance * (1 - chance)) / 300);
+    return [
+      scenario,
+      Math.abs(percent('shipped_lost=1', scenario, 300) / 100 - chance) < 4 * error,
+    ];
+  };
+
 /** @type {Entry[]} */
 const LOTTERY = [
+  {
+    says: [
+      'With less than half of the power, the chance ever to gain k blocks is $(q/p)^k$',
+      'The attacker has the share q of the power, and the others p = 1 − q',
+      'If q is below one half, its chance ever to gain k blocks is (q/p)<sup>k</sup>',
+    ],
+    source: `${NAKAMOTO}, section 11, also near one half, where a race outlasts a run`,
+    always: gainsByFormula(0.15, 0.25, 0.35),
+    tries: FEW_TRIES,
+  },
   {
     says: [
       'More miners on one computer get no more dice',
@@ -450,7 +487,6 @@ const LOTTERY = [
   {
     says: [
       'Each confirmation makes that less likely, if the attacker has under half of the power',
-      'Against a minority, each confirmation lowers the risk',
       'A payment then gets safer with each block, but is never quite final',
     ],
     source: 'Rosenfeld (2014), also near one half, where the effect is too small for a search',
@@ -522,12 +558,9 @@ const DEFINITIONS = [
   'Only traitors can sign for each other',
   'A general adds each new order to its set V, signs it and passes it on',
   'After m + 1 rounds, it obeys the only order in V, or else retreats',
-  'Each general tells all others its own value',
-  'Each passes on what it has heard',
-  'For each general, all take the majority of the reports, or else “unknown”',
   'Each node holds a value, and hears only its neighbours',
-  'It takes the value that most of them hold',
-  'In a tie, the neighbour with the lowest number wins',
+  'In each round, all take the value with the most votes',
+  'In a tie, a node keeps its own',
   'The voter model: a random node copies a random neighbour',
   'All nodes must agree which payment counts',
   'Anybody may join, under any number of names',
@@ -544,19 +577,20 @@ const TOPICS = [
   'The problem',
   'Oral messages, OM(m)',
   'The recursion of OM(2)',
-  'What the third round repairs',
+  'OM(1) beside OM(2)',
+  'Six are like three',
+  'The same two traitors against SM(2)',
   'Signed messages, SM(m)',
-  'Without a commander',
   'Against m traitors',
   'Agreement without a leader',
   'The local majority rule',
-  'Byzantine nodes',
+  'The theorem on periods',
+  'The rule of degrees',
   'What local rules can do',
   'Money without a bank',
   'Proof of work',
+  'The race',
   'Selfish mining',
-  'What selfish mining gains',
-  'How much power selfish mining needs',
   'What the lottery achieves',
 ];
 
@@ -581,7 +615,7 @@ function counterexample(trial, tries, pick = chooser(1)) {
  */
 const sentencesOf = (text) =>
   text
-    .replace(/> \*\*Remember:|\*\*/g, '')
+    .replace(/> \*\*Remember:|\*/g, '')
     .split(/\.(?=\s|<|$)|(?<=\?)|<br>|\n/)
     .map((sentence) => sentence.replace(/\s/g, ' ').trim())
     .filter(Boolean);
@@ -602,12 +636,9 @@ function stressedSentences(line) {
 
 /** The titles and texts of all slides, except questions. A slide does not show the text of its link. */
 function slideSentences() {
-  const guide = readFileSync(new URL('../../../docs/teaching.md', import.meta.url), 'utf8');
-  const outlines = guide.split('\n\n').filter((block) => block.startsWith('| topic |'));
-  const rows = outlines.flatMap((table) => table.split('\n').slice(2));
-  const cells = rows
-    .flatMap((row) => row.split('|').slice(1, 3))
-    .filter((cell) => !cell.includes(']['));
+  const cells = readOutlines()
+    .flatMap(({ slides }) => slides)
+    .flatMap(({ title, content, fragment }) => (fragment ? title : [title, content]));
   return cells.flatMap(sentencesOf).filter((sentence) => !sentence.endsWith('?'));
 }
 

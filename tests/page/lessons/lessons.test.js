@@ -345,6 +345,7 @@ const lessonAt = (name, step) => ({
   remarks: [],
   solutionTicks: [],
   hasLieLabels: false,
+  puzzle: null,
   runs: [],
   attempts: [],
 });

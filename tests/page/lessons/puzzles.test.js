@@ -91,7 +91,10 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
   test(`${heading}: a failed try, a move too many, a move back, and the solution`, async (context) => {
     const { store, commands, control, settle, watch, phase } = lessonPage();
     await control.open('neighbours', index);
-    /** Makes a move, and returns how many are left. @param {number} node */
+    /**
+     * Makes a move, and returns how many are left.
+     * @param {number} node
+     */
     async function move(node) {
       await commands.editRun(editOf(node));
       await settle();

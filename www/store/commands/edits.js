@@ -71,7 +71,7 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const { history, lesson } = store.state();
       const scenario = withoutStaleDigestAndTitle(history, text);
       if (lesson?.puzzle && movesLeft(lesson.puzzle, text) < 0)
-        return store.dispatch({ type: 'lesson', change: { problem: t('lesson-puzzle.refused') } });
+        return store.dispatch({ type: 'lesson', change: { problem: t('notice-no-move') } });
       // Ignore a broken worker here: opening the run will report the failure.
       const preview = await client.parse(scenario, true).catch(() => null);
       const error = preview?.errors.find(isScenarioError);
