@@ -101,6 +101,17 @@ test('the numeral of a partition does not cover what the next node of a tight ri
   );
 });
 
+test('neither the numeral of a partition nor a duplicate covers a resting vote', () => {
+  const keys = [
+    'graph=ring&values=3&rounds=1&schedule=isolate-1-at-32ms',
+    'graph=random&own_vote=on&schedule=duplicate-0-to-1-by-25ms&seed=637',
+  ];
+  assert.deepEqual(
+    keys.flatMap((one) => overlapsIn(`v=2&alg=neighbours&n=4&${one}`)),
+    [],
+  );
+});
+
 test('the counts of folded blocks stay on a stage with many low lanes', () => {
   const miners = 'v=2&alg=lottery&n=8&t=2&strategy=silent&graph=regular&draw=normal&client=none';
   const pace = 'block_time=100ms&delay=200ms&blocks=6&confirmations=1&until=1800ms';

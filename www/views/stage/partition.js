@@ -70,17 +70,17 @@ export function drawGroupTints(pen, frame) {
  * @param {Frame} frame
  */
 export function drawGroupMarks(pen, frame) {
-  const { nodes, centers = nodes, outline } = frame.layout;
+  const { nodes, centers = nodes, outline, orbit = 0 } = frame.layout;
   const hasNumerals = outline.rx >= NUMERAL_RADIUS_MIN && !frame.layout.columns;
   const cornerFactor = outline.isBox ? 1 : 0.8;
-  const clearance = outline.isBox ? 0 : outline.rx + MARK_RADIUS;
+  const clearance = outline.isBox ? 0 : outline.rx + orbit + MARK_RADIUS;
   markedGroups(frame).forEach((ids, group) => {
     for (const id of ids) {
       const { x, y } = centers[id];
       if (x > frame.layout.size.width) continue; // A client that is not drawn.
       const corners = [-1, 1].map((side) => ({
-        x: Math.max(MARK_RADIUS, x - cornerFactor * outline.rx - 2),
-        y: Math.max(MARK_RADIUS, y + side * (cornerFactor * outline.ry + 2)),
+        x: Math.max(MARK_RADIUS, x - cornerFactor * (outline.rx + orbit) - 2),
+        y: Math.max(MARK_RADIUS, y + side * (cornerFactor * (outline.ry + orbit) + 2)),
       }));
       const isFree = (/** @type {typeof ORIGIN} */ corner) =>
         centers.every((other, i) => i === id || distanceBetween(corner, other) > clearance);

@@ -34,6 +34,7 @@ import { shownEntry } from '../story/displayed.js';
  *   between two of `nodes`, if that link is not straight
  * @property {(message: number) => number | undefined} [cutFraction] how far along its route a
  *   message gets if its link is cut
+ * @property {number} [orbit] the width of a ring around each node that other marks keep free, in px
  * @property {boolean} nodesOnly true if the renderer draws only the nodes, without the usual links
  *   and messages
  * @property {number} figuresMax with more messages in flight than this, they are drawn as dots

@@ -62,7 +62,7 @@ export const discRenderer = {
 export const neighbourRenderer = {
   ...discRenderer,
   obstacles: (frame) => nodeBoxes(frame.layout).concat(layOutBubble(frame)?.box ?? []),
-  reservedBoxes: (_, layout) => (layout.votes.showsAll ? layout.names : nodeBoxes(layout)),
+  reservedBoxes: (_, layout) => (layout.votes.showsAll ? ownBoxes(layout) : nodeBoxes(layout)),
   drawLinks(pen, frame) {
     const { clickedEdge, edge: draggedEdge } = frame.editPreview ?? {};
     const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : draggedEdge;
@@ -215,7 +215,8 @@ function layOut(scene, size) {
   const route = votes.showsAll || (isSmall && !complete) ? alongEdge : network.route;
   // Votes are smaller than the flags for which the network has made room.
   const figuresMax = (votes.showsAll ? 2 : 1) * network.figuresMax;
-  return { ...network, figuresMax, route, size, networkArea, table, votes };
+  const orbit = votes.showsAll ? 2 * votes.radius : 0;
+  return { ...network, orbit, figuresMax, route, size, networkArea, table, votes };
 }
 
 /**
@@ -224,6 +225,15 @@ function layOut(scene, size) {
  */
 const nodeBoxes = ({ nodes, names, r }) =>
   nodes.map((node) => boxAround(node, r + 3)).concat(names);
+
+/**
+ * The boxes of the names and of the nodes' own votes. The rest of a rim is where votes arrive.
+ * @param {NeighbourFrame['layout']} layout
+ */
+const ownBoxes = ({ nodes, names, votes }) =>
+  nodes
+    .map((node, id) => boxAround(votes.placesAt(id).get(id) ?? node, votes.radius))
+    .concat(names);
 
 /**
  * Whether all nodes whose votes were counted in a turn still hold the values that they held then.

@@ -32,7 +32,7 @@ import { layOutTally } from './tally.js';
 /** With more nodes than this, each is drawn as a small square instead of a disc. */
 const DISCS_MAX = 300;
 /** A disc does not shrink below this radius, in px, to leave room around it. */
-const ORBIT_RADIUS_MIN = 13;
+const ORBIT_RADIUS_MIN = 14;
 const FLAGS_MAX = 100;
 /** The stage area that one message flag needs, in px². It limits how many flags are drawn. */
 const FLAG_AREA = 3300;
@@ -69,7 +69,7 @@ export function layOut(scene, size, hasTally = true, hasOrbit = false) {
   const { nodes } = arrangement;
   const { bendOf, r: fullRadius } = bendLinks(scene.trace.header.edges, arrangement, area);
   const r = hasOrbit
-    ? Math.max(0.8 * fullRadius, Math.min(fullRadius, ORBIT_RADIUS_MIN))
+    ? Math.max(0.82 * fullRadius, Math.min(fullRadius, ORBIT_RADIUS_MIN))
     : fullRadius;
   const center = boxCenter(area);
   return {
