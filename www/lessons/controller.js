@@ -41,7 +41,7 @@ import { requestErrorText } from '../i18n/core-texts.js';
 /** @typedef {ReturnType<typeof createLessonOpener>} Opener */
 
 /** How long the end of a failed try at a puzzle stays on the stage. */
-const FAILED_TRY_MS = 2500;
+const FAILED_TRY_MS = 4000;
 
 /**
  * Returns the comments of a lesson step (its remarks) that apply to the displayed runs. Each
@@ -469,7 +469,7 @@ export function createLessonController(store, { commands, progress, opener, name
   /** After a failed try at a puzzle, shows its end for a moment, and then the arrangement again. */
   function returnToArrangement() {
     const { now, opened } = store.state();
-    update({ problem: t('lesson-not-yet') });
+    update({ problem: t('lesson-puzzle.failed') });
     setTimeout(() => {
       const later = store.state();
       if (later.lesson?.puzzle && later.opened === opened && later.now === now)

@@ -35,6 +35,7 @@ lesson-puzzle =
         [one] Noch 1 Zug
        *[other] Noch { $count } Züge
     }
+    .failed = Noch nicht gelöst.
     .play = Testen
     .solution = Lösung
 lesson-waiting = Der Lauf wartet auf dich.

@@ -35,6 +35,7 @@ lesson-puzzle =
         [one] 1 move left
        *[other] { $count } moves left
     }
+    .failed = Not solved yet.
     .play = Try it
     .solution = Solution
 lesson-waiting = The run waits for you.

@@ -253,7 +253,7 @@ function puzzlePart({ lesson, scenario }, control) {
   const count = movesLeft(lesson.puzzle, scenario || lesson.puzzle.scenario);
   return html`<p class="lesson-row puzzle">
     ${button('try-moves', t('lesson-puzzle.play'), control.play, 'primary')}
-    <span role="status">${lesson.problem || t('lesson-puzzle', { count })}</span>
+    <span role="status">${t('lesson-puzzle', { count })}. ${lesson.problem}</span>
     ${linkButton('solution', t('lesson-puzzle.solution'), control.showSolution)}</p>`;
 }
 

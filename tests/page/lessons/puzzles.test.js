@@ -116,7 +116,7 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
     const arrangement = store.state().scenario;
     await move(last);
     assert.equal(store.state().scenario, arrangement);
-    assert.match(String(store.state().lesson?.problem), /No move left/);
+    assert.match(String(store.state().lesson?.problem), /take it back/);
     assert.equal(await move(index === MINORITY ? 3 : 2), 1);
     assert.equal(await move(last), 0);
     assert.notEqual(phase(), 'done', 'before the arrangement has played');
@@ -137,7 +137,7 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
 
 test('on a phone, the first five steps show every vote and number, whichever edges are added', () => {
   const edited = subsetsOf(PAIRS, 3).map((moves) =>
-    withParams(steps[GROUPS].scenario, { edges: edgesAfter(moves), rounds: 1 }),
+    withParams(steps[GROUPS].scenario, { edges: edgesAfter(moves) }),
   );
   for (const scenario of [...steps.slice(0, 5).map((step) => step.scenario), ...edited]) {
     const frame = draw(sceneAt(load(scenario), { now: 15_000 }), PHONE);

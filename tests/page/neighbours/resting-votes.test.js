@@ -43,7 +43,9 @@ for (const [update, faults] of CASES)
       const honest = record.nodes.filter((node) => !record.isByzantine(0, node));
       for (const { tick, node, votes, before } of honest.flatMap((id) => turnsOf(record, id))) {
         // A node that restarts takes its missed turn at once, and has no votes while it is down.
-        const now = Math.min(record.isCrashed(tick - 1, node) ? tick : tick - 1, record.end);
+        const now = record.isCrashed(tick - 1, node) ? tick : tick - 1;
+        // The playhead stops at the last event, which can be before a turn that changes nothing.
+        if (now >= record.end) continue;
         const counted = [
           ...votes,
           ...(countsOwnVote(record) ? [{ from: node, value: before }] : []),
@@ -60,6 +62,14 @@ for (const [update, faults] of CASES)
     }
     assert.ok(checked > 4);
   });
+
+test('the last votes remain in a fixed point, but not in a cycle', () => {
+  const counts = ['a,a,b,b', 'a,b,a,b'].map((inputs) => {
+    const run = load(`v=2&alg=neighbours&n=4&graph=ring&update=sync&tie=own&inputs=${inputs}`);
+    return votesOn(sceneAt(run, { now: run.trace.header.ticks })).length;
+  });
+  assert.deepEqual(counts, [8, 0]);
+});
 
 test('on a dense or large graph, only the selected node has its votes', () => {
   for (const [graph, degree] of [

@@ -106,7 +106,8 @@ const arrivalsByLink = memoizeWeak((/** @type {Trace} */ trace) => {
 
 /**
  * The votes that a node would count at a tick: the latest of each neighbour. If all vote at once, a
- * count uses them up. They then remain only in the tick of the count, and at the end of the run.
+ * count uses them up. They then remain only in the tick of the count, and at the end of a run that
+ * is stuck in a fixed point. Beside values that have changed, they would make a cycle look stable.
  * @param {Run} run a vote without `sample`, whose trace has messages
  * @param {number} tick
  * @param {number} node
@@ -116,7 +117,8 @@ const arrivalsByLink = memoizeWeak((/** @type {Trace} */ trace) => {
 export function votesToCount(run, tick, node) {
   const { header, messages } = run.trace;
   const turn = header.settings.update === 'sync' && lastTurn(run, tick, node);
-  const isCounting = turn && (turn.tick === tick || tick >= header.ticks);
+  const isCounting =
+    turn && (tick < header.ticks ? turn.tick === tick : run.report.measures.stuck_period === 1);
   return {
     own: isCounting ? turn.before : run.index.votes.heldValue(tick, node),
     messageFrom(sender) {

@@ -67,7 +67,7 @@ notice-other-digest =
 notice-changed-run = Version 3.0 oder eine spätere hat Läufe dieser Art geändert. Ist der Link älter,
     kann dieser Lauf vom geteilten abweichen.
 notice-not-shared = Das ist nicht der Lauf, der geteilt wurde.
-notice-no-move = Kein Zug übrig. Wiederhole einen, um ihn aufzuheben.
+notice-no-move = Wiederhole einen, um ihn aufzuheben.
 notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, weil die Änderung davor entfernt
     hat, worauf sie sich bezog.
 notice-report-copied = Der Bericht ist kopiert.

@@ -73,7 +73,7 @@ notice-other-digest =
 notice-changed-run = Version 3.0 or a later one has changed runs of this kind. If the link is older,
     this run may differ from the one that was shared.
 notice-not-shared = This is not the run that was shared.
-notice-no-move = No move left. Repeat one to take it back.
+notice-no-move = Repeat one to take it back.
 notice-outdated-edit = Your last action was not applied, because the change before it removed what
     the action was about.
 notice-report-copied = The report is copied.

@@ -145,7 +145,8 @@ export const PAYMENTS = {
       allHave(now, '1_1 2_1 2_2', [2]) && allHave(now, '1_1', [0, 1]),
     'Miner 1 wins block 2b.': ({ now }) =>
       mined(now) === '1_1 2_1 2_2 1_2' && chainTo(now, '1_2').length === 2,
-    'The attacker has published its longer chain, and block 2b is stale.': ({ now }) =>
-      allHave(now, '1_1 2_1 2_2'),
+    'The attacker was lucky. It has published its longer chain, and block 2b is stale.': ({
+      now,
+    }) => allHave(now, '1_1 2_1 2_2'),
   },
 };

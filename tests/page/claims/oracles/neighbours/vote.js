@@ -240,12 +240,13 @@ export const lastChange = (run, tick, node) =>
 
 /**
  * The votes that a node has, and its own. Nodes that vote at the same time have the counted ones in
- * the tick of a turn, and at the end.
+ * the tick of a turn, and at the end if they are stuck in a fixed point.
  * @type {(run: RunRecord, tick: number, node: number) => { votes: Message[], own?: string }}
  */
 export function votesAt(run, tick, node) {
   const turn = isSync(run) ? lastTurn(run, tick, node) : undefined;
-  if (turn && (turn.tick === tick || tick >= run.end)) return { ...turn, own: turn.before };
+  if (turn && (tick < run.end ? turn.tick === tick : run.report.measures.stuck_period === 1))
+    return { ...turn, own: turn.before };
   const arrivals = run.upTo(tick, 'arrive').filter((event) => event.node === node);
   const votes = neighboursOf(run, node)
     .flatMap((from) => arrivals.slice(turn?.arrived).findLast(({ peer }) => peer === from) ?? [])
