@@ -1,4 +1,5 @@
-// How long a frame takes in Chromium while two thousand messages are under way, and in a long lottery.
+// How long a frame takes in Chromium while two thousand messages are under way, in a long lottery, and
+// in votes among neighbours.
 
 import { measureFrames } from './support/playback.js';
 import { FRAME } from './support/rows.js';
@@ -82,3 +83,24 @@ await measurePage(
   playLottery,
   5,
 );
+
+const VOTES = {
+  '12 neighbours that take turns': 'n=12',
+  '16 neighbours that vote at once': 'n=16&update=sync',
+  '49 neighbours that take turns': 'n=49',
+};
+
+for (const [name, keys] of Object.entries(VOTES)) {
+  await measurePage(
+    [
+      { what: `A frame with ${name}, p95`, goal: FRAME },
+      { what: `Processor time of a frame with ${name}` },
+    ],
+    async (page, site) => {
+      await page.goto(`${site}#v=2&alg=neighbours&${keys}&t=1&tie=random&stable=20&at=15ms`);
+      await page.locator('[data-digest]').first().waitFor();
+      return measureFrames(page, WATCHED_MS);
+    },
+    5,
+  );
+}

@@ -585,7 +585,7 @@ const TOPICS = [
   'Agreement without a leader',
   'The local majority rule',
   'The theorem on periods',
-  'The rule of degrees',
+  'The voter model’s rule of degrees',
   'What local rules can do',
   'Money without a bank',
   'Proof of work',

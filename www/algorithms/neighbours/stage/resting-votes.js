@@ -4,7 +4,7 @@
 import { extent, min, range, sort } from 'd3-array';
 import { distanceToSegment } from '../../../draw/arrow.js';
 import { angleBetween, distanceBetween, pointAround } from '../../../draw/points.js';
-import { boxCenter } from '../../../draw/text-layout.js';
+import { boxAround, boxCenter } from '../../../draw/text-layout.js';
 import { clamp } from '../../../trace/clamp.js';
 import { memoize } from '../../../trace/memoize.js';
 import { listEdges } from '../../../trace/run.js';
@@ -19,7 +19,8 @@ import { drawVote } from './glyphs.js';
 
 /** The radius of a vote, in px. Below `readable`, only one node has its votes. */
 export const VOTE_RADIUS = { min: 3, readable: 7, max: 8 };
-/** With more neighbours than this on average, only one node has its votes. */
+/** With more nodes, or more neighbours on average, only one node has its votes. */
+const NODES_MAX = 20;
 const MEAN_DEGREE_MAX = 5;
 const FULL_TURN = 2 * Math.PI;
 
@@ -47,7 +48,11 @@ export function layOutVotes(scene, network) {
     Infinity;
   // Two votes lie between two nodes, with a gap that tells whose they are.
   const room = (distance - 2 * r) / 5;
-  const showsAll = hasRestingVotes(scene) && isSparse(scene) && room >= VOTE_RADIUS.readable;
+  const showsAll =
+    hasRestingVotes(scene) &&
+    isSparse(scene) &&
+    header.n <= NODES_MAX &&
+    room >= VOTE_RADIUS.readable;
   const radius = clamp(showsAll ? room : 2 * room, VOTE_RADIUS.min, VOTE_RADIUS.max);
   const placesAt = memoize((/** @type {number} */ node) => {
     const senders = listEdges(header).flatMap(([a, b]) => (a === node ? b : b === node ? a : []));
@@ -113,9 +118,12 @@ export function drawRestingVotes(pen, frame, node) {
   for (const [sender, { x, y, r }] of layout.votes.placesAt(node)) {
     const id = messageFrom(sender);
     const value = sender === node ? valueName(trace.header, own) : id >= 0 && sentValue(trace, id);
-    if (value)
-      pen.group({ data: { vote: `${sender}-${node}` } }, () =>
-        drawVote(pen, value, x, y, r, id >= 0 && index.carriesFalseValue(id)),
-      );
+    if (!value) continue;
+    const isFalse = id >= 0 && index.carriesFalseValue(id);
+    pen.group({ data: { vote: `${sender}-${node}` } }, () =>
+      pen.cached(`vote ${value} ${r.toFixed(1)} ${isFalse}`, boxAround({ x, y }, r + 3), (pen) =>
+        drawVote(pen, value, x, y, r, isFalse),
+      ),
+    );
   }
 }
