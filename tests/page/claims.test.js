@@ -112,6 +112,11 @@ test('neither the numeral of a partition nor a duplicate covers a resting vote',
   );
 });
 
+test('the numeral of a partition keeps off the label of an arrow', () => {
+  const army = 'v=2&alg=sm&n=5&m=3&faulty=0&strategy=alternate_even&order=retreat&jitter=0';
+  assert.deepEqual(overlapsIn(`${army}&schedule=alter-0-to-4-says-r,isolate-4-at-19ms`), []);
+});
+
 test('the counts of folded blocks stay on a stage with many low lanes', () => {
   const miners = 'v=2&alg=lottery&n=8&t=2&strategy=silent&graph=regular&draw=normal&client=none';
   const pace = 'block_time=100ms&delay=200ms&blocks=6&confirmations=1&until=1800ms';

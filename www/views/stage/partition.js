@@ -4,7 +4,7 @@
 import { addRoundedRect } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
 import { distanceBetween, ORIGIN } from '../../draw/points.js';
-import { boxAround, FONT_SIZE_MIN } from '../../draw/text-layout.js';
+import { boxAround, boxCenter, FONT_SIZE_MIN } from '../../draw/text-layout.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Frame, Scene } from './scene.js' */
@@ -65,27 +65,37 @@ export function drawGroupTints(pen, frame) {
 }
 
 /**
- * Draws each node's group numeral at its upper left, or at its lower left if only that is free.
+ * The box of a node's group numeral: at its upper left, or at its lower left if only that is free.
+ * @param {Frame['layout']} layout
+ * @param {number} id
+ */
+export function numeralBox({ nodes, centers = nodes, outline, orbit = 0 }, id) {
+  const { x, y } = centers[id];
+  const cornerFactor = outline.isBox ? 1 : 0.8;
+  const clearance = outline.isBox ? 0 : outline.rx + orbit + MARK_RADIUS;
+  const corners = [-1, 1].map((side) => ({
+    x: Math.max(MARK_RADIUS, x - cornerFactor * (outline.rx + orbit) - 2),
+    y: Math.max(MARK_RADIUS, y + side * (cornerFactor * (outline.ry + orbit) + 2)),
+  }));
+  const isFree = (/** @type {typeof ORIGIN} */ corner) =>
+    centers.every((other, i) => i === id || distanceBetween(corner, other) > clearance);
+  return boxAround(corners.find(isFree) ?? corners[0], MARK_RADIUS);
+}
+
+/**
+ * Draws each node's group numeral.
  * @param {Pen} pen
  * @param {Frame} frame
  */
 export function drawGroupMarks(pen, frame) {
-  const { nodes, centers = nodes, outline, orbit = 0 } = frame.layout;
+  const { nodes, centers = nodes, outline } = frame.layout;
   const hasNumerals = outline.rx >= NUMERAL_RADIUS_MIN && !frame.layout.columns;
-  const cornerFactor = outline.isBox ? 1 : 0.8;
-  const clearance = outline.isBox ? 0 : outline.rx + orbit + MARK_RADIUS;
   markedGroups(frame).forEach((ids, group) => {
     for (const id of ids) {
       const { x, y } = centers[id];
       if (x > frame.layout.size.width) continue; // A client that is not drawn.
-      const corners = [-1, 1].map((side) => ({
-        x: Math.max(MARK_RADIUS, x - cornerFactor * (outline.rx + orbit) - 2),
-        y: Math.max(MARK_RADIUS, y + side * (cornerFactor * (outline.ry + orbit) + 2)),
-      }));
-      const isFree = (/** @type {typeof ORIGIN} */ corner) =>
-        centers.every((other, i) => i === id || distanceBetween(corner, other) > clearance);
       if (hasNumerals)
-        pen.group(corners.find(isFree) ?? corners[0], () => drawGroupMark(pen, group));
+        pen.group(boxCenter(numeralBox(frame.layout, id)), () => drawGroupMark(pen, group));
       else if (group > 0)
         pen.ellipse(x, y, 0.6 * outline.rx).paint(`group-mark.${groupHue(group)}`);
     }

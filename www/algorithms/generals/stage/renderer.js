@@ -18,6 +18,7 @@ import { nodePhrase, roundText } from '../../../ui/names.js';
 import { drawHalo } from '../../../views/stage/frame.js';
 import { legendEntry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { transitProgress } from '../../../views/stage/messages.js';
+import { numeralBox, partitionGroups } from '../../../views/stage/partition.js';
 import { isLockstep } from '../../../trace/lockstep.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { showsOnlyFollowedNode } from '../../../store/lesson-state.js';
@@ -265,6 +266,7 @@ function placeArrowTags(frame) {
   // On a small stage, the long tags of SM(m) have room only if they may cover the city.
   const [city, ...firm] = layout.scenery;
   const soft = isSigned(frame) && layout.city.scale < CITY_NAME_SCALE_MIN ? [] : [city];
+  for (const id of partitionGroups(frame).flat()) soft.push(numeralBox(layout, id));
   return placeTags(frame, layout.scale, { firm, soft }, isBranch || isCrowded);
 }
 
