@@ -4,6 +4,7 @@
 
 mod cells;
 mod check;
+mod csv_writer;
 mod describe;
 mod edges;
 mod error;

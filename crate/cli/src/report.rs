@@ -1,5 +1,6 @@
 //! Prints a run: its result as human-readable text, or its trace as CSV.
 
+use crate::csv_writer::CsvWriter;
 use crate::input::shell_quote;
 use crate::style::{self, BAD, BOLD, DIM, GOOD, WARNING, paint};
 use crate::texts::{self, strip_control_characters};
@@ -354,10 +355,9 @@ fn order_name(value: Option<&str>) -> &'static str {
 /// Writes the header and every event, with names instead of numbers. Missing values are empty.
 /// `docs/scenarios.md` explains the last four columns.
 pub(crate) fn write_events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(
-        out,
-        "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields,held,path,subject,parent"
-    )?;
+    let header = "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields,held,path,subject,parent";
+    let mut csv = CsvWriter::new(out);
+    csv.write_row(header.split(','))?;
     let trace = run.trace();
     let names = run.value_names();
     let events = trace.events();
@@ -366,9 +366,8 @@ pub(crate) fn write_events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()>
         .into_iter()
         .map(|(_, block)| (block.id, block.parent))
         .collect();
-    let value_name = |&value: &u8| {
-        (value != NO_VALUE).then(|| csv_field(&run.scenario().value_name(&names, Value(value))))
-    };
+    let value_name =
+        |&value: &u8| (value != NO_VALUE).then(|| run.scenario().value_name(&names, Value(value)));
     let subject_name = |&id: &u32| (id < ledger::GENESIS_BLOCK).then(|| ledger::display_name(id));
     let number = |number: u32| if number == NONE { String::new() } else { number.to_string() };
     for event in 0..events.time.len() {
@@ -383,38 +382,43 @@ pub(crate) fn write_events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()>
         let is_about_block = [ledger::MINE, ledger::HEAD, ledger::REORGANISE]
             .contains(&EventKind(events.kind[event]));
         let parent = subject.filter(|_| is_about_block).and_then(|block| parents.get(block));
-        writeln!(
-            out,
-            "{event},{},{},{},{},{},{},{},{},{},{},{},{},{},{}",
-            to_milliseconds(events.time.at(event)),
+        csv.write_row([
+            event.to_string().as_str(),
+            &to_milliseconds(events.time.at(event)).to_string(),
             REGISTRY.event_names[usize::from(events.kind[event])],
-            number(events.node[event]),
-            number(events.peer[event]),
-            number(message),
-            number(events.cause[event]),
-            value_name(&events.value[event]).unwrap_or_default(),
-            events.round[event],
-            csv_field(trace.descriptions().kind(message as usize)),
-            csv_field(trace.descriptions().fields.at(message as usize)),
-            held.and_then(value_name).unwrap_or_default(),
-            path.iter().map(u16::to_string).collect::<Vec<_>>().join("-"),
-            subject.and_then(subject_name).unwrap_or_default(),
-            parent.and_then(subject_name).unwrap_or_default(),
-        )?;
+            &number(events.node[event]),
+            &number(events.peer[event]),
+            &number(message),
+            &number(events.cause[event]),
+            &value_name(&events.value[event]).unwrap_or_default(),
+            &events.round[event].to_string(),
+            trace.descriptions().kind(message as usize),
+            trace.descriptions().fields.at(message as usize),
+            &held.and_then(value_name).unwrap_or_default(),
+            &path.iter().map(u16::to_string).collect::<Vec<_>>().join("-"),
+            &subject.and_then(subject_name).unwrap_or_default(),
+            &parent.and_then(subject_name).unwrap_or_default(),
+        ])?;
     }
-    Ok(())
+    csv.finish()
 }
 
 /// Writes the blocks of a lottery with their hashes as CSV, in the order of mining.
 pub(crate) fn write_blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "block,height,line,hash")?;
+    let mut csv = CsvWriter::new(out);
+    csv.write_row(["block", "height", "line", "hash"])?;
     let mut hashes = BlockHashes::new(run.trace());
     let mut omitted = 0;
     for (_, block) in ledger::blocks_in_trace(run.trace()) {
         // The parent is older and has its hash, so one call suffices.
         if let Hashing::Done { blocks } = hashes.advance(&[block.id]) {
             let HashedBlock { line, hash, .. } = &blocks[0];
-            writeln!(out, "{},{},{line},{hash}", ledger::display_name(block.id), block.height)?;
+            csv.write_row([
+                &ledger::display_name(block.id),
+                &block.height.to_string(),
+                line,
+                hash,
+            ])?;
         } else {
             omitted += 1;
         }
@@ -422,40 +426,26 @@ pub(crate) fn write_blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()>
     if omitted > 0 {
         eprintln!("bivouac: Hashes end at the height {HEIGHT_MAX}. Blocks left out: {omitted}.");
     }
-    Ok(())
+    csv.finish()
 }
 
 /// Writes every change of a node's state or timers as CSV, with a header. For a timer that is set,
 /// the value is the time at which it is due. If the trace stopped recording changes early, a final
 /// line says so.
 pub(crate) fn write_changes_csv(changes: &Changes, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "ms,node,kind,name,value")?;
+    let ms = |tick| to_milliseconds(tick).to_string();
+    let mut csv = CsvWriter::new(out);
+    csv.write_row(["ms", "node", "kind", "name", "value"])?;
     for (index, time) in changes.time.iter().enumerate() {
-        let ms = to_milliseconds(time);
-        let node = changes.node[index];
+        let node = changes.node[index].to_string();
         let kind = CHANGE_NAMES[usize::from(changes.kind[index])];
-        let name = csv_field(changes.name.at(index));
         let value = changes.value.at(index);
-        let due = value.parse().ok().filter(|_| kind == "timer_set");
-        let value = due.map_or_else(|| csv_field(value), |due| to_milliseconds(due).to_string());
-        writeln!(out, "{ms},{node},{kind},{name},{value}")?;
+        let due = value.parse().ok().filter(|_| kind == "timer_set").map(ms);
+        let value = due.as_deref().unwrap_or(value);
+        csv.write_row([&ms(time), &node, kind, changes.name.at(index), value])?;
     }
-    changes.truncated.map_or(Ok(()), |time| writeln!(out, "{},,truncated,,", to_milliseconds(time)))
-}
-
-/// Escapes a program's text as a CSV field. Text that a spreadsheet would take for a formula gets a
-/// leading apostrophe, and control characters are escaped.
-fn csv_field(text: &str) -> String {
-    let is_formula = text.starts_with(['=', '+', '-', '@']) && text.parse::<f64>().is_err();
-    let mut cell = String::from(if is_formula { "'" } else { "" });
-    for character in text.chars() {
-        match character {
-            '"' => cell.push_str("\"\""),
-            _ if character.is_control() => {
-                cell.extend(format!("\\u{:04x}", character as u32).chars());
-            }
-            _ => cell.push(character),
-        }
+    if let Some(time) = changes.truncated {
+        csv.write_row([&ms(time), "", "truncated", "", ""])?;
     }
-    if cell.contains(['"', ',']) { format!("\"{cell}\"") } else { cell }
+    csv.finish()
 }

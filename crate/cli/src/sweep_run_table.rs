@@ -2,8 +2,9 @@
 //! seed and its result. The columns depend only on the sweep's definition, so all parts of a sweep
 //! that is split with `--shard` have the same ones.
 
+use crate::csv_writer::CsvWriter;
 use crate::texts;
-use bivouac::sweep::{DURATION_MEASURE, Grid, RunResult, SeedBlock, all_measures, quote_csv_field};
+use bivouac::sweep::{DURATION_MEASURE, Grid, RunResult, SeedBlock, all_measures};
 use bivouac::{Limit, Measure, REGISTRY};
 use serde::Serializer;
 use serde_json::{Value, json};
@@ -202,28 +203,33 @@ impl<'a> Schema<'a> {
             if numeric { json!(text.parse::<i64>().ok()) } else { json!(text) }
         });
         let cell_values: Vec<Value> = keys.chain([json!(cell.text())]).collect();
-        for (run, result) in block.seeds.clone().zip(results) {
+        let rows = block.seeds.clone().zip(results).map(|(run, result)| {
             let fields = self.fields.iter().map(|field| field.value(result.as_ref()));
-            let row: Vec<Value> = fields.map(Option::unwrap_or_default).collect();
-            let numbers = [json!(block.cell), json!(run)];
-            let seed = json!(self.grid.seed(cell, run));
-            let values = numbers.iter().chain(&cell_values).chain([&seed]).chain(&row);
-            if as_json {
-                serde_json::Serializer::new(&mut *out)
-                    .collect_map(self.names.iter().zip(values))?;
-            } else {
-                out.write_all(values.map(csv_field).collect::<Vec<_>>().join(",").as_bytes())?;
+            [json!(block.cell), json!(run)]
+                .into_iter()
+                .chain(cell_values.iter().cloned())
+                .chain([json!(self.grid.seed(cell, run))])
+                .chain(fields.map(Option::unwrap_or_default))
+        });
+        if as_json {
+            for row in rows {
+                serde_json::Serializer::new(&mut *out).collect_map(self.names.iter().zip(row))?;
+                writeln!(out)?;
             }
-            writeln!(out)?;
+            return Ok(());
         }
-        Ok(())
+        let mut csv = CsvWriter::new(out);
+        for row in rows {
+            csv.write_row(row.map(field_text))?;
+        }
+        csv.finish()
     }
 }
 
-fn csv_field(value: &Value) -> String {
+fn field_text(value: Value) -> String {
     match value {
         Value::Null => String::new(),
-        Value::String(text) => quote_csv_field(text),
+        Value::String(text) => text,
         other => other.to_string(),
     }
 }

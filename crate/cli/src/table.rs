@@ -2,11 +2,12 @@
 //! Results are added as they are computed.
 
 use crate::cells;
+use crate::csv_writer::CsvWriter;
 use crate::error::{EXIT_PROGRAM, Error, Result};
 use crate::output::Output;
 use crate::sweep_run_table::Schema;
 use crate::texts::{self, static_text};
-use bivouac::sweep::{Columns, Grid, RunResult, SeedBlock, Sums, build_rows, to_csv};
+use bivouac::sweep::{Columns, Grid, RunResult, SeedBlock, Sums, build_rows};
 use bivouac::{REGISTRY, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, IsTerminal, Write};
@@ -91,7 +92,9 @@ impl<'a> TableWriter<'a> {
                 return Err(Error::Usage(static_text("sweep", "table_of_runs").into()));
             }
             (Each::Run, TableFormat::Csv) if has_header => {
-                writeln!(out, "{}", Schema::of(grid).names.join(","))?;
+                let mut csv = CsvWriter::new(&mut out);
+                csv.write_row(Schema::of(grid).names)?;
+                csv.finish()?;
             }
             _ => {}
         }
@@ -137,7 +140,12 @@ impl<'a> TableWriter<'a> {
             TableFormat::Table => {
                 self.out.write_styled(|out| cells::write(&columns, &rows, measures, out))
             }
-            TableFormat::Csv => self.out.write_all(to_csv(&columns, &rows).as_bytes()),
+            TableFormat::Csv => {
+                let mut csv = CsvWriter::new(&mut self.out);
+                csv.write_row(columns.names())?;
+                rows.iter().try_for_each(|row| csv.write_row(columns.fields(row)))?;
+                csv.finish()
+            }
             TableFormat::Json => writeln!(self.out, "{}", serde_json::to_string(&rows)?),
         }
     }

@@ -1,4 +1,4 @@
-//! Formats the result table of a sweep as CSV. The numbers are computed in the module `table`.
+//! Formats the result table of a sweep as text. The numbers are computed in the module `table`.
 
 use crate::all_measures;
 use crate::grid::Grid;
@@ -93,7 +93,8 @@ impl<'a> Columns<'a> {
         &self.shares
     }
 
-    fn names(&self) -> Vec<String> {
+    /// The names of all columns, for the header of the table.
+    pub fn names(&self) -> Vec<String> {
         let first = self.keys.iter().chain(&["runs", "refused", "errors", "at_limit"]);
         let mut names: Vec<String> = first.map(ToString::to_string).collect();
         for name in &self.shares {
@@ -106,9 +107,10 @@ impl<'a> Columns<'a> {
         names
     }
 
-    fn fields(&self, row: &Row) -> Vec<String> {
-        let mut fields: Vec<String> =
-            self.keys.iter().map(|&key| quote_csv_field(&row.cell[key])).collect();
+    /// The text of `row` in each column. Real numbers have at least six decimal places, and fields
+    /// that do not apply are empty.
+    pub fn fields(&self, row: &Row) -> Vec<String> {
+        let mut fields: Vec<String> = self.keys.iter().map(|&key| row.cell[key].clone()).collect();
         let at_limit = row.limits.values().sum();
         fields.extend([row.runs, row.refused, row.errors, at_limit].map(|count| count.to_string()));
         for name in &self.shares {
@@ -134,46 +136,4 @@ fn summary(&Summary { n, mean, p50, p90, p99, max, .. }: &Summary) -> [String; 6
 
 fn format_real(number: Option<f64>) -> String {
     number.map(|it| rounding::format_decimal(it, 6, &[0.0, 1.0])).unwrap_or_default()
-}
-
-/// Formats the table as CSV. Real numbers have at least six decimal places, and fields that do not
-/// apply are empty.
-pub fn to_csv(columns: &Columns, rows: &[Row]) -> String {
-    let lines = std::iter::once(columns.names()).chain(rows.iter().map(|row| columns.fields(row)));
-    lines.map(|fields| fields.join(",") + "\n").collect()
-}
-
-/// A text as one field of CSV. If a spreadsheet would take it for a formula, it gets an apostrophe
-/// in front. Numbers stay as they are.
-pub fn quote_csv_field(text: &str) -> String {
-    let is_number = text.parse::<f64>().is_ok_and(f64::is_finite);
-    let is_formula = !is_number && text.starts_with(['=', '+', '-', '@', '\t', '\r']);
-    let text = if is_formula { format!("'{text}") } else { text.into() };
-    if text.contains([',', '"', '\n', '\r']) {
-        return format!("\"{}\"", text.replace('"', "\"\""));
-    }
-    text
-}
-
-#[cfg(test)]
-mod tests {
-    use super::quote_csv_field;
-
-    #[test]
-    fn no_field_becomes_a_formula_or_several_fields() {
-        for (text, field) in [
-            ("=cmd|'/C calc'!A0", "'=cmd|'/C calc'!A0"),
-            ("+1+1", "'+1+1"),
-            ("-1+1", "'-1+1"),
-            ("@SUM(1)", "'@SUM(1)"),
-            ("\t=1", "'\t=1"),
-            ("=1,2", "\"'=1,2\""),
-            ("-5.25", "-5.25"),
-            ("a=b", "a=b"),
-            ("a \"b\"", "\"a \"\"b\"\"\""),
-            ("", ""),
-        ] {
-            assert_eq!(quote_csv_field(text), field);
-        }
-    }
 }

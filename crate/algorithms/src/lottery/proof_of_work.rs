@@ -55,9 +55,9 @@ impl BlockContent {
     /// Hashes the block with the given nonce.
     pub fn with_nonce(self, nonce: u32) -> HashedBlock {
         let line = format!("{}{nonce}", self.line_before_nonce());
-        let hash = Sha256::digest(&line);
-        let meets_target = meets_target(&hash);
-        HashedBlock { content: self, nonce, line, hash: format!("{hash:x}"), meets_target }
+        let bytes: [u8; 32] = Sha256::digest(&line).into();
+        let hash = bytes.map(|byte| format!("{byte:02x}")).concat();
+        HashedBlock { content: self, nonce, line, hash, meets_target: meets_target(&bytes) }
     }
 
     /// Finds the smallest nonce with which the block meets the target.

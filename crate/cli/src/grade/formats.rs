@@ -2,8 +2,8 @@
 //! least one submission, and all have the same cases.
 
 use super::{GradedCase, Submission, english_or_first};
+use crate::csv_writer::CsvWriter;
 use bivouac::assignment::GradeResult;
-use bivouac::sweep::quote_csv_field;
 use serde_json::{Value, json};
 use std::io::{Result, Write};
 
@@ -47,16 +47,20 @@ pub(super) fn write_table(submissions: &[Submission], out: &mut dyn Write) -> Re
 pub(super) fn write_csv(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
     // Remove semicolons and line breaks. A spreadsheet that splits at semicolons ignores the
     // quotes, so a submission could otherwise start a cell with a formula.
-    let quoted = |text: &str| quote_csv_field(&text.replace(';', ",").replace(['\n', '\r'], " "));
-    let titles: Vec<_> = submissions[0].cases.iter().map(|it| quoted(&it.title())).collect();
-    writeln!(out, "file,points,max_points,{},feedback", titles.join(","))?;
+    let plain = |text: &str| text.replace(';', ",").replace(['\n', '\r'], " ");
+    let mut csv = CsvWriter::new(out);
+    let mut header = ["file", "points", "max_points"].map(String::from).to_vec();
+    header.extend(submissions[0].cases.iter().map(|case| plain(&case.title())));
+    header.push("feedback".into());
+    csv.write_row(header)?;
     for it in submissions {
-        write!(out, "{},{},{}", quoted(&it.file), it.points(), it.max_points())?;
-        it.cases.iter().try_for_each(|case| write!(out, ",{}", case.grade.points))?;
         let failed = it.failed().map(|case| format!("Case {}: {}", case.title(), case.feedback));
-        writeln!(out, ",{}", quoted(&failed.collect::<Vec<_>>().join(" ")))?;
+        let mut row = vec![plain(&it.file), it.points().to_string(), it.max_points().to_string()];
+        row.extend(it.cases.iter().map(|case| case.grade.points.to_string()));
+        row.push(plain(&failed.collect::<Vec<_>>().join(" ")));
+        csv.write_row(row)?;
     }
-    Ok(())
+    csv.finish()
 }
 
 pub(super) fn write_json(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
