@@ -65,7 +65,7 @@ const MESSAGE_STEPS: u64 = 20;
 
 /// If a test case of an assignment gives a fixed fault schedule, this many runs use it, each with
 /// different inputs and a different seed.
-const GIVEN_RUNS: u32 = 10;
+const PRESCRIBED_RUNS: u32 = 10;
 
 /// Identifies the random choices of a run of the search. This is all that is needed to repeat the
 /// run.
@@ -136,7 +136,7 @@ pub struct Checker {
     words: Arc<[Data]>,
     /// A fault schedule that a test case of an assignment prescribes for the first runs. Empty in
     /// any other check.
-    given: Vec<ScheduleEntry>,
+    prescribed_schedule: Vec<ScheduleEntry>,
     steps: Arc<AtomicU64>,
     property_steps: Arc<AtomicU64>,
 }
@@ -261,9 +261,9 @@ impl Checker {
     /// Some run numbers of the search are reserved for a schedule that is fixed before the run
     /// starts, such as a long partition. Returns that run if `run` is such a number.
     fn planned_case(&self, run: u32) -> Option<Case> {
-        if run < GIVEN_RUNS && !self.given.is_empty() {
-            let byzantine = self.model.required_liars(&self.given);
-            let schedule = self.given.clone();
+        if run < PRESCRIBED_RUNS && !self.prescribed_schedule.is_empty() {
+            let byzantine = self.model.required_liars(&self.prescribed_schedule);
+            let schedule = self.prescribed_schedule.clone();
             return Some(Case {
                 byzantine,
                 schedule,

@@ -65,20 +65,20 @@ const NEVER: Tick = Tick::MAX;
 pub(crate) fn draw_fault_free_case(checker: &Checker, run: u32) -> Case {
     let base = &checker.base;
     let mut random = Random::of_run(base.seed, run, Stream::Inputs);
-    let given: Vec<Value> = base.inputs.iter().copied().take(base.n as usize).collect();
+    let base_inputs: Vec<Value> = base.inputs.iter().copied().take(base.n as usize).collect();
     let values: Vec<Value> = (0..base.values).map(Value).collect();
     let inputs = if base.settings.string("inputs").is_some_and(|text| text == SHUFFLED_KEYWORD) {
-        random.shuffled(given)
+        random.shuffled(base_inputs)
     } else if base.settings.has("inputs") {
-        given
+        base_inputs
     } else if let Some(&value) = values.get(run as usize) {
-        vec![value; given.len()]
+        vec![value; base_inputs.len()]
     } else if random.chance(UNANIMOUS_PERCENT) {
-        vec![random.one_of(&values); given.len()]
+        vec![random.one_of(&values); base_inputs.len()]
     } else if checker.problem() == Some(ProblemKind::Commit) && random.chance(ALL_COMMIT_PERCENT) {
-        vec![values[0]; given.len()]
+        vec![values[0]; base_inputs.len()]
     } else {
-        mixed_inputs(&values, given.len(), &mut random)
+        mixed_inputs(&values, base_inputs.len(), &mut random)
     };
     let seed = random.below(SEED_BOUND);
     Case { seed, inputs, byzantine: Vec::new(), strategy: "honest", schedule: Vec::new() }

@@ -65,8 +65,8 @@ pub fn complete_scenario_text(registry: &'static Registry, text: &str) -> String
         let pairs = Pairs::of(&plain_text(registry, text));
         // Prefer the program in the text: if that has an error, `scenario` holds a fallback program
         // instead.
-        let given = pairs.get("py").and_then(unescape);
-        let program = given.as_ref().unwrap_or(&scenario.config::<ProgramConfig>().text);
+        let written = pairs.get("py").and_then(unescape);
+        let program = written.as_ref().unwrap_or(&scenario.config::<ProgramConfig>().text);
         return pairs.or_first_line(program).to_string();
     }
     let tolerance = algorithm.tolerance.filter(|&key| key == "f" || !scenario.settings.has(key));
@@ -83,10 +83,10 @@ fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Erro
 /// The strategies for Byzantine nodes from which each run draws one. A built-in algorithm faces its
 /// own strategies in half of the runs, because unlike scheduled lies they can go on forever and can
 /// mine blocks.
-fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
-    let settings = &given.settings;
+fn strategies(scenario: &Scenario) -> Result<Vec<&'static str>, Errors> {
+    let settings = &scenario.settings;
     let declared = settings.choices("strategy");
-    match (given.has_program(), settings.has("strategy")) {
+    match (scenario.has_program(), settings.has("strategy")) {
         (true, true) => refuse(settings, "strategy", Allowed::Unchosen),
         (false, true) => Ok(settings.choice("strategy").into_iter().collect()),
         (false, false) if !declared.is_empty() => {
@@ -98,8 +98,8 @@ fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
 
 /// Adds the settings that the checker's runs of a Python program need: a deadline for liveness
 /// properties and, for a replicated log, a client that sends requests.
-fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Errors> {
-    let program: &ProgramConfig = given.config();
+fn prepare_program(settings: &mut Settings, scenario: &Scenario) -> Result<(), Errors> {
+    let program: &ProgramConfig = scenario.config();
     if program.stop == Stop::Agreed {
         return refuse(settings, "stop", Allowed::Nothing);
     }
@@ -122,13 +122,13 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
     if program.signatures.is_none() {
         settings.set("signatures", ParamValue::Word("off"));
     }
-    let deadline = program.deadline.unwrap_or(USUAL_DELAYS * given.network.delay);
+    let deadline = program.deadline.unwrap_or(USUAL_DELAYS * scenario.network.delay);
     settings.set("deadline", ParamValue::Time(deadline));
     Ok(())
 }
 
 /// The keys in `settings` that set specific faults, which the checker wants to choose itself.
-fn given_faults(settings: &Settings) -> impl Iterator<Item = &'static str> {
+fn fault_keys(settings: &Settings) -> impl Iterator<Item = &'static str> {
     let faults =
         settings.params().filter(|param| param.role == Role::Fault || param.key == "faulty");
     faults.map(|param| param.key).filter(|key| settings.has(key))
@@ -136,38 +136,39 @@ fn given_faults(settings: &Settings) -> impl Iterator<Item = &'static str> {
 
 /// The nodes that are Byzantine in all runs of a check, and stay so in its counterexample. A check
 /// of a built-in algorithm can name them in `faulty`; otherwise there are none.
-fn fixed_byzantine(given: &Scenario) -> &[NodeId] {
-    let may_lie = given.values_by_key().get("faults").is_some_and(|faults| faults == "byzantine");
-    let are_named = given.settings.ids("faulty").is_some();
-    if are_named && may_lie && !given.has_program() { &given.faulty } else { &[] }
+fn fixed_byzantine(scenario: &Scenario) -> &[NodeId] {
+    let may_lie =
+        scenario.values_by_key().get("faults").is_some_and(|faults| faults == "byzantine");
+    let are_named = scenario.settings.ids("faulty").is_some();
+    if are_named && may_lie && !scenario.has_program() { &scenario.faulty } else { &[] }
 }
 
-/// Derives from `given` the scenario that all runs of a check start from. It has no faults apart
-/// from [`fixed_byzantine`], and explicitly sets everything that must be the same in all runs.
-fn base_scenario(given: &Scenario) -> Result<Scenario, Errors> {
-    let mut settings = given.settings.clone();
-    if given.has_program() {
-        prepare_program(&mut settings, given)?;
+/// Derives from the user's `scenario` the one that all runs of a check start from. It has no faults
+/// apart from [`fixed_byzantine`], and explicitly sets everything that must be the same in all runs.
+fn base_scenario(scenario: &Scenario) -> Result<Scenario, Errors> {
+    let mut settings = scenario.settings.clone();
+    if scenario.has_program() {
+        prepare_program(&mut settings, scenario)?;
     }
-    let fixed = fixed_byzantine(given);
+    let fixed = fixed_byzantine(scenario);
     if !fixed.is_empty() {
         settings.remove("faulty");
         settings.set("t", ParamValue::Int(fixed.len() as u64));
-        let honest = (0..given.n).filter(|node| !fixed.contains(node));
+        let honest = (0..scenario.n).filter(|node| !fixed.contains(node));
         settings.set("trusted", ParamValue::Ids(honest.collect()));
     }
     let is_count = !settings.has("t") || settings.int("t").is_some();
-    if let Some(key) = given_faults(&settings).next().or((!is_count).then_some("t")) {
+    if let Some(key) = fault_keys(&settings).next().or((!is_count).then_some("t")) {
         return refuse(&settings, key, Allowed::Unchosen);
     }
-    let is_election = settings.choice("problem") == Some("election") && given.literals.is_none();
+    let is_election = settings.choice("problem") == Some("election") && scenario.literals.is_none();
     let usual = ["faults", "timing"].into_iter().filter_map(|key| {
-        let param = given.settings.params().find(|param| param.key == key)?;
+        let param = scenario.settings.params().find(|param| param.key == key)?;
         Some((
             key,
             param
                 .kind
-                .read(key, &given.derived_default(key)?, given.registry.params.python)
+                .read(key, &scenario.derived_default(key)?, scenario.registry.params.python)
                 .ok()?,
         ))
     });
@@ -182,14 +183,15 @@ fn base_scenario(given: &Scenario) -> Result<Scenario, Errors> {
     if let Some(key) = ["faults", "timing", "problem"].into_iter().find(is_missing) {
         return refuse(&settings, key, Allowed::Model);
     }
-    let tolerance = given.protocol.algorithm().tolerance;
+    let tolerance = scenario.protocol.algorithm().tolerance;
     let t = ["t", "t_max"].into_iter().chain(tolerance).find_map(|key| settings.int(key));
     settings.set("t_max", ParamValue::Int(t.unwrap_or(0)));
     settings.set("t", ParamValue::Int(t.unwrap_or(0)));
     // Set the number of tolerated faults (such as `f` or `m`) explicitly now, because its default
     // depends on the number of faulty nodes, which varies between runs.
     if let Some(key) = tolerance
-        && let Some(text) = Scenario::of(given.registry, settings.clone())?.values_by_key().get(key)
+        && let Some(text) =
+            Scenario::of(scenario.registry, settings.clone())?.values_by_key().get(key)
     {
         settings.set(key, ParamValue::Int(text.parse().expect("a tolerance is a number")));
     }
@@ -200,7 +202,7 @@ fn base_scenario(given: &Scenario) -> Result<Scenario, Errors> {
         settings.set("faulty", ParamValue::Ids(fixed.to_vec()));
     }
     settings.set("strategy", ParamValue::Word("honest"));
-    Scenario::of(given.registry, settings)
+    Scenario::of(scenario.registry, settings)
 }
 
 impl Checker {
@@ -212,9 +214,9 @@ impl Checker {
     /// If the text is invalid, states no fault model, sets specific faults, or has too many
     /// messages.
     pub fn new(registry: &'static Registry, text: &str) -> Result<Self, Errors> {
-        let given = Scenario::parse(registry, &complete_scenario_text(registry, text))?;
-        let base = base_scenario(&given)?;
-        let strategies = strategies(&given)?;
+        let scenario = Scenario::parse(registry, &complete_scenario_text(registry, text))?;
+        let base = base_scenario(&scenario)?;
+        let strategies = strategies(&scenario)?;
         if let Some(error) = too_many_messages_error(&base, Record::Everything) {
             return Err(vec![error]);
         }
@@ -228,7 +230,7 @@ impl Checker {
             scale: Scale::default(),
             vocabulary: Vocabulary::default(),
             words: Arc::default(),
-            given: Vec::new(),
+            prescribed_schedule: Vec::new(),
             steps: Arc::default(),
             property_steps: Arc::default(),
         };
@@ -236,7 +238,7 @@ impl Checker {
         if checker.model().asynchronous && first.engine().announces_rounds() {
             return refuse(&checker.base.settings, "timing", Allowed::Synchronous);
         }
-        let sets_deadline = checker.is_program() && !given.settings.has("deadline");
+        let sets_deadline = checker.is_program() && !scenario.settings.has("deadline");
         let delays = USUAL_DELAYS * checker.base.network.delay;
         let generous = delays.max(MEASURING_TIMERS * first.engine().longest_timer());
         if sets_deadline {
@@ -263,10 +265,11 @@ impl Checker {
             return Ok(self);
         }
         let text = format!("{}&schedule={}", self.base.canonical_text(), escape(schedule));
-        self.given = Scenario::parse(self.base.registry, &text)?.schedule;
-        if !self.model.allows(&self.model.required_liars(&self.given), &self.given) {
+        let entries = Scenario::parse(self.base.registry, &text)?.schedule;
+        if !self.model.allows(&self.model.required_liars(&entries), &entries) {
             return Err(vec![InputError::bad_value("schedule", schedule, Allowed::WithinModel)]);
         }
+        self.prescribed_schedule = entries;
         Ok(self)
     }
 
@@ -364,7 +367,7 @@ pub fn of_run(run: &Scenario) -> String {
         settings.set("trusted", ParamValue::Ids(honest.collect()));
     }
     settings.set("t_max", ParamValue::Int(run.faulty.len() as u64));
-    for key in given_faults(&run.settings).chain(["t", "strategy", "title"]) {
+    for key in fault_keys(&run.settings).chain(["t", "strategy", "title"]) {
         settings.remove(key);
     }
     settings.canonical_text()

@@ -231,8 +231,9 @@ pub struct NodeEvent {
     pub subject_id: Option<SubjectId>,
     /// The value that the event is about, if any.
     pub value: Option<Value>,
-    /// A round, or another number that the kind of event defines.
-    pub round: Round,
+    /// A number that the kind of event defines, such as a round or the height of a block. The
+    /// trace stores it in the column `round`.
+    pub number: Round,
     /// A second node that is involved in the event, if any.
     pub peer: Option<NodeId>,
 }
@@ -240,7 +241,7 @@ pub struct NodeEvent {
 impl NodeEvent {
     /// Creates an event of this kind without details. Add them with the builder methods below.
     pub fn new(kind: EventKind) -> Self {
-        Self { kind, subject_id: None, value: None, round: 0, peer: None }
+        Self { kind, subject_id: None, value: None, number: 0, peer: None }
     }
 
     /// Sets the id of the payment, block or other item that the event is about.
@@ -255,10 +256,10 @@ impl NodeEvent {
         Self { value: Some(value), ..self }
     }
 
-    /// Sets the round of the event. It saturates at `Round::MAX`.
+    /// Sets the number that the kind of event defines. It saturates at `Round::MAX`.
     #[must_use]
-    pub fn round(self, round: u32) -> Self {
-        Self { round: round.min(u32::from(Round::MAX)) as Round, ..self }
+    pub fn number(self, number: u32) -> Self {
+        Self { number: number.min(u32::from(Round::MAX)) as Round, ..self }
     }
 
     /// Sets the other node of the event.

@@ -11,7 +11,7 @@ use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Verdict, Verdicts};
 use bivouac_protocol::report::{ValueLabel, value_labels};
 use bivouac_protocol::run::too_many_messages_error;
-use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_scenario::ATTACK;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Value};
@@ -52,12 +52,10 @@ pub struct ResultWithoutRun {
 }
 
 impl ResultWithoutRun {
-    fn new(scenario: &Scenario, decisions: &[ValueLabel]) -> Self {
-        let value = |(&name, node): (&ValueLabel, NodeId)| {
-            let is_named = |&value: &Value| name == Some(scenario.alphabet().name(value));
-            [ATTACK, RETREAT].into_iter().find(is_named).filter(|_| scenario.is_honest(node))
-        };
-        let values: Vec<_> = decisions.iter().zip(0..).map(value).collect();
+    fn new(scenario: &Scenario, decisions: &[Option<Value>]) -> Self {
+        let if_loyal =
+            |(value, node): (&Option<Value>, NodeId)| value.filter(|_| scenario.is_honest(node));
+        let values: Vec<_> = decisions.iter().zip(0..).map(if_loyal).collect();
         Self {
             decisions: value_labels(scenario, &values),
             verdict: judge_decisions(scenario, &values).verdicts,
@@ -69,22 +67,22 @@ impl GeneralsPreview {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let om: &OmConfig = scenario.config();
         let is_too_large = too_many_messages_error(scenario, Record::Everything).is_some();
-        let forecast = forecast(scenario);
-        let loyal_decisions = if is_too_large { loyal_decisions(scenario) } else { None };
-        let decisions = match (&forecast, om.rule) {
-            (Some(forecast), Rule::Flat) => Some(&forecast.flat.decisions),
-            (Some(forecast), Rule::Recursive) => Some(&forecast.recursive.decisions),
-            (None, Rule::Recursive) => loyal_decisions.as_ref().map(|it| &it.decisions),
-            (None, Rule::Flat) => None,
+        let generals = forecast_generals(scenario);
+        let evaluated =
+            is_too_large.then(|| fast_evaluation::decisions(scenario, PATHS_MAX)).flatten();
+        let loyal_decisions = evaluated.as_ref().and_then(|it| LoyalDecisions::new(scenario, it));
+        let decisions = match &generals {
+            Some(generals) => Some(decisions_under(om.rule, generals)),
+            None => evaluated.filter(|_| om.rule == Rule::Recursive),
         };
         Self {
             m: om.m,
             order: scenario.alphabet().name(om.order),
+            forecast: generals.map(|it| Forecast::new(scenario, &it)),
+            loyal_decisions,
             result: decisions
                 .filter(|_| is_too_large)
-                .map(|it| ResultWithoutRun::new(scenario, it)),
-            forecast,
-            loyal_decisions,
+                .map(|it| ResultWithoutRun::new(scenario, &it)),
         }
     }
 }
@@ -99,6 +97,21 @@ pub struct Forecast {
     pub flat: RuleOutcome,
     /// The decisions and verdicts under the recursive majorities of OM(m).
     pub recursive: RuleOutcome,
+}
+
+impl Forecast {
+    fn new(scenario: &Scenario, generals: &[GeneralForecast]) -> Self {
+        let heard = generals.iter().map(|general| HeardCounts {
+            a: general.attack.to_string(),
+            r: general.retreat.to_string(),
+            decision: general.flat.map(|value| scenario.alphabet().name(value)),
+        });
+        Self {
+            heard: heard.collect(),
+            flat: rule_outcome(scenario, &decisions_under(Rule::Flat, generals)),
+            recursive: rule_outcome(scenario, &decisions_under(Rule::Recursive, generals)),
+        }
+    }
 }
 
 /// How many messages with each order one general receives.
@@ -128,6 +141,16 @@ pub struct LoyalDecisions {
     pub paths: u64,
 }
 
+impl LoyalDecisions {
+    /// Judges the `decisions` of the fast evaluation. Returns `None` if the scenario needs the
+    /// engine.
+    fn new(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Self> {
+        let paths = Evaluator::new(scenario)?.paths_to_visit() as u64;
+        let RuleOutcome { decisions, agreement, validity } = rule_outcome(scenario, decisions);
+        Some(Self { decisions, agreement, validity, paths })
+    }
+}
+
 /// What one general receives and decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct GeneralForecast {
@@ -142,9 +165,18 @@ struct GeneralForecast {
     recursive: Option<Value>,
 }
 
+/// The decision of each general under `rule`.
+fn decisions_under(rule: Rule, generals: &[GeneralForecast]) -> Vec<Option<Value>> {
+    let decision = |general: &GeneralForecast| match rule {
+        Rule::Flat => general.flat,
+        Rule::Recursive => general.recursive,
+    };
+    generals.iter().map(decision).collect()
+}
+
 /// Predicts the outcome of a run in which the traitors always send one fixed value, or the truth.
 /// Returns `None` for any other run, and if a count overflows 128 bits.
-fn forecast(scenario: &Scenario) -> Option<Forecast> {
+fn forecast_generals(scenario: &Scenario) -> Option<Vec<GeneralForecast>> {
     if !scenario.is_reliable() || scenario.until.is_some() {
         return None;
     }
@@ -153,22 +185,7 @@ fn forecast(scenario: &Scenario) -> Option<Forecast> {
         Strategy::Constant(lie) => Some(lie),
         _ => return None,
     };
-    let generals: Option<Vec<GeneralForecast>> =
-        (0..scenario.n).map(|node| forecast_general(scenario, lie, node)).collect();
-    let generals = generals?;
-    let heard = generals.iter().map(|general| HeardCounts {
-        a: general.attack.to_string(),
-        r: general.retreat.to_string(),
-        decision: general.flat.map(|value| scenario.alphabet().name(value)),
-    });
-    let outcome_under = |rule: fn(&GeneralForecast) -> Option<Value>| {
-        rule_outcome(scenario, &generals.iter().map(rule).collect::<Vec<_>>())
-    };
-    Some(Forecast {
-        heard: heard.collect(),
-        flat: outcome_under(|general| general.flat),
-        recursive: outcome_under(|general| general.recursive),
-    })
+    (0..scenario.n).map(|node| forecast_general(scenario, lie, node)).collect()
 }
 
 /// The number of relay paths to one receiver with at most `m` relays each, if `relay_count`
@@ -214,15 +231,6 @@ fn forecast_general(
     Some(GeneralForecast { attack, retreat, flat: Some(flat), recursive: Some(recursive) })
 }
 
-/// Computes the decisions of the loyal lieutenants without simulating messages. Returns `None` if
-/// the scenario needs the engine, or if too many relay paths would have to be evaluated.
-fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
-    let paths = Evaluator::new(scenario)?.paths_to_visit() as u64;
-    let RuleOutcome { decisions, agreement, validity } =
-        rule_outcome(scenario, &fast_evaluation::decisions(scenario, PATHS_MAX)?);
-    Some(LoyalDecisions { decisions, agreement, validity, paths })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -230,9 +238,8 @@ mod tests {
     #[test]
     fn the_decisions_of_the_loyal_need_few_paths() {
         let text = "alg=om&n=19&m=6&faulty=0,14,15,16,17,18&strategy=split&order=attack";
-        let loyal_decisions =
-            loyal_decisions(&Scenario::parse(&crate::REGISTRY, text).expect("a valid text"))
-                .expect("few paths");
+        let scenario = Scenario::parse(&crate::REGISTRY, text).expect("a valid text");
+        let loyal_decisions = GeneralsPreview::new(&scenario).loyal_decisions.expect("few paths");
         assert_eq!(loyal_decisions.agreement, Verdict::Held);
         assert_eq!(loyal_decisions.decisions.iter().flatten().count(), 13);
         assert!(loyal_decisions.paths < 2_000, "{}", loyal_decisions.paths);

@@ -116,19 +116,20 @@ bivouac_sim::event_kinds! {
     SKIP = 20, "skip";
     /// A node stores the first version of a payment that it receives.
     STORE = 21, "store";
-    /// A node wins the lottery and makes a block.
+    /// A node wins the lottery and makes a block. The event's number is the block's height.
     MINE = 22, "mine";
-    /// A node's main chain grows and has a new head.
+    /// A node's main chain grows and has a new head. The event's number is its height.
     HEAD = 23, "head";
-    /// A reorganisation: a node switches to another branch. The event's `round` is the number of
-    /// blocks that it abandons.
+    /// A reorganisation: a node switches to another branch. The event's number is how many
+    /// blocks it abandons.
     REORGANISE = 24, "reorganise";
-    /// A payment has enough confirmations in a node's chain to count as final.
+    /// A payment has enough confirmations in a node's chain to count as final. The event's number
+    /// is how many it has.
     CONFIRM = 25, "confirm";
     /// A reorganisation removes a final payment from a node's chain, or replaces it with the other
     /// version.
     REVERSE = 26, "reverse";
-    /// The merchant ships the goods for a confirmed payment.
+    /// The merchant ships the goods for a confirmed payment. The event's number is that of `CONFIRM`.
     SHIP = 27, "ship";
 }
 

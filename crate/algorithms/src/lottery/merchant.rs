@@ -82,14 +82,14 @@ impl Merchant {
             self.included.entry(id).or_insert((version, cx.now));
             let depth = chain.height() + 1 - height;
             if depth >= self.confirmations && self.confirmed.insert(id, version).is_none() {
-                cx.report(NodeEvent::new(ledger::CONFIRM).about(id).value(version).round(depth));
+                cx.report(NodeEvent::new(ledger::CONFIRM).about(id).value(version).number(depth));
             }
             let ships = self.ships && version == A && depth >= self.confirmations;
             if ships && !self.shipped.contains_key(&id) {
                 let sale = Sale { tick: cx.now, payment: id, is_paid: true, head: chain.head() };
                 self.shipped.insert(id, sale);
                 self.sales.push(sale);
-                cx.report(NodeEvent::new(ledger::SHIP).about(id).value(version).round(depth));
+                cx.report(NodeEvent::new(ledger::SHIP).about(id).value(version).number(depth));
                 shipped.push(id);
             }
         }

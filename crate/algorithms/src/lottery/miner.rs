@@ -198,7 +198,7 @@ impl Miner {
         self.blocks_mined += 1;
         let id = make_id(self.me, self.blocks_mined);
         let block = Rc::new(Block { id, parent, height, payments });
-        cx.report(NodeEvent::new(ledger::MINE).about(id).value(NOTHING).round(height));
+        cx.report(NodeEvent::new(ledger::MINE).about(id).value(NOTHING).number(height));
         cx.attach(block.clone());
         if self.lottery.is_recorded && self.policy != MinerPolicy::Publish {
             self.secret_blocks.push(id);
@@ -217,9 +217,11 @@ impl Miner {
             added => added,
         };
         if let AddOutcome::Attached(Some(depth)) = added {
-            let kind = if depth > 0 { ledger::REORGANISE } else { ledger::HEAD };
-            let depth_or_height = if depth > 0 { depth } else { self.chain.height() };
-            cx.report(NodeEvent::new(kind).about(self.chain.head()).round(depth_or_height));
+            let event = match depth {
+                0 => NodeEvent::new(ledger::HEAD).number(self.chain.height()),
+                _ => NodeEvent::new(ledger::REORGANISE).number(depth),
+            };
+            cx.report(event.about(self.chain.head()));
             let shipped = self.merchant.update(&self.chain, old_head, cx);
             for payment in shipped {
                 self.lottery.purchases.borrow_mut().shipments.insert(payment, self.chain.height());

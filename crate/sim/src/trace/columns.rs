@@ -20,7 +20,8 @@ pub struct Events {
     pub cause: Vec<u32>,
     /// The value that was sent, held or decided, or [`NO_VALUE`].
     pub value: Vec<u8>,
-    /// The round of the event, starting at 1, or 0 if it has none.
+    /// The round of the event, starting at 1, or 0 if it has none. For an event that a protocol
+    /// reports, this is its [`number`](crate::node::NodeEvent::number).
     pub round: Vec<Round>,
     /// The payment, block or other subject that the event is about, or [`NONE`]. The column is
     /// empty unless the network has inboxes.

@@ -185,7 +185,7 @@ impl Trace {
             from: node,
             to,
             value: reported.value.unwrap_or(NOTHING).0,
-            round: reported.round,
+            round: reported.number,
             subject_id: reported.subject_id.unwrap_or(NONE),
         };
         self.push(&event, node, to, NONE, cause);

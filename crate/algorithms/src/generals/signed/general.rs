@@ -45,7 +45,7 @@ impl Node for General {
         if self.orders.insert(order) {
             self.new_orders.insert(order);
             let round = message.chain.round().into();
-            cx.report(NodeEvent::new(ADD_ORDER).value(order).peer(from).round(round));
+            cx.report(NodeEvent::new(ADD_ORDER).value(order).peer(from).number(round));
         }
     }
 
