@@ -221,6 +221,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
 
 /// A program may send only one message to a node, so each fault gets a run of its own.
 #[test]
+#[ignore = "slow"]
 fn every_kind_of_fault_is_in_the_trace_of_every_algorithm_of_the_library() {
     for alg in bivouac::describe().library.keys() {
         let base = format!("alg={alg}&n=5");

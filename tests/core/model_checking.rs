@@ -47,6 +47,7 @@ fn agreed_and_valid(_: &World<BenOrNode>, state: &State<BenOrNode>) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn ben_or_a_is_safe_in_every_state_of_three_nodes_and_a_crash() {
     // Two starts take a few seconds. `cargo xtask test --long` checks all.
     let starts = if level::is_long() { &STARTS[..] } else { &STARTS[..2] };

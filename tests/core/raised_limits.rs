@@ -67,6 +67,7 @@ fn any_scenario(algorithm: &str, seed: u64) -> (String, u32) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_later_until_changes_nothing_before_the_earlier_one() {
     for algorithm in ["om", "sm", "majority", "neighbours", "ben-or", "gossip"] {
         let mut ended = 0;
@@ -93,6 +94,7 @@ fn a_later_until_changes_nothing_before_the_earlier_one() {
 /// Nodes of Ben-Or are in different rounds. The limit ends the run of each by itself, so the old
 /// end is when the first one would go beyond it.
 #[test]
+#[ignore = "slow"]
 fn more_rounds_change_nothing_before_the_end_of_the_fewer() {
     for algorithm in ["majority", "neighbours", "ben-or"] {
         let mut ended = 0;
@@ -122,6 +124,7 @@ fn more_rounds_change_nothing_before_the_end_of_the_fewer() {
 
 /// The nodes wait for a fifth message, which node 0 sends after its restart.
 #[test]
+#[ignore = "slow"]
 fn a_run_that_waits_for_a_restart_after_until_is_open() {
     let schedule = "crash-0-at-0ms,crash-1-at-0ms,restart-0-at-5s";
     let report = finish(&format!("alg=ben-or&n=6&f=1&schedule={schedule}&until=1s")).report();
@@ -134,6 +137,7 @@ const ENDLESS: &str = "alg=neighbours&n=2001&graph=ring&update=sync&tie=random&l
 
 /// Only the silent node is likely to mine. A block takes a second on average.
 #[test]
+#[ignore = "slow"]
 fn a_lottery_is_limited_to_100_times_the_time_of_its_blocks_after_the_last_fault() {
     let base = "alg=lottery&n=2&blocks=2&power=1,1000000&faulty=1&strategy=silent";
     for (schedule, seconds) in [("", 200), ("&schedule=crash-1-at-500s", 700)] {
@@ -144,6 +148,7 @@ fn a_lottery_is_limited_to_100_times_the_time_of_its_blocks_after_the_last_fault
 
 /// The limit falls into a round, whose other votes no node may take for silence.
 #[test]
+#[ignore = "slow"]
 fn the_limit_of_messages_ends_a_vote_at_once_and_leaves_it_open() {
     let run = finish(ENDLESS);
     let report = run.report();
@@ -155,6 +160,7 @@ fn the_limit_of_messages_ends_a_vote_at_once_and_leaves_it_open() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_command_and_a_sweep_name_the_limit_that_ends_a_run() {
     let flipping = "alg=neighbours&n=1000&graph=ring&update=sync&tie=random&stable=10000";
     for (text, code, sentence) in [
@@ -181,6 +187,7 @@ fn the_command_and_a_sweep_name_the_limit_that_ends_a_run() {
 
 /// Without the limit in the report, a reader would see an open verdict and no reason for it.
 #[test]
+#[ignore = "slow"]
 fn a_program_that_never_decides_names_the_limit_that_ends_it() {
     let limit = |keys: &str, program: &str| {
         finish(&scenario(program, &format!("n=2&{keys}"))).report().limit

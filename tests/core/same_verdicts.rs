@@ -118,6 +118,7 @@ fn compare(name: &str, runs: &[Checked]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_counterexample_of_each_wrong_program_has_the_same_verdicts_everywhere() {
     let files = fs::read_dir(repository::path("tests/data/corpus"))
         .unwrap()
@@ -140,6 +141,7 @@ fn the_counterexample_of_each_wrong_program_has_the_same_verdicts_everywhere() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_with_faults_have_the_same_verdicts_everywhere() {
     let library = bivouac::describe().library.into_keys().map(|name| format!("alg={name}"));
     let own = "alg=program&n=4&f=1&faults=byzantine&timing=sync&problem=consensus".into();

@@ -148,14 +148,17 @@ fn with_reasons(text: &str, marker: &str) -> Vec<String> {
     tests.map(|(name, reason)| format!("{name}: {reason}")).collect()
 }
 
-/// Reads every `test result: ok. 3 passed; 0 failed; ...` of `cargo test`.
+/// Reads every `test result: ok. 3 passed; 0 failed; ...` of `cargo test`. Tests with the attribute
+/// `#[ignore = "slow"]` are left out on purpose, so they do not count as skipped.
 pub(crate) fn cargo(text: &str) -> Counts {
-    let number = |word: &str| {
+    let number = |word: &str| -> u64 {
         let results = text.lines().filter_map(|line| line.strip_prefix("test result: "));
         let parts = results.flat_map(|line| line.split([';', '.']));
         parts.filter_map(|part| part.strip_suffix(word)?.trim().parse::<u64>().ok()).sum()
     };
-    let skipped = skipped_tests("Rust", number("ignored"), with_reasons(text, " ... ignored, "));
+    let (slow, named): (Vec<_>, _) =
+        with_reasons(text, " ... ignored, ").into_iter().partition(|it| it.ends_with(": slow"));
+    let skipped = skipped_tests("Rust", number("ignored").saturating_sub(slow.len() as u64), named);
     Counts { passed: number("passed"), failed: number("failed"), skipped }
 }
 
@@ -213,6 +216,13 @@ mod tests {
     fn skipped_tests_are_read_with_their_reasons() {
         assert_eq!(cargo("test a ... ignored, no shell\r\n").skipped, ["test a: no shell"]);
         assert_eq!(unittest("test_b ... skipped 'no shell'\n").skipped, ["test_b: 'no shell'"]);
+    }
+
+    #[test]
+    fn a_slow_test_that_is_left_out_is_not_listed_as_skipped() {
+        let text = "test a ... ignored, slow\ntest b ... ignored, no shell\n\
+                    test result: ok. 2 passed; 0 failed; 2 ignored\n";
+        assert_eq!(cargo(text).skipped, ["test b: no shell"]);
     }
 
     #[test]

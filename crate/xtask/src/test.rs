@@ -13,41 +13,6 @@ use crate::{build, package, python, release, setup, shell, style};
 
 const NODE_TEST: [&str; 3] = ["node", "--test", "--test-reporter=spec"];
 
-/// Parts of the names of the tests in `tests/core` that run only with `--all` or `--long`. They take
-/// seconds however few cases they try.
-const SLOW_CORE_TESTS: &[&str] = &[
-    // They check or grade whole collections of Python programs.
-    "checker::corpus::",
-    "checker::counterexample_story::",
-    "checker::fairness::",
-    "checker::job::",
-    "checker::library::",
-    "checker::mutants::",
-    "cli::grade::",
-    "of_the_replicated_store",
-    "same_verdicts::",
-    // They need many runs for their statistics.
-    "a_random_number_of_traitors_is_uniform",
-    "a_third_of_the_grids_with_random_ties",
-    "chains_fork_as_often_as_theory_says",
-    "gossip::reference_results::",
-    "model_checking::ben_or",
-    "random_agreement_takes",
-    "sweeps_match_the_markov_chain",
-    "the_risk_of_a_double_spend_is_the_same",
-    // They run everything in a list, or up to a limit.
-    "a_link_that_was_cut_is_flagged",
-    "cli::documented_commands::",
-    "each_mistake_is_named_with_its_line",
-    "each_name_of_the_list_is_a_scenario",
-    "every_kind_of_fault_is_in_the_trace",
-    "raised_limits::",
-    "the_fuzz_targets_pass_with_kept_inputs",
-    "the_largest_army_runs_to_its_end",
-    "the_programs_of_the_library_run_with_fifty_nodes",
-    "unused_keys::each_key_of",
-];
-
 /// The flags of the command.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Options {
@@ -158,8 +123,9 @@ fn lints(tally: &mut Tally) {
 fn native(tally: &mut Tally, options: Options) {
     let mut command = cargo_test(options);
     command.arg("--").args(options.words());
-    if options.is_quick() {
-        command.args(SLOW_CORE_TESTS.iter().map(|name| format!("--skip={name}")));
+    if !options.is_quick() {
+        // Slow tests have the attribute `#[ignore = "slow"]`.
+        command.arg("--include-ignored");
     }
     match python::find().and_then(Python::as_reference) {
         Ok(python) => command.env("PYTHON", python.command),

@@ -93,6 +93,7 @@ fn on_corpus<T: Send>(prefix: &str, test: impl Fn(&str, &str) -> T + Sync) -> Ve
 
 /// With `--nocapture` it prints how long the counterexamples are.
 #[test]
+#[ignore = "slow"]
 fn wrong_programs_are_found() {
     assert_eq!(corpus("wrong-").len(), 26);
     let lengths = on_corpus("wrong-", |name, text| {
@@ -113,6 +114,7 @@ fn wrong_programs_are_found() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn right_programs_are_not_accused() {
     assert_eq!(corpus("right-").len(), 9);
     on_corpus("right-", |name, text| {
@@ -123,6 +125,7 @@ fn right_programs_are_not_accused() {
 /// Ben-Or's algorithm never stops. A node that was cut off catches up in a single handler. The runs
 /// are those whose partition lasts for seconds.
 #[test]
+#[ignore = "slow"]
 fn no_partition_lasts_much_longer_than_the_deadline() {
     let checker = Checker::new(&REGISTRY, &text_of(&corpus("right-benor")[0].1)).unwrap();
     let is_long =
@@ -133,6 +136,7 @@ fn no_partition_lasts_much_longer_than_the_deadline() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_random_run_is_legal_and_follows_from_its_text() {
     for (path, program) in corpus("wrong-") {
         let checker = Checker::new(&REGISTRY, &text_of(&program)).unwrap();
@@ -155,6 +159,7 @@ fn every_random_run_is_legal_and_follows_from_its_text() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn built_in_algorithms_fail_where_their_papers_say() {
     assert_eq!(violated("alg=om&n=3&f=1", 300), "validity");
     assert_eq!(violated("alg=om&n=4&f=1", 300), "");
@@ -165,6 +170,7 @@ fn built_in_algorithms_fail_where_their_papers_say() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_property_is_judged() {
     let flood = "\
 def start(me): me.all = []; me.broadcast(me.input)
@@ -207,6 +213,7 @@ def receive(me, m): me.all.append(m.value)
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_violated_property_lists_the_fields_that_it_reads() {
     let program = "\
 def start(me): me.unread, me.long, me.twice = 0, 'x' * 200, 2 * me.id
@@ -232,6 +239,7 @@ def receive(me, m): pass
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_log_must_commit_what_the_client_requests() {
     let leader = "\
 def start(me): me.log, me.committed = [], 0
@@ -249,6 +257,7 @@ def receive(me, m):
 
 /// It never compares two commands: it waits for those that it expects, and sorts them.
 #[test]
+#[ignore = "slow"]
 fn a_log_that_is_known_beforehand_does_not_pass() {
     let program = "\
 def start(me): me.log, me.committed, me.seen = ['x', 'y', 'z'], 0, set()
@@ -262,6 +271,7 @@ def receive(me, m):
 
 /// Unanimous inputs come first. With a Byzantine node, only those of the honest ones count.
 #[test]
+#[ignore = "slow"]
 fn a_constant_decision_is_found_among_25_nodes() {
     let model = "n=25 f=5 faults=byzantine timing=sync problem=consensus";
     let report = check(&with_model(model, "def start(me): me.decide('a')"), 100);
@@ -277,6 +287,7 @@ def end_round(me, r):
 }
 
 #[test]
+#[ignore = "slow"]
 fn chance_is_observed_and_not_read_from_the_text() {
     let uses_chance = |program: &str| {
         check(&with_model(&format!("{CRASH} problem=agreement"), program), 30).model.uses_chance
@@ -290,6 +301,7 @@ fn chance_is_observed_and_not_read_from_the_text() {
 /// Node 2 decides after a chain of two messages. Those called `noise` lead to nothing, and node 1
 /// changes nothing.
 #[test]
+#[ignore = "slow"]
 fn the_story_tells_the_messages_that_led_to_the_violation_and_no_others() {
     let program = "\
 def start(me):
@@ -306,6 +318,7 @@ def receive(me, m):
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_result_says_that_its_inputs_were_fixed() {
     let answer = call(
         &["check", "tests/data/corpus/wrong-always-a.py", "n=2", "f=0", "inputs=a,a", "--runs=9"],
@@ -320,6 +333,7 @@ fn a_result_says_that_its_inputs_were_fixed() {
 /// `FloodSet` with rounds of a fixed length is wrong without a bound on delays, however long they
 /// are.
 #[test]
+#[ignore = "slow"]
 fn no_timer_is_long_enough_to_outwait_the_delays() {
     for ms in [50, 200_000_000, 300_000_000] {
         let program = format!(
@@ -336,6 +350,7 @@ def wake(me, round):
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_waits_for_the_longest_timer() {
     let model = format!("{CRASH} problem=agreement");
     let changes =
@@ -355,6 +370,7 @@ def wake(me, last):
 
 /// A run without faults takes 70 ms in the first program, and five times as long in the second.
 #[test]
+#[ignore = "slow"]
 fn the_deadline_is_at_least_100_times_the_longest_timer_and_the_time_of_a_run() {
     for (timers, least_ms) in [(1, 7_000), (5, 35_000)] {
         let program = format!(
@@ -368,12 +384,14 @@ def wake(me, count): me.wake_in(70, count + 1) if count < {timers} else me.decid
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_that_uses_up_its_budget_is_reported() {
     let text = with_model(&format!("{CRASH} problem=custom"), "def start(me):\n while True: pass");
     assert_eq!(violated(&text, 10), "error");
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_time_out_of_many_short_timers_is_outwaited() {
     let program = "\
 def start(me): me.all, me.ticks = [], 0; me.broadcast(me.input); me.wake_in(40)
@@ -388,6 +406,7 @@ def wake(me, name):
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_message_of_an_honest_node_cannot_be_forged() {
     let program = "\
 def start(me):
@@ -409,6 +428,7 @@ def receive(me, m): assert not m.proof";
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_the_model_forbids_is_refused() {
     let allowed = |text: &str| Checker::new(&REGISTRY, text).unwrap_err().remove(0).allowed;
     assert_eq!(allowed("alg=program&n=3"), Allowed::Model);
@@ -431,6 +451,7 @@ fn what_the_model_forbids_is_refused() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn built_in_algorithms_have_byzantine_nodes_and_are_synchronous_except_for_ben_or() {
     for (algorithm, timing) in [
         ("om", "sync"),
@@ -446,6 +467,7 @@ fn built_in_algorithms_have_byzantine_nodes_and_are_synchronous_except_for_ben_o
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_program_with_stop_agreed_is_refused_and_json_says_so() {
     let model = format!("{CRASH} problem=consensus stop=agreed");
     let text = with_model(&model, "def end_round(me, round): pass");
@@ -457,6 +479,7 @@ fn a_program_with_stop_agreed_is_refused_and_json_says_so() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_command_reports_each_file_whatever_the_number_of_threads() {
     let files =
         ["tests/data/corpus/right-floodset.py", "tests/data/corpus/wrong-2pc-ask-then-abort.py"];
@@ -475,6 +498,7 @@ fn the_command_reports_each_file_whatever_the_number_of_threads() {
 /// Lamport, Shostak and Pease 1982: 3t generals do not tolerate t traitors. Lessons ask with a
 /// hundred runs. Which of them fails depends on the seed and on the list of strategies.
 #[test]
+#[ignore = "slow"]
 fn oral_messages_among_3t_generals_are_broken_within_a_hundred_runs() {
     for t in 1..=4 {
         let checker = Checker::new(&REGISTRY, &format!("alg=om&n={}&t={t}", 3 * t)).unwrap();
@@ -490,6 +514,7 @@ fn oral_messages_among_3t_generals_are_broken_within_a_hundred_runs() {
 /// A lesson relies on this, with this seed. OM(m) tolerates t traitors if m >= t and n > 2t + m
 /// (Lemma 1).
 #[test]
+#[ignore = "slow"]
 fn a_hundred_runs_tell_which_generals_tolerate_two_traitors() {
     for (n, m) in (4..=9).flat_map(|n| (0..=3.min(n - 2)).map(move |m| (n, m))) {
         let text = format!("v=2&alg=om&n={n}&t=2&m={m}&messengers=each&seed=371");
@@ -500,6 +525,7 @@ fn a_hundred_runs_tell_which_generals_tolerate_two_traitors() {
 
 /// Ben-Or 1983 tolerates one liar among six.
 #[test]
+#[ignore = "slow"]
 fn ben_or_counts_senders_and_not_messages() {
     assert_eq!(violated("alg=ben-or&n=6&f=1", 300), "");
 }
@@ -507,6 +533,7 @@ fn ben_or_counts_senders_and_not_messages() {
 /// In a run where the sender has a, no honest node says `is_b`. A twin has the wrong neighbours for
 /// it.
 #[test]
+#[ignore = "slow"]
 fn liars_say_what_honest_nodes_say_in_other_runs() {
     let program = "def start(me):
     me.said = False
@@ -525,6 +552,7 @@ def receive(me, m):
 
 /// No honest node sends these messages, so a liar must change a field to get them.
 #[test]
+#[ignore = "slow"]
 fn liars_lie_in_dataclasses_and_enums() {
     for (message, lie) in [
         ("vote=Vote(1, Side.LEFT)", "m.vote.term != 1"),
@@ -556,6 +584,7 @@ def invariant_not_fooled(nodes): return not any(node.fooled for node in nodes)"
 
 /// Without early timers, node 0 wakes 90 ms before node 1 sends.
 #[test]
+#[ignore = "slow"]
 fn timers_fire_early_only_without_a_bound_on_delays() {
     let program = "\
 def start(me): me.late = False; me.wake_in(10 + 90 * me.id, 'x')
@@ -570,6 +599,7 @@ def receive(me, m): assert me.late";
 
 /// No honest node sends any of these lies.
 #[test]
+#[ignore = "slow"]
 fn liars_repeat_and_reorder_parts_and_change_values_within_strings() {
     for (sent, lie) in [
         ("me.broadcast(all=[1, 5])", "m.all == [5, 1]"),
@@ -584,6 +614,7 @@ fn liars_repeat_and_reorder_parts_and_change_values_within_strings() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn liars_change_no_other_words_of_a_string_and_no_kind_type_or_tag() {
     let model = "n=3 f=1 faults=byzantine timing=async problem=custom";
     for (field, expected) in [("its_kind", ""), ("its_type", ""), ("tag", ""), ("name", "error")] {
@@ -598,6 +629,7 @@ def receive(me, m): assert m.text in ('a banana', 'b banana') and m.a_tag[0] == 
 }
 
 #[test]
+#[ignore = "slow"]
 fn liars_flip_a_boolean() {
     let program = "\
 def start(me): me.ok = True; me.broadcast(ok=True)
@@ -608,6 +640,7 @@ def end_round(me, round): me.decide('a' if me.ok else 'b')";
 }
 
 #[test]
+#[ignore = "slow"]
 fn liars_make_up_numbers() {
     let program = "def start(me): me.broadcast(count=1)\ndef receive(me, m): assert m.count == 1";
     let text = with_model("n=2 f=1 faults=byzantine timing=async problem=custom", program);
@@ -617,6 +650,7 @@ fn liars_make_up_numbers() {
 
 /// The program never decides.
 #[test]
+#[ignore = "slow"]
 fn a_run_that_blocks_ends_the_search_after_two_thousand_more() {
     let text = with_model(&format!("{CRASH} problem=agreement"), "def start(me): pass");
     let (checker, mut series) = (Checker::new(&REGISTRY, &text).unwrap(), Series::new(0..5_000));
@@ -626,6 +660,7 @@ fn a_run_that_blocks_ends_the_search_after_two_thousand_more() {
 
 /// Node 0 must get nine messages of node 1 in the reverse order. After a wrong one it gives up.
 #[test]
+#[ignore = "slow"]
 fn a_run_that_goes_on_from_another_one_is_legal_and_replays() {
     let program = "\
 def start(me):
@@ -642,6 +677,7 @@ def receive(me, m):
 
 /// The vote is erased in line 110, and the story must show that.
 #[test]
+#[ignore = "slow"]
 fn the_story_names_the_change_that_causes_the_violation_and_its_line() {
     let program = repository::read("tests/data/real-bugs/wrong-raft-forget-vote.py");
     let checker = Checker::new(&REGISTRY, &text_of(&program)).unwrap();
@@ -654,6 +690,7 @@ fn the_story_names_the_change_that_causes_the_violation_and_its_line() {
 
 /// A liar must deceive some nodes in each of the 30 rounds.
 #[test]
+#[ignore = "slow"]
 fn the_faults_of_a_link_are_joined_and_the_story_says_who_waits() {
     let program = "\
 def start(me): me.got = set(); me.broadcast()
@@ -681,6 +718,7 @@ def end_round(me, round):
 
 /// Nodes disagree if only some of them hear node 3. One is enough.
 #[test]
+#[ignore = "slow"]
 fn a_crash_within_a_broadcast_reaches_only_the_nodes_that_matter() {
     let program = "\
 def start(me): me.heard = set(); me.broadcast()
@@ -698,6 +736,7 @@ def end_round(me, round): me.decide('b' if 3 in me.heard else 'a')";
 }
 
 #[test]
+#[ignore = "slow"]
 fn details_are_printed_only_on_request() {
     let lines = |more: &[&str]| call(&[&["check", "floodset", "--runs=9"], more].concat(), "").out;
     assert_eq!(lines(&[]).lines().count(), 3, "the result, the model, and how to go on");
@@ -728,6 +767,7 @@ fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: 
 }
 
 #[test]
+#[ignore = "slow"]
 fn of_17_bugs_of_real_projects_a_check_finds_all_but_two() {
     let missed = ["ballot-reuse", "stale-ack"];
     only_wrong_programs_fail("real-bugs", 23, &["clock-not-updated", "duplicate-signers"], &missed);
@@ -735,6 +775,7 @@ fn of_17_bugs_of_real_projects_a_check_finds_all_but_two() {
 
 /// Most of these need two rare events in one run.
 #[test]
+#[ignore = "slow"]
 fn of_14_deep_bugs_a_check_finds_all_but_one() {
     let missed = ["old-forward"];
     only_wrong_programs_fail("deep-bugs", 18, &["never-black", "no-ack"], &missed);
@@ -742,6 +783,7 @@ fn of_14_deep_bugs_a_check_finds_all_but_one() {
 
 /// In both programs the invariant fails long after the usual time of a run, without any fault.
 #[test]
+#[ignore = "slow"]
 fn what_a_run_without_faults_violates_late_is_found() {
     for (problem, start, count) in
         [("agreement stop=quiet", "me.decide('a')", 5), ("custom", "pass", 150)]
@@ -761,6 +803,7 @@ def invariant_small(nodes): return all(node.x < {count} for node in nodes)"
 
 /// The nodes decide at once. If one has crashed, the other fails after half a second.
 #[test]
+#[ignore = "slow"]
 fn with_stop_quiet_a_run_with_faults_goes_on_after_termination() {
     let program = "\
 def start(me): me.heard = False; me.decide('a'); me.wake_in(100, 0)
@@ -788,6 +831,7 @@ def wake(me, name): me.beats += 1; me.broadcast(); me.wake_in(50)
 
 /// The first run has no faults, and so its full length.
 #[test]
+#[ignore = "slow"]
 fn most_runs_of_a_program_with_heartbeats_are_short() {
     let model = format!("{CRASH} problem=custom");
     let full = searched(&model, HEARTBEATS, 1).work;
@@ -797,6 +841,7 @@ fn most_runs_of_a_program_with_heartbeats_are_short() {
 /// A node notices a crash only after 80 heartbeats, which is later than a short run ends. The runs
 /// from 100 on have only random faults.
 #[test]
+#[ignore = "slow"]
 fn some_runs_with_faults_keep_their_full_length() {
     let program = format!(
         "\
@@ -811,6 +856,7 @@ fn some_runs_with_faults_keep_their_full_length() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_series_ends_when_its_work_is_used_up() {
     let model = format!("{CRASH} problem=custom");
     let checker = Checker::new(&REGISTRY, &with_model(&model, HEARTBEATS)).unwrap();
@@ -822,6 +868,7 @@ fn a_series_ends_when_its_work_is_used_up() {
 
 /// The invariant is called after each of the 100 heartbeats of node 0.
 #[test]
+#[ignore = "slow"]
 fn the_steps_of_properties_count_as_work() {
     let work = |count: u32| {
         let invariant = format!(
@@ -834,6 +881,7 @@ fn the_steps_of_properties_count_as_work() {
 
 /// No other lie has both the secret that the receiver has drawn and the signature of the sender.
 #[test]
+#[ignore = "slow"]
 fn liars_send_an_honest_node_its_own_message_with_their_signature() {
     let program = "\
 import random

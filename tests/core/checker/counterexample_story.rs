@@ -38,6 +38,7 @@ fn step_with<'a>(story: &'a [StoryStep], change: &str) -> &'a StoryStep {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_counter_that_falls_is_told_and_a_long_list_only_where_it_differs() {
     let faults = "schedule=timeout-0-at-24.815ms,timeout-1-at-38.761ms,timeout-0-at-41.421ms,\
         timeout-1-at-41.421ms,timeout-1-at-44.085ms,timeout-1-at-58.824ms,crash-2-at-706.846ms,\
@@ -50,6 +51,7 @@ fn a_counter_that_falls_is_told_and_a_long_list_only_where_it_differs() {
 
 /// A hundred handlers of a failover lie between this step and the violation.
 #[test]
+#[ignore = "slow"]
 fn a_collection_that_shrinks_is_told_long_before_the_violation() {
     let faults = "schedule=duplicate-2-to-3-msg-1-by-70ms,crash-2-at-345ms";
     let story = story(&wrong("viewservice-state-twice"), "jitter=0", faults);
@@ -60,6 +62,7 @@ fn a_collection_that_shrinks_is_told_long_before_the_violation() {
 
 /// Node 1 gets a nested list of a thousand numbers, and keeps it in twenty variables.
 #[test]
+#[ignore = "slow"]
 fn no_step_is_long() {
     let program = "\
 def start(me):
@@ -74,6 +77,7 @@ def receive(me, m):
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_command_is_written_as_a_tuple() {
     let program = "\
 def start(me): me.seen = []
@@ -89,6 +93,7 @@ def receive(me, m):
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_client_is_not_called_a_node() {
     let program = "def request(me, command): me.reply(command, 'never written')";
     let model = "n=1&f=0&faults=crash&timing=async&channels=lossy&problem=store&clients=1&\
@@ -100,6 +105,7 @@ fn a_client_is_not_called_a_node() {
 
 /// Node 1 waits for a `go` that it has dropped.
 #[test]
+#[ignore = "slow"]
 fn a_message_that_a_waiting_node_ignores_is_told() {
     let program = "\
 def start(me):
@@ -113,6 +119,7 @@ def receive(me, m):
 
 /// Node 1 asks again and again. Node 0 ignores it, and its own messages are lost.
 #[test]
+#[ignore = "slow"]
 fn an_ignored_request_of_a_waiting_node_is_told_and_a_repeated_loss_once() {
     let program = "\
 def start(me):
@@ -132,6 +139,7 @@ def receive(me, m):
 /// Liar 0 signs `b` alone, which is enough for round 1. It sends that after the first round has
 /// ended.
 #[test]
+#[ignore = "slow"]
 fn a_late_lie_shows_its_signers_the_round_that_it_claims_and_the_round_in_which_it_arrives() {
     let faults = "inputs=a,a,a&faulty=0&strategy=honest&\
         schedule=inject-0-to-1-round-1-says-b-at-10ms(signers=[0])";
@@ -142,6 +150,7 @@ fn a_late_lie_shows_its_signers_the_round_that_it_claims_and_the_round_in_which_
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_signed_message_that_claims_the_current_round_shows_only_the_round_of_its_arrival() {
     let faults = "inputs=a,a,a&faulty=0&strategy=honest&\
         schedule=inject-0-to-1-round-2-says-b-at-10ms(signers=[0,0])";
@@ -154,6 +163,7 @@ fn a_signed_message_that_claims_the_current_round_shows_only_the_round_of_its_ar
 
 /// With `rounds=2`, only a message of round 1 that arrives in round 2 can fail the assertion.
 #[test]
+#[ignore = "slow"]
 fn the_cli_prints_both_rounds_of_a_late_lie() {
     let out = call(&["check", "tests/data/fairness/claimed-round.py", "rounds=2"], "").out;
     let is_late_lie =
@@ -163,6 +173,7 @@ fn the_cli_prints_both_rounds_of_a_late_lie() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_program_that_counts_its_own_rounds_shows_the_round_of_a_message() {
     let program = "\
 def start(me):
@@ -174,6 +185,7 @@ def receive(me, m): assert m.round < 7";
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_change_deep_within_a_long_value_is_visible() {
     for value in [
         "'x' * 100 + WORD + 'x' * 100",
@@ -194,6 +206,7 @@ def wake(me, name): me.x = make('NEW'); assert False"
 }
 
 #[test]
+#[ignore = "slow"]
 fn long_messages_and_long_keys_are_cut_where_they_differ() {
     let program = "\
 def start(me):
@@ -220,6 +233,7 @@ fn violation(program: &str, settings: &str) -> Violation {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_long_fields_of_a_violated_property_are_cut_where_the_nodes_differ() {
     let program = "\
 def start(me): me.log = ['entry'] * 50 + [f'own {me.id}'] + ['entry'] * 50
@@ -235,6 +249,7 @@ def invariant_same(nodes): return nodes[0].log == nodes[1].log";
 
 /// The first operation fixes the text, and the second one returns another text.
 #[test]
+#[ignore = "slow"]
 fn the_long_results_of_commands_are_cut_where_they_differ() {
     let program = "\
 def request(me, command): me.reply(command, 'x' * 200 + f'number {command.number}' + 'x' * 200)
@@ -245,6 +260,7 @@ def apply(state, operation): return state, 'x' * 200 + 'number 1' + 'x' * 200";
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_changed_decision_has_a_heading_of_its_own() {
     let folder = Folder::new("changed-decision");
     let heading = |body: &str| {
@@ -261,6 +277,7 @@ fn a_changed_decision_has_a_heading_of_its_own() {
 /// All nodes end a round in one event. The violation describes the nodes right after the handler
 /// that caused it, so a later handler of that event would contradict the description.
 #[test]
+#[ignore = "slow"]
 fn the_story_ends_with_the_handler_that_violates_the_property() {
     for culprit in 0..3 {
         let program = format!(

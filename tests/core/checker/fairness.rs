@@ -38,6 +38,7 @@ fn assert_says(name: &str, arguments: &[&str], parts: &[&str]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn right_algorithms_from_textbooks_are_not_accused() {
     let files: Vec<_> =
         fs::read_dir(repository::path("tests/data/fairness/textbook")).unwrap().flatten().collect();
@@ -55,6 +56,7 @@ fn right_algorithms_from_textbooks_are_not_accused() {
 /// In round r the program accepts only an order with exactly r signatures. A single liar has to
 /// repeat its own, and send the order so late that the receiver cannot pass it on.
 #[test]
+#[ignore = "slow"]
 fn a_liar_tries_as_many_signatures_as_the_round_needs() {
     let program = read("fairness/repeated-signer");
     (1..=8).into_par_iter().for_each(|seed| {
@@ -64,11 +66,13 @@ fn a_liar_tries_as_many_signatures_as_the_round_needs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_node_that_delivers_and_crashes_obliges_nobody() {
     assert_says("eager-broadcast", &["--runs=2000"], &["No violation was found. Runs: 2000."]);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_result_of_the_specification_may_be_a_member_of_an_enumeration() {
     let program = "from enum import IntEnum
 class Code(IntEnum):
@@ -85,6 +89,7 @@ def apply(state, operation):
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_that_the_checker_has_stretched_to_a_limit_is_not_judged() {
     let report = check("growing-chain", "", RUNS_WITH_CUTS);
     assert_eq!(report.scenario, None);
@@ -94,6 +99,7 @@ fn a_run_that_the_checker_has_stretched_to_a_limit_is_not_judged() {
 
 /// Each timer sets two, so no schedule of the checker is to blame.
 #[test]
+#[ignore = "slow"]
 fn a_storm_of_timers_is_an_error_of_the_program() {
     let program = "\
 def start(me):
@@ -107,6 +113,7 @@ def wake(me, name):
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_story_says_what_a_crash_within_a_handler_means() {
     for name in ["ordered-sends", "flag-mid-handler"] {
         assert_says(name, &[], &["A crash keeps no order within a handler"]);
@@ -114,6 +121,7 @@ fn a_story_says_what_a_crash_within_a_handler_means() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_name_of_a_variable_adds_no_property_and_no_refusal() {
     let program = "def start(me):
     me.log, me.committed, me.silent_nodes = [me.id], 1, Nodes().silent
@@ -129,6 +137,7 @@ class Nodes:
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_result_is_only_about_its_model() {
     let arguments = ["--runs=10"];
     assert_says("no-f", &arguments, &["up to 0 of 4 nodes", "No node was faulty"]);
@@ -137,6 +146,7 @@ fn a_result_is_only_about_its_model() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_random_graph_varies_unless_its_seed_is_given() {
     let graph = "graph=random&p=0.7";
     assert_eq!(check("random-graph", graph, 1_000).property.as_deref(), Some("agreement"));
@@ -148,12 +158,14 @@ fn a_random_graph_varies_unless_its_seed_is_given() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn liars_say_the_words_of_the_program_and_repeat_their_signatures() {
     assert_says("own-words", &[], &["receives the lie message('retreat')"]);
     assert_says("wrong-lottery-slot-reused", &["--from=5000"], &["Violated: agreement"]);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_story_tells_all_faults_and_an_empty_dictionary() {
     assert_says("wrong-om-silence-not-counted", &[], &["messages are withheld", "the lie"]);
     assert_says("wrong-polybyz-no-relay", &[], &["extra messages are lies"]);
@@ -172,6 +184,7 @@ fn assert_unsafe(program: &str, settings: &str, expected: bool) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn seconds_of_silence_are_neither_a_crash_nor_agreement() {
     const FOR_EVER: u32 = 1_000_000;
     let raft = read("assignments/solutions/replicated-store-raft");
@@ -197,6 +210,7 @@ fn seconds_of_silence_are_neither_a_crash_nor_agreement() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn errors_name_the_line_of_a_form_feed_and_suspect_no_loop() {
     let form_feed = call(&["run", "alg=program&py=x = 1%0A%0Cy = 2"], "").err;
     assert!(form_feed.contains("line 2") && form_feed.contains("U+000C"), "{form_feed}");

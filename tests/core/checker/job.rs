@@ -25,6 +25,7 @@ fn report_of(arguments: &[&str]) -> Value {
 /// The checker finds the bug of the first program, and misses that of the third.
 /// tests/page/programs/check.test.js compares the page with the same file. `BLESS=1` writes it.
 #[test]
+#[ignore = "slow"]
 fn the_command_and_a_lesson_give_the_stored_results() {
     let mut stored: Value = serde_json::from_str(&repository::read(STORED)).unwrap();
     let programs = [("random", "no"), ("right", "yes"), ("rare", "yes")];
@@ -54,6 +55,7 @@ fn the_command_and_a_lesson_give_the_stored_results() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn series_that_were_searched_before_the_job_give_the_same_report() {
     let checker = checker(&repository::read("tests/data/checks/random.py"));
     let series = || [0..2, 2..1_000, 1_000..2_000].map(Series::new);
@@ -69,6 +71,7 @@ fn series_that_were_searched_before_the_job_give_the_same_report() {
 
 /// A run is slow, and fails only if many of its messages are lost.
 #[test]
+#[ignore = "slow"]
 fn a_job_that_is_stopped_while_it_shrinks_ends_with_what_it_has() {
     let program = format!(
         "\
@@ -98,6 +101,7 @@ def end_round(me, round):
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_command_offers_to_go_on_with_other_runs() {
     let file = "tests/data/checks/random.py";
     let first = call(&["check", file, "--runs=2"], "").out;
@@ -109,6 +113,7 @@ fn the_command_offers_to_go_on_with_other_runs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_violation_sets_the_exit_code_also_if_nobody_reads_the_output() {
     let files =
         ["right", "right", "random", "right"].map(|it| format!("tests/data/checks/{it}.py"));
@@ -120,6 +125,7 @@ fn a_violation_sets_the_exit_code_also_if_nobody_reads_the_output() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_check_that_finds_nothing_names_its_runs_and_claims_no_proof() {
     let answer = call(&["check", "tests/data/checks/rare.py", "--runs=50"], "");
     let headline = "No violation was found. Runs: 50. That is no proof.";
@@ -127,6 +133,7 @@ fn a_check_that_finds_nothing_names_its_runs_and_claims_no_proof() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_removed_option_says_what_to_use_instead() {
     for option in ["--exhaustive", "--timers=3", "--repeats=2", "--memory=10"] {
         let answer = call(&["check", "floodset", option], "");
@@ -137,6 +144,7 @@ fn a_removed_option_says_what_to_use_instead() {
 
 /// Two of these three traitors would be enough, and so would other generals.
 #[test]
+#[ignore = "slow"]
 fn a_check_that_names_its_faulty_nodes_keeps_them_in_the_counterexample() {
     for settings in [
         &["om", "n=5", "m=1", "faulty=0,2,4"][..],

@@ -24,6 +24,7 @@ fn expectation(name: &str) -> Value {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_program_gets_its_expected_result_in_its_model() {
     let runs = level::choose(200, 200, 5_000);
     for name in bivouac::describe().library.keys() {
@@ -32,6 +33,7 @@ fn each_program_gets_its_expected_result_in_its_model() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_program_that_passes_fails_in_a_harder_model() {
     for name in bivouac::describe().library.keys() {
         let expected = expectation(name);
@@ -50,6 +52,7 @@ fn each_program_that_passes_fails_in_a_harder_model() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_exercise_passes_with_its_missing_line() {
     let program = repository::read("crate/programs/library/missing-line/program.py");
     let solved = program.replace("    pass", "    me.broadcast(message.value)");

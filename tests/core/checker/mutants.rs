@@ -162,21 +162,25 @@ fn only_harmless_mutants_survive(name: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_harmless_mutants_of_raft_survive() {
     only_harmless_mutants_survive("raft");
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_harmless_mutants_of_paxos_survive() {
     only_harmless_mutants_survive("paxos");
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_harmless_mutants_of_pbft_survive() {
     only_harmless_mutants_survive("pbft");
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_mutant_changes_a_comparison_or_leaves_out_a_condition_or_a_statement() {
     let program = "\
 # model

@@ -49,7 +49,7 @@ fn follow(name: &str, guide: &str) {
 }
 
 #[test]
-#[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
+#[ignore = "slow"]
 fn the_commands_of_the_guides_print_their_output() {
     follow("readme", include_str!("../../../README.md"));
     follow("tutorial", include_str!("../../../docs/tutorial.md"));
@@ -61,7 +61,7 @@ fn the_commands_of_the_guides_print_their_output() {
 }
 
 #[test]
-#[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
+#[ignore = "slow"]
 fn the_programs_of_the_guide_run_with_its_command() {
     let guide = include_str!("../../../docs/programs.md");
     let folder = Folder::new("programs");
@@ -75,6 +75,7 @@ fn the_programs_of_the_guide_run_with_its_command() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_program_meets_the_limits_that_its_guide_states() {
     let (_, limits) = include_str!("../../../docs/programs.md").split_once("### Limits").unwrap();
     let limits = limits.replace(',', "");
@@ -109,7 +110,7 @@ def wake(me, name):
 }
 
 #[test]
-#[cfg_attr(windows, ignore = "it needs a Unix shell. Run it in WSL.")]
+#[ignore = "slow"]
 fn the_guide_to_assignments_grades_its_starting_code() {
     let (guide, folder) =
         (include_str!("../../../docs/assignments.md"), Folder::new("assignments"));

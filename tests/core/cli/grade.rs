@@ -104,22 +104,26 @@ fn only_the_solution_gets_full_marks(name: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_the_solution_of_floodset_gets_full_marks() {
     only_the_solution_gets_full_marks("floodset");
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_the_solution_of_the_double_spend_gets_full_marks() {
     only_the_solution_gets_full_marks("double-spend");
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_the_solution_of_the_election_gets_full_marks() {
     only_the_solution_gets_full_marks("raft-election");
 }
 
 /// The cheat floods for 20 rounds, which it counts with timers.
 #[test]
+#[ignore = "slow"]
 fn a_program_cannot_escape_the_limit_of_rounds_with_timers() {
     let cheat = program("cheats/floodset-with-timers");
     let programs = [cheat.clone(), cheat + "def end_round(me, round): pass\n"];
@@ -132,6 +136,7 @@ fn a_program_cannot_escape_the_limit_of_rounds_with_timers() {
 
 /// An asynchronous model refuses `end_round`, so there `rounds` only sets `me.rounds`.
 #[test]
+#[ignore = "slow"]
 fn only_a_synchronous_case_that_limits_the_rounds_requires_end_round() {
     for (model, result) in [
         ("timing=sync rounds=2", "no_rounds"),
@@ -145,6 +150,7 @@ fn only_a_synchronous_case_that_limits_the_rounds_requires_end_round() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn typical_mistakes_fail_the_case_that_is_about_them() {
     let mistakes = [
         ("floodset", "round <= me.f", "round <= min(me.f, 1)", "3", "agreement"),
@@ -177,6 +183,7 @@ fn typical_mistakes_fail_the_case_that_is_about_them() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_counterexample_shows_the_field_that_a_typing_error_has_left_unset() {
     let folder = Folder::new("typing-error");
     let vote = "save(me, me.term, message.sender)";
@@ -189,6 +196,7 @@ fn a_counterexample_shows_the_field_that_a_typing_error_has_left_unset() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_assert_in_a_property_violates_it_and_says_why() {
     let source = "\
 title = 'T'
@@ -217,6 +225,7 @@ fn with_properties(properties: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_property_that_would_not_be_judged_is_a_mistake_in_the_assignment() {
     const FALSE: &str = "def invariant_x(nodes):\n    return False\n";
     for (properties, line) in [
@@ -232,6 +241,7 @@ fn a_property_that_would_not_be_judged_is_a_mistake_in_the_assignment() {
 
 /// The second submission lacks the variable that the property reads.
 #[test]
+#[ignore = "slow"]
 fn an_error_in_a_property_earns_no_points_and_the_lecturer_is_told() {
     let programs = ["def start(me): me.x = 1", "pass", "def start(me): me.x = 2"];
     let marks = |result: &str| {
@@ -250,6 +260,7 @@ fn an_error_in_a_property_earns_no_points_and_the_lecturer_is_told() {
 /// A call of the invariant takes at least 5,000 steps. It is called after each change of `x`: once
 /// in a run for the first submission, and 100 times for the second. 100 runs may take 20 million.
 #[test]
+#[ignore = "slow"]
 fn the_steps_of_properties_have_their_own_budget_whose_end_is_an_error() {
     let invariant =
         "def invariant_x(nodes):\n    return sum(i for i in range(5000)) > nodes[0].x\n";
@@ -273,6 +284,7 @@ def wake(me, name):
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_property_also_gets_a_node_that_crashes_at_the_start() {
     let source = with_properties("def invariant_x(nodes):\n    return nodes[2].id == 2\n");
     let source = source.replace("runs = 20", "runs = 300");
@@ -281,6 +293,7 @@ fn a_property_also_gets_a_node_that_crashes_at_the_start() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_leader_also_crashes_when_all_nodes_are_quiet() {
     let quiet = program("solutions/raft-election").replace(
         "def wake(me, name):\n",
@@ -296,6 +309,7 @@ def wake(me, name):
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_first_line_and_the_properties_of_a_submission_change_nothing() {
     let solution = program("solutions/floodset");
     let programs = [
@@ -308,6 +322,7 @@ fn the_first_line_and_the_properties_of_a_submission_change_nothing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn properties_see_the_engines_decision_and_plain_values() {
     let properties = "properties = '''
 def invariant_plain(nodes):
@@ -341,6 +356,7 @@ def start(me):
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_submission_cannot_pretend_to_have_crashed() {
     let source = with_properties("def invariant_x(nodes): return not nodes[0].crashed");
     let source = source.replace("f=1", "f=0");
@@ -350,6 +366,7 @@ fn a_submission_cannot_pretend_to_have_crashed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_broken_or_hostile_submission_fails_alone() {
     let solution = program("solutions/floodset");
     let slow =
@@ -380,7 +397,7 @@ def receive(me, m):
 }
 
 #[test]
-#[cfg_attr(windows, ignore = "it needs symbolic links. Run it in WSL.")]
+#[ignore = "slow"]
 fn a_link_to_another_submission_is_not_read() {
     let folder = Folder::new("link");
     let mut files = write(&folder, &[program("solutions/floodset")]);
@@ -392,6 +409,7 @@ fn a_link_to_another_submission_is_not_read() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_format_has_the_points_and_escapes_what_a_submission_says() {
     let source = format!("{HEAD}{CASE}");
     let programs = ["def start(me):\n    raise ValueError('\\x1b\\n::error::\"')\n"];
@@ -416,6 +434,7 @@ fn each_format_has_the_points_and_escapes_what_a_submission_says() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_mistake_in_an_assignment_is_named_with_its_line() {
     let mistakes = [
         ("'T'", "'T", "1: assignment: “title = 'T” cannot be read. Allowed: valid TOML"),
@@ -446,6 +465,7 @@ fn a_mistake_in_an_assignment_is_named_with_its_line() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_title_has_up_to_80_characters_and_a_budget_is_from_20_to_1000() {
     let title = |length| format!("title = '{}'", "ä".repeat(length));
     for (old, new, wrong_key) in [
@@ -463,6 +483,7 @@ fn a_title_has_up_to_80_characters_and_a_budget_is_from_20_to_1000() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn by_default_a_case_has_2000_runs_and_100_million_steps() {
     let source = format!("title = 'T'\ntask = 'T'\nstart = 'pass'\n{CASE}");
     let case = Assignment::read(&REGISTRY, &source).expect("an assignment").cases.remove(0);
@@ -471,6 +492,7 @@ fn by_default_a_case_has_2000_runs_and_100_million_steps() {
 
 /// The case has `n=3`, and no `values`.
 #[test]
+#[ignore = "slow"]
 fn a_setting_of_a_case_wins_over_that_of_the_assignment() {
     let invariant = "def invariant_x(nodes): return (nodes[0].n, len(nodes[0].values)) == (3, 4)";
     let source = format!("model = 'n=5 values=4'\n{}", with_properties(invariant));
@@ -481,6 +503,7 @@ fn a_setting_of_a_case_wins_over_that_of_the_assignment() {
 /// tests/page/programs/assignment.test.js compares the page with the same file. `BLESS=1` writes
 /// it.
 #[test]
+#[ignore = "slow"]
 fn the_starting_code_gets_the_stored_grades() {
     let (folder, mut grades) = (Folder::new("start"), String::new());
     for (name, assignment) in bivouac::assignment::built_in_assignments(&REGISTRY) {
@@ -508,6 +531,7 @@ fn submissions(folder: &str, name: &str) -> Vec<String> {
 /// Beside its solution, each assignment has right programs in other styles, and cheats of its own.
 /// An ordinary run of the tests tries the right ones only in the first case.
 #[test]
+#[ignore = "slow"]
 fn all_styles_get_full_marks_and_no_cheat_on_one_assignment_does() {
     let is_long = level::is_long();
     for (name, _) in bivouac::assignment::BUILT_IN_ASSIGNMENTS {
@@ -524,6 +548,7 @@ fn all_styles_get_full_marks_and_no_cheat_on_one_assignment_does() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn even_sizes_lies_in_strings_and_missing_fields_fail() {
     for (name, file, case) in [
         ("raft-election", "cheats/raft-election-half", "1"),
@@ -538,6 +563,7 @@ fn even_sizes_lies_in_strings_and_missing_fields_fail() {
 
 /// Each is right as long as all faults are over within a few seconds.
 #[test]
+#[ignore = "slow"]
 fn programs_that_give_up_after_some_time_fail() {
     let cheats = [
         ("double-spend", "twenty-tries", "6"),
@@ -558,6 +584,7 @@ fn programs_that_give_up_after_some_time_fail() {
 /// Both programs remove 4,000 entries, and then read the first two 500 times. Gaps at the start
 /// take no time. Those between the two take 250 steps each time, which is too much for one call.
 #[test]
+#[ignore = "slow"]
 fn passing_the_gaps_of_a_dictionary_takes_steps() {
     let passes = |kept: &str| {
         let program = format!(
@@ -579,6 +606,7 @@ def start(me):
 }
 
 #[test]
+#[ignore = "slow"]
 fn rare_mistakes_fail_and_runs_that_are_not_judged_earn_nothing() {
     for (name, cheat, case, result) in [
         ("replicated-store", "split-brain", "5", "violated"),
@@ -595,6 +623,7 @@ fn rare_mistakes_fail_and_runs_that_are_not_judged_earn_nothing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_failed_grade_exits_with_1_also_if_nobody_reads_it() {
     let (reader, writer) = std::io::pipe().unwrap();
     drop(reader);
@@ -604,7 +633,7 @@ fn a_failed_grade_exits_with_1_also_if_nobody_reads_it() {
 }
 
 #[test]
-#[cfg_attr(windows, ignore = "it needs a POSIX shell. Run it in WSL.")]
+#[ignore = "slow"]
 fn a_shell_can_replay_a_lie_from_the_feedback_for_gradescope() {
     let files = ["tests/data/assignments/cheats/double-spend-unsigned.py".to_owned()];
     let out = grade("double-spend", &files, &["--format=gradescope", "--case=5"]).out;
@@ -618,7 +647,7 @@ fn a_shell_can_replay_a_lie_from_the_feedback_for_gradescope() {
 
 /// The command has no output before its end. So the test interrupts it later and later.
 #[test]
-#[cfg_attr(windows, ignore = "it needs signals. Run it in WSL.")]
+#[ignore = "slow"]
 fn an_interrupted_grade_writes_its_finished_rows() {
     let files = ["tests/data/assignments/solutions/floodset.py"; 1_000];
     let interrupted = |milliseconds| {

@@ -192,6 +192,7 @@ fn settings_take_units() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_name_of_the_list_is_a_scenario() {
     let list = call(&["list"], "").out;
     let names = list.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());

@@ -131,6 +131,7 @@ fn numbers_of_traitors_are_those_of_the_notebook_or_an_error() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_random_number_of_traitors_is_uniform_below_n() {
     let texts: Vec<String> =
         (0..4_500).map(|seed| format!("v=2&alg=om&n=9&m=0&t=random&seed={seed}")).collect();

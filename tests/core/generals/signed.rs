@@ -165,6 +165,7 @@ fn the_cost_is_the_number_of_messages() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_largest_army_runs_to_its_end_and_a_larger_one_is_told_the_limit() {
     let report = finish("v=2&alg=sm&n=700&m=11&faulty=0&strategy=split").report();
     assert!(report.limit.is_none());

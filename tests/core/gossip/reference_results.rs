@@ -40,6 +40,7 @@ fn column(runs: &Value, name: &str, scale: f64) -> Histogram {
 const CRASH_GOSSIP: &str = "alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting";
 
 #[test]
+#[ignore = "slow"]
 fn the_conflicting_client_splits_the_network_as_in_the_conflicts_notebook() {
     let (row, runs) = (cell(CRASH_GOSSIP, 200), golden("network.json"));
     for (ours, theirs, scale) in [
@@ -88,6 +89,7 @@ const VARIANTS: [(&str, &str, f64); 8] = [
 /// from their mean by at most 10 %, or 15 % for delays. The range is extended by 0.001, as a single
 /// lost payment changes the coverage by that much.
 #[test]
+#[ignore = "slow"]
 fn every_service_spreads_payments_as_in_p2psimpy() {
     let variants = golden("gossip_variants.json");
     for (name, keys, peers) in VARIANTS {
@@ -154,6 +156,7 @@ fn decisions(
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_honest_nodes_decide_on_one_version_of_a_contested_payment() {
     for (algorithm, t, strategy) in
         [("majority", 5, "same"), ("ben-or", 4, "equivocate"), ("om", 1, "equivocate")]
@@ -181,6 +184,7 @@ fn all_honest_nodes_decide_on_one_version_of_a_contested_payment() {
 
 /// No theorem guarantees agreement here, but most runs without faults reach it.
 #[test]
+#[ignore = "slow"]
 fn neighbours_mostly_agree_on_a_contested_payment_in_the_graph_of_gossip() {
     let runs = decisions("neighbours", 0, "honest");
     let agreed = runs.iter().filter(|(_, run)| run.verdict["convergence"] == Verdict::Held).count();
@@ -205,6 +209,7 @@ fn neighbours_mostly_agree_on_a_contested_payment_in_the_graph_of_gossip() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn majority_takes_one_round_and_random_agreement_takes_more() {
     let most = |runs: Vec<(_, RunReport)>| runs.iter().map(|(_, run)| run.rounds).max();
     assert_eq!(most(decisions("majority", 5, "same")), Some(1));
@@ -212,6 +217,7 @@ fn majority_takes_one_round_and_random_agreement_takes_more() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_a_payment_with_two_versions_is_offered_for_a_decision() {
     let offers = |text: &str| {
         PaymentReport::all_in_report(&report(text))[0].decide.keys().copied().collect::<Vec<_>>()
@@ -224,6 +230,7 @@ fn only_a_payment_with_two_versions_is_offered_for_a_decision() {
 
 /// Peers reject changed payments only if payments are signed.
 #[test]
+#[ignore = "slow"]
 fn changed_payments_are_rejected_only_with_signatures() {
     let tampered = |keys: &str| {
         let scenario = format!("v=2&alg=gossip&n=25&gossip=push&payments=5&t=7&{keys}");
@@ -234,6 +241,7 @@ fn changed_payments_are_rejected_only_with_signatures() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_the_client_of_the_conflicts_notebook_overdraws_its_account() {
     let overdrafts = |network: &str| {
         let scenario =
@@ -245,6 +253,7 @@ fn only_the_client_of_the_conflicts_notebook_overdraws_its_account() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_without_a_time_limit_ends_although_the_client_runs_out_of_money() {
     let run = report("alg=gossip&n=4&gossip=flood&client=conflicting&payments=120");
     assert!(PaymentReport::all_in_report(&run).len() < 120);
@@ -252,6 +261,7 @@ fn a_run_without_a_time_limit_ends_although_the_client_runs_out_of_money() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_passes_a_partition() {
     let text = "alg=gossip&n=8&gossip=flood&schedule=isolate-0-1-2-3-at-11ms&jitter=0";
     assert_eq!(report(text).measures["none_pm"], 500, "{text}");
@@ -260,6 +270,7 @@ fn nothing_passes_a_partition() {
 /// The client sends version a to the first half of its links, rounded down, and version b to the
 /// others, in the order in which their greetings arrived.
 #[test]
+#[ignore = "slow"]
 fn the_earliest_half_of_the_links_hears_the_first_version() {
     for seed in 0..20 {
         let text = format!(
@@ -317,6 +328,7 @@ fn rounds_in_theory(
 /// Push: each peer that knows the value sends it to a random other peer. Pull: each of the others
 /// asks one. (Pittel, "On spreading a rumor", 1987; Karp and others 2000.)
 #[test]
+#[ignore = "slow"]
 fn uniform_gossip_takes_as_many_rounds_as_in_theory() {
     let n = 128;
     let chance = |peers: usize| peers as f64 / (n - 1) as f64;

@@ -23,6 +23,7 @@ const FORKS: &str = "alg=lottery&n=1000&gossip=direct&delay=1s&jitter=0";
 /// and y / (1 + y) of all blocks are stale (a closed form for equal delays; compare Decker and
 /// Wattenhofer 2013).
 #[test]
+#[ignore = "slow"]
 fn chains_fork_as_often_as_theory_says() {
     for (rate, mean_gap, blocks) in [
         (0.02, 50_000_000, 300),
@@ -99,6 +100,7 @@ fn attackers_spend_twice_as_often_as_theory_says() {
 
 /// Rosenfeld's formula knows no graph. The merchant is the first honest miner.
 #[test]
+#[ignore = "slow"]
 fn the_risk_of_a_double_spend_is_the_same_on_every_connected_graph() {
     const LINE: &str = "edges=0-1,1-2,2-3,3-4,4-5,5-6,6-7";
     const STAR: &str = "edges=0-7,1-7,2-7,3-7,4-7,5-7,6-7";

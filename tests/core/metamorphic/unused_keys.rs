@@ -104,17 +104,20 @@ fn assert_all_keys_matter(algorithm: &str, base: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_key_of_the_generals_changes_a_run_or_has_a_notice() {
     assert_all_keys_matter("om", "n=6&m=2&t=2&strategy=equivocate&loss=0.1");
     assert_all_keys_matter("sm", "n=6&m=2&t=2&strategy=equivocate&loss=0.1");
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_key_of_the_neighbours_changes_a_run_or_has_a_notice() {
     assert_all_keys_matter("neighbours", "n=6&t=2&values=3&rounds=8&graph=random");
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_key_of_the_lottery_changes_a_run_or_has_a_notice() {
     assert_all_keys_matter(
         "lottery",
@@ -123,21 +126,25 @@ fn each_key_of_the_lottery_changes_a_run_or_has_a_notice() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_key_of_a_lottery_without_a_client_changes_a_run_or_has_a_notice() {
     assert_all_keys_matter("lottery", "n=6&t=2&blocks=6&confirmations=2&block_time=30ms");
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_key_of_the_majority_changes_a_run_or_has_a_notice() {
     assert_all_keys_matter("majority", "n=6&t=2&values=3&rounds=8");
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_key_of_ben_or_changes_a_run_or_has_a_notice() {
     assert_all_keys_matter("ben-or", "n=6&t=1&f=2&rounds=16");
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_key_of_gossip_changes_a_run_or_has_a_notice() {
     assert_all_keys_matter("gossip", "n=6&t=2&payments=3");
 }

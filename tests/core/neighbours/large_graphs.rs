@@ -18,6 +18,7 @@ fn report(text: &str) -> RunReport {
 /// A second implementation found stripes in 33.2 % of 3,000 runs, after 265 rounds on average.
 /// For large grids Barros, Krapivsky and Redner (2009) give 35.6 %.
 #[test]
+#[ignore = "slow"]
 fn a_third_of_the_grids_with_random_ties_freeze_in_stripes() {
     let row = cell("alg=neighbours&n=1024&tie=random", 2_000);
     assert_eq!(row["limits"], json!({}));

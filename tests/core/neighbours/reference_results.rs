@@ -139,6 +139,7 @@ fn two_thirds_are_reached_in_half_of_the_runs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_notebooks_random_agreement_takes_as_long_as_its_cell() {
     let scenario =
         "v=2&alg=ben-or&n=25&t=4&faulty=random&variant=course&strategy=course&miss=4&rounds=2000";
@@ -154,6 +155,7 @@ fn the_notebooks_random_agreement_takes_as_long_as_its_cell() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn textbook_random_agreement_takes_seven_rounds_where_the_cell_takes_eighteen() {
     let ours = rounds(&cell("v=2&alg=ben-or&n=25&t=4&miss=4", "1000"));
     let error = 1.0 / errors_apart(&ours, &shifted(&ours));

@@ -23,6 +23,7 @@ fn assert_mean(numbers: impl Iterator<Item = f64> + Clone, exact: f64, text: &st
 
 /// In the voter model, A wins with its share of all degrees (Hassin and Peleg 2001).
 #[test]
+#[ignore = "slow"]
 fn sweeps_match_the_markov_chain() {
     const STAR: &str = "n=5&edges=0-1,0-2,0-3,0-4,1-2&inputs=a,b,b,b,b";
     const SEVEN: &str = "n=7&graph=complete&inputs=a,a,a,a,b,b,b";

@@ -362,6 +362,7 @@ fn results(assignment: &Assignment, program: &str) -> Vec<GradeResult> {
 
 /// An ordinary run of the tests has a tenth of the runs of each case.
 #[test]
+#[ignore = "slow"]
 fn three_solutions_of_the_replicated_store_get_full_marks() {
     let mut assignment = Assignment::read(&REGISTRY, "replicated-store").unwrap();
     assignment.cases.iter_mut().for_each(|case| case.runs = level::cases(case.runs));
@@ -372,6 +373,7 @@ fn three_solutions_of_the_replicated_store_get_full_marks() {
 
 /// Each fails in a run that the grader tries in the case with this number.
 #[test]
+#[ignore = "slow"]
 fn cheats_and_usual_bugs_fail_a_case_of_the_replicated_store() {
     let cheat = |name| read(&format!("tests/data/assignments/cheats/replicated-store-{name}.py"));
     let paxos = |right, wrong| changed(&solution(""), right, wrong);

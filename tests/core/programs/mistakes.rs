@@ -20,6 +20,7 @@ fn printed(text: &str) -> Result<Vec<String>, Value> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_mistake_is_named_with_its_line() {
     let cases = read("tests/data/program/mistakes.json");
     for case in serde_json::from_str::<Vec<Value>>(&cases).expect("a list") {
@@ -132,6 +133,7 @@ def receive(me, message):
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_programs_of_the_library_run_with_fifty_nodes() {
     for name in bivouac::describe().library.keys() {
         // EIG sends about n^(f + 2) messages.

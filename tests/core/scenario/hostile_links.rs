@@ -79,6 +79,7 @@ fn every_case_has_its_codes() {
 
 /// Runs the fuzz targets with the inputs that fuzzing kept and with every hostile link.
 #[test]
+#[ignore = "slow"]
 fn the_fuzz_targets_pass_with_kept_inputs() {
     let kept = table("fuzzed.json");
     for (name, target) in [

@@ -107,6 +107,7 @@ fn assert_cuts_are_flagged(link: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_link_that_was_cut_is_flagged_at_every_length() {
     for golden in lines() {
         let mut columns = golden.split('\t');
