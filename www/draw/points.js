@@ -1,5 +1,7 @@
 // Helpers for 2D points.
 
+import { min } from 'd3-array';
+
 /** @import { Point } from './pen.js' */
 
 export const ORIGIN = { x: 0, y: 0 };
@@ -9,6 +11,14 @@ export const ORIGIN = { x: 0, y: 0 };
  * @param {Point} to
  */
 export const distanceBetween = (from, to) => Math.hypot(to.x - from.x, to.y - from.y);
+
+/**
+ * The distance between the two closest points; infinite if there are fewer than two.
+ * @param {Point[]} points
+ */
+export const minDistance = (points) =>
+  min(points, (point, i) => min(points.slice(0, i), (other) => distanceBetween(point, other))) ??
+  Infinity;
 
 /**
  * Interpolates linearly between two points.

@@ -6,7 +6,7 @@ import { angleBetween, distanceBetween, pointAround } from '../../../draw/points
 import { boxAround, boxCenter, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { COMMANDER, heldOrder } from '../orders.js';
-import { buildArrows, boxesAlong, tipBox } from './arrows.js';
+import { arrowBoxes } from './arrows.js';
 import { drawSoldiers } from './glyphs.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
@@ -36,9 +36,7 @@ export function placeArmies(frame, obstacles) {
   if (!frame.hasAnswers || now < ticks || n > DRAWN_ARMIES_MAX || layout.figure === 'disc')
     return [];
   const scale = Math.max(0.5, layout.scale);
-  const arrows = buildArrows(frame)
-    .filter(({ isFaint }) => !isFaint)
-    .flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
+  const arrows = arrowBoxes(frame);
   for (const hasLabels of [true, false]) {
     const occupiedBoxes = [...obstacles, ...arrows];
     const armies = layout.nodes.flatMap((camp) => {

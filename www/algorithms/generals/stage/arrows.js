@@ -217,7 +217,7 @@ export function drawTag(pen, at, tag, size, isFilled = false) {
 export const textSize = (scale) => clamp(14 * scale, FONT_SIZE_MIN, 14);
 
 /** Small boxes that cover the line of an arrow, for keeping other things off it. */
-export const boxesAlong = memoizeWeak((/** @type {Route} */ route) =>
+const boxesAlong = memoizeWeak((/** @type {Route} */ route) =>
   range(61).map((i) => boxAround(route.at(i / 60), 2)),
 );
 
@@ -225,7 +225,16 @@ export const boxesAlong = memoizeWeak((/** @type {Route} */ route) =>
  * The box around the head of an arrow, or around its cross.
  * @param {Arrow} arrow
  */
-export const tipBox = ({ route }) => boxAround(route.to, 10);
+const tipBox = ({ route }) => boxAround(route.to, 10);
+
+/**
+ * The boxes that cover all arrows except the faint ones.
+ * @param {Frame} frame
+ */
+export const arrowBoxes = (frame) =>
+  buildArrows(frame)
+    .filter(({ isFaint }) => !isFaint)
+    .flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
 
 /**
  * Whether the user can choose the order on a message's tag: a traitor has sent it, and it arrived.

@@ -8,7 +8,7 @@ import { boxCenter, boxesBeside, placeLabel } from '../../../draw/text-layout.js
 import { t } from '../../../i18n/index.js';
 import { selectedBranch } from '../branch.js';
 import { COMMANDER } from '../orders.js';
-import { boxesAlong, buildArrows, textSize, tipBox } from './arrows.js';
+import { arrowBoxes, textSize } from './arrows.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { CampFrame } from './renderer.js' */
@@ -40,9 +40,6 @@ export function placeCommanderNote(frame, obstacles) {
     const boxes = boxesBeside(camp, room, layout.size, DISTANCES);
     return boxes.map((box) => ({ ...box, text, size, isRole: branch !== null }));
   });
-  const arrows = buildArrows(frame)
-    .filter(({ isFaint }) => !isFaint)
-    .flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
   /** @param {Box} box */
   function isSuitable(box) {
     // The note must be nearest both to its camp's flag and to its tents.
@@ -57,7 +54,11 @@ export function placeCommanderNote(frame, obstacles) {
     // The riders of the whole run's commander leave downwards.
     return isUnambiguous && (branch || box.y < camp.y + camp.height);
   }
-  return placeLabel(candidates.filter(isSuitable), [...obstacles, ...arrows], layout.size);
+  return placeLabel(
+    candidates.filter(isSuitable),
+    [...obstacles, ...arrowBoxes(frame)],
+    layout.size,
+  );
 }
 
 /**

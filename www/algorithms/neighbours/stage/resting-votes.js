@@ -1,9 +1,9 @@
 // The votes that have arrived. They rest around their receiver, each at the edge on which it came, so
 // a node shows what it would count now. If there is no room for all, the stage shows those of one node.
 
-import { extent, min, range, sort } from 'd3-array';
+import { extent, range, sort } from 'd3-array';
 import { distanceToSegment } from '../../../draw/arrow.js';
-import { angleBetween, distanceBetween, pointAround } from '../../../draw/points.js';
+import { angleBetween, minDistance, pointAround } from '../../../draw/points.js';
 import { boxAround, boxCenter } from '../../../draw/text-layout.js';
 import { clamp } from '../../../trace/clamp.js';
 import { memoize } from '../../../trace/memoize.js';
@@ -43,11 +43,8 @@ export const isSparse = ({ trace: { header } }) =>
 export function layOutVotes(scene, network) {
   const { header } = scene.trace;
   const { nodes, r } = network;
-  const distance =
-    min(nodes, (node, id) => min(nodes.slice(0, id), (other) => distanceBetween(node, other))) ??
-    Infinity;
   // Two votes lie between two nodes, with a gap that tells whose they are.
-  const room = (distance - 2 * r) / 5;
+  const room = (minDistance(nodes) - 2 * r) / 5;
   const showsAll =
     hasRestingVotes(scene) &&
     isSparse(scene) &&

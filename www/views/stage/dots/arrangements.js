@@ -1,9 +1,9 @@
 // Computes node positions for a network: from its links, or as a grid of squares. The results are
 // deterministic.
 
-import { extent, min, range } from 'd3-array';
+import { extent, range } from 'd3-array';
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
-import { distanceBetween, ORIGIN, pointsOnUnitCircle } from '../../../draw/points.js';
+import { minDistance, ORIGIN, pointsOnUnitCircle } from '../../../draw/points.js';
 import { boxCenter } from '../../../draw/text-layout.js';
 import { splitList } from '../../../trace/scenario.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -34,11 +34,8 @@ const COORDINATE_CENTER = 500;
  * @returns {number} a radius at which no two nodes touch
  */
 function radiusFor(nodes, maxRadius) {
-  const minDistance = min(nodes, (node, id) =>
-    min(nodes.slice(0, id), (other) => distanceBetween(other, node)),
-  );
   return clamp(
-    (minDistance ?? Infinity) * (nodes.length > SPREAD_NODES_MAX ? 0.45 : 0.33),
+    minDistance(nodes) * (nodes.length > SPREAD_NODES_MAX ? 0.45 : 0.33),
     RADIUS_MIN,
     maxRadius,
   );
