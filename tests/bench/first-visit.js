@@ -1,6 +1,6 @@
-// The first visit: how long it takes until the stage is drawn, over loopback and over a slow line.
-// Each visit has a new browser with an empty cache, and no debugger, which would make it read every
-// script twice.
+// The first visit: how long it takes until the stage is drawn, over loopback and over a slow line,
+// and how long the first answer then waits. Each visit has a new browser with an empty cache, and
+// no debugger, which would make it read every script twice.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -32,17 +32,35 @@ const SLOW_VISITS = {
 /** @type {Record<string, string>} */
 const TYPES = { '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
 
-/** In the page: tells the server when the first frame with a picture of the run has ended. */
-function watch() {
-  const isPainted = Number(document.querySelector('.stage-canvas')?.getAttribute('width')) > 0;
-  if (isPainted && document.querySelector('[data-digest]')) fetch(`drawn?${performance.now()}`);
-  else requestAnimationFrame(() => setTimeout(watch));
+/**
+ * In the page: tells the server when the first frame with a picture of the run has ended. With
+ * `?answer`, it answers the first question two seconds later instead, and reports the times from
+ * then until the run moves, and until the answer is judged.
+ */
+async function watch() {
+  const attribute = (/** @type {string} */ selector, /** @type {string} */ name) =>
+    document.querySelector(selector)?.getAttribute(name);
+  /** @param {() => unknown} holds */
+  async function timeWhen(holds) {
+    while (!holds()) await new Promise((next) => requestAnimationFrame(() => setTimeout(next)));
+    return performance.now();
+  }
+  const drawn = await timeWhen(
+    () => Number(attribute('.stage-canvas', 'width')) && attribute('[data-digest]', 'data-digest'),
+  );
+  if (location.search !== '?answer') return fetch(`times?${drawn}`);
+  await new Promise((resolve) => setTimeout(resolve, 2000));
+  const answered = performance.now();
+  /** @type {HTMLElement} */ (document.querySelector('[data-answer]')).click();
+  const moved = await timeWhen(() => attribute('#timeline .track', 'aria-valuenow') !== '0');
+  const judged = await timeWhen(() => attribute('body', 'data-lesson') === 'done');
+  return fetch(`times?${moved - answered},${judged - answered}`);
 }
 
 /** The browser has no time for a page while it starts. */
 const WAITING = `<script>setTimeout(() => location.replace('./' + location.hash.slice(1)), 1500)</script>`;
 
-/** @type {(ms: number) => void} */
+/** @type {(times: number[]) => void} */
 let tell = () => {};
 
 /**
@@ -71,7 +89,9 @@ async function host({ folder = '', isSlow = false } = {}) {
   const server = createServer(({ url = '' }, response) => {
     const [path, query] = url.split('?');
     response.setHeader('Content-Type', TYPES[extname(path)] ?? 'text/html');
-    if (path === '/drawn') tell(Number(query));
+    if (path === '/waiting') line.bytes = 0;
+    if (path === '/times') tell(query.split(',').map(Number));
+    if (path === '/times' && isSlow) console.log(`  ${line.bytes} bytes so far from ${folder}`);
     if (isSlow && files.has(path)) line.send(path, response);
     else response.end(path === '/waiting' ? WAITING : files.get(path));
   });
@@ -87,7 +107,7 @@ async function host({ folder = '', isSlow = false } = {}) {
  */
 async function visit(url, address) {
   const profile = mkdtempSync(join(tmpdir(), 'bivouac-visit-'));
-  const drawn = new Promise((resolve) => {
+  const reported = new Promise((resolve) => {
     tell = resolve;
     setTimeout(resolve, 60_000).unref();
   });
@@ -102,13 +122,13 @@ async function visit(url, address) {
     ],
     { stdio: 'ignore', detached: true },
   );
-  const time = await drawn;
+  const times = await reported;
   // The browser has many processes, which write into the profile until they end.
   process.kill(-Number(browser.pid), 'SIGKILL');
   await once(browser, 'exit');
   rmSync(profile, { recursive: true, force: true, maxRetries: 9, retryDelay: 200 });
-  if (time === undefined) throw new Error('the stage was not drawn within a minute');
-  return [time];
+  if (times === undefined) throw new Error(`${address}: the page reported nothing within a minute`);
+  return times;
 }
 
 await measure(
@@ -126,6 +146,16 @@ for (const [name, address] of Object.entries(SLOW_VISITS)) {
     (site) => host({ ...site, isSlow: true }),
   );
 }
+
+await measure(
+  [
+    { what: 'From the first answer of such a visit until its run moves', goal: WAIT / 2 },
+    { what: 'From that answer until it is judged, after its run has played' },
+  ],
+  (url) => visit(url, '?answer'),
+  ROUNDS.slow,
+  (site) => host({ ...site, isSlow: true }),
+);
 
 await inBrowser(async (browser) => {
   const { url, line, close } = await host({ folder: FOLDERS[0], isSlow: true });

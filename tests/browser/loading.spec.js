@@ -78,6 +78,30 @@ test('the three algorithms load nothing from www/programs or www/lessons', async
   }
 });
 
+test('a link waits for no dialog, no space-time diagram, and no other algorithm’s texts', async ({
+  page,
+}) => {
+  /** @type {Record<string, string[]>} */
+  const chunks = JSON.parse(readFileSync(CHUNKS, 'utf8'));
+  for (const [text, family] of [
+    [FOUR, 'generals'],
+    ['v=2&alg=neighbours&n=9&t=1', 'votes'],
+    ['v=2&alg=lottery&n=4&t=1&strategy=private', 'payments'],
+  ]) {
+    const needless = new RegExp(`app/dialogs/|views/spacetime/|catalog/en_(?!first|${family})`);
+    await page.goto('about:blank');
+    await page.unrouteAll();
+    await page.route(
+      ({ pathname }) => needless.test(String(chunks[pathname.replace(/.*\/assets/, 'assets')])),
+      () => {},
+    );
+    await page.goto(`./#${text}`, { waitUntil: 'commit' });
+    await expect(shown(page)).toHaveAttribute('data-digest', run(text).report.digest);
+    await page.keyboard.press('End');
+    await expect(page.locator('#panel li').last()).toBeVisible();
+  }
+});
+
 test('a lesson says that it loads, and fetches the full core after its first picture', async ({
   page,
 }) => {
@@ -95,6 +119,56 @@ test('a lesson says that it loads, and fetches the full core after its first pic
   await expect(shown(page)).toBeAttached();
   await expect.poll(() => cores).toEqual(['small', 'full']);
   await expect(page.locator('#loading')).toBeHidden();
+});
+
+test('the first answer plays its run without the full core, and outlasts a failed download', async ({
+  page,
+}) => {
+  let disconnect = () => {};
+  const offline = new Promise((resolve) => (disconnect = () => resolve(null)));
+  await page.route('**/bivouac_wasm_bg*.wasm', (route) => offline.then(() => route.abort()));
+  await page.goto('./');
+  const answer = page.locator('[data-answer=r]');
+  await answer.click();
+  await expect(page.getByRole('slider').first()).not.toHaveAttribute('aria-valuenow', '0');
+  const progress = page.locator('#loading');
+  await expect(progress.locator('progress')).toBeVisible();
+  const [bar, stage] = await Promise.all(
+    [progress, page.locator('#stage')].map((it) => it.boundingBox()),
+  );
+  expect(Number(bar?.y) + Number(bar?.height)).toBeLessThanOrEqual(Number(stage?.y));
+
+  await page.locator('[data-action=to-end]').click();
+  await expect(page.locator('#lesson progress')).toBeVisible();
+  disconnect();
+  await expect(page.getByText('A download failed.')).toBeVisible();
+  await expect(answer).toHaveAttribute('aria-pressed', 'true');
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.locator('#lesson .outcome')).toContainText('Correct');
+  await expect(progress).toBeHidden();
+});
+
+test('Learn lists the assignments without the full core', async ({ page }) => {
+  const cores = coresOf(page);
+  await page.goto(`./#${FOUR}`);
+  await page.locator('[data-action=lessons]').click();
+  await expect(page.locator('[data-assignment]')).toHaveCount(4);
+  expect(cores).toEqual(['small']);
+  await page.locator('[data-assignment=floodset]').click();
+  await page.locator('.cm-editor').waitFor();
+});
+
+test('a dialog whose download has failed opens when the user tries again', async ({ page }) => {
+  await page.route('**/dialogs-*.js', (route) => route.abort());
+  await page.goto(`./#${FOUR}`);
+  await page.locator('[data-fonts]').waitFor();
+  await expect(page.locator('#loading')).toBeHidden();
+  await page.locator('[data-action=share]').click();
+  await expect(page.getByText('A download failed.')).toBeVisible();
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.locator('#share-link')).toHaveValue(/alg=om/);
 });
 
 test('from generals to Many runs, to Raft and back, while the network fails in between', async ({

@@ -2,10 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
+import { normalize } from 'node:path';
 import { test } from 'node:test';
-import { FluentResource } from '@fluent/bundle';
+import { FluentBundle, FluentResource } from '@fluent/bundle';
 import { parseAst } from 'vite';
-import { readCatalogPart } from '../../www/build/catalogs.js';
+import { FOLDERS_BY_PART, readCatalogPart } from '../../www/build/catalogs.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { scenarioTitle } from '../../www/i18n/core-texts.js';
 import { hasTranslation, setLanguage, t } from '../../www/i18n/index.js';
@@ -204,14 +205,21 @@ test('every id is used', () => {
   );
 });
 
-for (const folder of ['programs', 'lessons']) {
-  test(`no other folder needs the translations of ${folder}/, which are loaded on demand`, () => {
-    const own = new Set(readCatalogPart('en', folder).map(({ id }) => id));
+/** The scripts that run only after the second download of translations. */
+const WAITS_FOR_LATER = /^(programs|views.how-it-works|views.many-runs|i18n.core)/;
+
+for (const [part, folders] of Object.entries(FOLDERS_BY_PART)) {
+  test(`no other folder needs the translations of ${part}, which are loaded on demand`, () => {
+    const own = new Set(readCatalogPart('en', part).map(({ id }) => id));
     const isOwn = (/** @type {string} */ id) => own.has(id.split('.')[0]);
+    // Shared code asks for a key such as `votes-neutral` only when it shows a run of that family.
+    const isNeeded = (/** @type {string} */ id) => isOwn(id) && replaced(id) === id;
+    const isInLater = readCatalogPart('en', 'later').some(({ id }) => own.has(id));
     const fromCode = scripts
-      .filter(({ file }) => !file.startsWith(folder))
+      .filter(({ file }) => !(isInLater && WAITS_FOR_LATER.test(file)))
+      .filter(({ file }) => !folders.some((folder) => file.startsWith(normalize(folder))))
       .flatMap(({ nodes }) => nodes.flatMap(patternsOf))
-      .filter((pattern) => idsMatching(pattern).length > 0 && idsMatching(pattern).every(isOwn));
+      .filter((pattern) => idsMatching(pattern).length > 0 && idsMatching(pattern).every(isNeeded));
     const fromTranslations = [...catalogs.values()]
       .flatMap((catalog) => [...catalog])
       .flatMap(([id, { references }]) => (isOwn(id) ? [] : references.filter(isOwn)));
@@ -220,14 +228,28 @@ for (const folder of ['programs', 'lessons']) {
 }
 
 test('only code that waits for the second download of translations uses them', () => {
-  const waiting = /^(programs|views.how-it-works|i18n.core)/;
-  const later = readCatalogPart('en', 'later').map(({ id }) => `${id}.`);
+  const ofAlgorithms = Object.keys(FOLDERS_BY_PART).flatMap((part) => readCatalogPart('en', part));
+  const later = readCatalogPart('en', 'later')
+    .filter(({ id }) => !ofAlgorithms.some((other) => other.id === id))
+    .map(({ id }) => `${id}.`);
   const isLater = (/** @type {string} */ id) => later.some((start) => id.startsWith(start));
   const early = scripts
-    .filter(({ file }) => !waiting.test(file))
+    .filter(({ file }) => !WAITS_FOR_LATER.test(file))
     .flatMap(({ nodes }) => nodes.flatMap(patternsOf))
     .filter((pattern) => idsMatching(pattern).length > 0 && idsMatching(pattern).every(isLater));
   assert.deepEqual(early, []);
+});
+
+test('importing a module needs no translation that is downloaded in parallel with it', async (context) => {
+  const getMessage = context.mock.method(FluentBundle.prototype, 'getMessage');
+  const entries = /^(algorithms.\w+.index|programs.(index|services)|app.dialogs.index|.*view)\.js$/;
+  for (const { file } of scripts) if (entries.test(file)) await import(new URL(file, WWW).href);
+  const first = new Set(readCatalogPart('en', 'first').map(({ id }) => id));
+  const asked = getMessage.mock.calls.map(({ arguments: [id] }) => id);
+  assert.deepEqual(
+    asked.filter((id) => english.has(id) && !first.has(id)),
+    [],
+  );
 });
 
 test('a call that lists its arguments has those that each language needs', () => {

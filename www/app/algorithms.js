@@ -1,12 +1,21 @@
-// The registry of the algorithms' UIs. Each UI is loaded lazily when a scenario needs it. No other
-// module outside algorithms/ and programs/ imports one.
+// The registry of the algorithms' UIs. Each UI is loaded lazily, with its texts, when a scenario
+// needs it. No other module outside algorithms/ and programs/ imports one.
 
 import { loadTranslations } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
+import { loadSpacetimeRenderer } from '../views/stage/frame.js';
 
 /** @import { AlgorithmUi } from '../store/algorithm-ui.js' */
 
-const loadNeighboursUi = () => import('../algorithms/neighbours/index.js');
+/**
+ * Waits for the module of a UI and for its texts.
+ * @param {Promise<{ default: AlgorithmUi }>} module
+ * @param {import('../i18n/catalogs.js').Part[]} parts
+ */
+const withTexts = async (module, ...parts) =>
+  (await Promise.all([module, ...parts.map(loadTranslations)]))[0];
+
+const loadNeighboursUi = () => withTexts(import('../algorithms/neighbours/index.js'), 'votes');
 
 /**
  * The loader of each UI, by algorithm name. An algorithm that is not listed is looked up by the
@@ -15,14 +24,16 @@ const loadNeighboursUi = () => import('../algorithms/neighbours/index.js');
  * @type {Record<string, () => Promise<{ default: AlgorithmUi }>>}
  */
 export const UI_LOADERS = {
-  generals: () => import('../algorithms/generals/index.js'),
+  generals: () => withTexts(import('../algorithms/generals/index.js'), 'generals'),
   neighbours: loadNeighboursUi,
   majority: loadNeighboursUi,
-  lottery: () => import('../algorithms/lottery/index.js'),
-  gossip: () => import('../algorithms/gossip/index.js'),
-  'ben-or': () => import('../algorithms/ben_or/index.js'),
-  programs: async () =>
-    (await Promise.all([import('../programs/index.js'), loadTranslations('programs')]))[0],
+  lottery: () => withTexts(import('../algorithms/lottery/index.js'), 'payments'),
+  gossip: () => withTexts(import('../algorithms/gossip/index.js'), 'payments'),
+  'ben-or': () => withTexts(import('../algorithms/ben_or/index.js'), 'votes'),
+  async programs() {
+    await loadSpacetimeRenderer();
+    return withTexts(import('../programs/index.js'), 'programs', 'later');
+  },
 };
 
 /**

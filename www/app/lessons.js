@@ -63,7 +63,8 @@ export function createLessons(el, store, services) {
     openAddress: async (/** @type {Partial<LessonAddress>} */ address) =>
       (await load()).openAddress(address),
     openFile: async (/** @type {string} */ text) => (await load()).openFile(text),
-    list: async () => (await load()).list(),
+    /** @param {(name: string) => void} openAssignment */
+    list: async (openAssignment) => (await load()).list(openAssignment),
     advance: (/** @type {1 | -1} */ by) => lessons?.advance(by) ?? false,
     lessonToResume: () => lessonToResume(services.documents),
   };

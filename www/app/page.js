@@ -7,7 +7,6 @@ import * as drop from './file-drop.js';
 import * as header from './header.js';
 import * as keys from './keyboard.js';
 import * as panel from './panel.js';
-import * as dialogs from './dialogs/index.js';
 import { createLessons } from './lessons.js';
 import { loadUi } from './algorithms.js';
 import { createScheduler } from './animation-frame.js';
@@ -165,8 +164,22 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
     keys.installShortcuts(store, commands, lessons);
     for (const [id, mountPart] of Object.entries(MOUNT_BY_ELEMENT_ID))
       mountPart(byId(id), store, services);
-    dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, services);
+    // The dialogs and the remaining texts are downloaded after the first run, or as soon as the
+    // user asks for a dialog. Only in the second case is a failure shown.
+    /** @type {unknown} */
+    let dialogs;
+    async function mountDialogs() {
+      const [{ mount }] = await Promise.all([
+        import('./dialogs/index.js'),
+        loadTranslations('later'),
+      ]);
+      dialogs ??= mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, services);
+    }
+    store.subscribe(({ dialog }, before) => {
+      if (!dialogs && dialog && !before.dialog) withRetry(mountDialogs);
+    });
     await firstRun;
+    mountDialogs().catch(() => {});
     // Render now: an off-screen iframe gets no animation frames, but may still be printed.
     if (isFramed()) scheduler.flush();
   }

@@ -1,13 +1,28 @@
 // The Vite plugin that gives browsers the UI texts. It replaces www/i18n/catalogs.js, which reads
-// them from the disk. Each language is split into four modules that are downloaded separately:
-// `first`, `later`, `programs` and `lessons`.
+// them from the disk. Each language is split into modules that are downloaded separately, which
+// that file lists as `Part`.
 
-import { basename, dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { catalogFiles, LANGUAGES, readCatalog } from '../i18n/catalogs.js';
 
 const PREFIX = 'virtual:catalog/';
-/** The folders of www/ whose translations are downloaded with their code. */
-const ON_DEMAND_FOLDERS = ['programs', 'lessons'];
+
+/** The groups of texts that are downloaded with their code, and the folders of www/ that have them. */
+export const FOLDERS_BY_PART = {
+  generals: ['algorithms/generals'],
+  votes: ['algorithms/neighbours', 'algorithms/ben_or'],
+  payments: ['algorithms/gossip', 'algorithms/lottery'],
+  programs: ['programs'],
+  lessons: ['lessons'],
+};
+/** The groups of the built-in algorithms. The group `later` repeats all of them. */
+const ALGORITHM_PARTS = ['generals', 'votes', 'payments'];
+
+/**
+ * Matches the keys in an algorithm's folder that other algorithms need too: its title for the menu,
+ * and the labels of its settings.
+ */
+const SHARED_KEYS = /^(about|param)-/;
 
 /**
  * Matches the keys of the UI texts that are downloaded after the first render: those for "All
@@ -22,7 +37,9 @@ const DEFERRED_KEYS =
  * UI texts. The English group `first` needs none, because it is bundled with the page.
  */
 const loaders = Object.keys(LANGUAGES)
-  .flatMap((tag) => ['first', 'later', ...ON_DEMAND_FOLDERS].map((part) => `${tag}_${part}`))
+  .flatMap((tag) =>
+    ['first', 'later', ...Object.keys(FOLDERS_BY_PART)].map((part) => `${tag}_${part}`),
+  )
   .filter((name) => name !== 'en_first')
   .map((name) => `'${name}': () => import('${PREFIX}${name}')`);
 
@@ -35,20 +52,41 @@ const BROWSER_MODULE = `
   export const reportBug = (message) => console.error(message);`;
 
 /**
+ * The group whose folder has a Fluent file; `first` for the files of all other folders.
+ * @param {string} path
+ */
+function partOfFile(path) {
+  const hasFile = (/** @type {string} */ folder) =>
+    join(import.meta.dirname, '..', folder) === dirname(path);
+  return (
+    Object.entries(FOLDERS_BY_PART).find(([, folders]) => folders.some(hasFile))?.[0] ?? 'first'
+  );
+}
+
+/**
  * Returns the parsed Fluent messages of one language that belong to one separately downloaded
  * group.
  * @param {string} language
- * @param {string} part the group: `first`, `later`, `programs` or `lessons`
+ * @param {string} part the group, such as `first` or `lessons`
  */
 export function readCatalogPart(language, part) {
-  const folderOf = (/** @type {string} */ path) => basename(dirname(path));
-  const files = catalogFiles(language);
-  if (ON_DEMAND_FOLDERS.includes(part))
-    return readCatalog(files.filter((path) => folderOf(path) === part)).body;
-  const { body } = readCatalog(files.filter((path) => !ON_DEMAND_FOLDERS.includes(folderOf(path))));
-  if (part === 'later') return body.filter(({ id }) => DEFERRED_KEYS.test(id));
-  return body.map((message) =>
-    DEFERRED_KEYS.test(message.id) ? { ...message, attributes: {} } : message,
+  /** @param {string[]} parts */
+  const messagesIn = (...parts) =>
+    readCatalog(catalogFiles(language).filter((path) => parts.includes(partOfFile(path)))).body;
+  /** @param {{ id: string }} message */
+  const isShared = ({ id }) => SHARED_KEYS.test(id);
+  /** @param {{ id: string }} message */
+  const isDeferred = ({ id }) => DEFERRED_KEYS.test(id);
+  if (ALGORITHM_PARTS.includes(part))
+    return messagesIn(part).filter((message) => !isShared(message) && !isDeferred(message));
+  if (part in FOLDERS_BY_PART) return messagesIn(part);
+  const ofAlgorithms = messagesIn(...ALGORITHM_PARTS);
+  if (part === 'later') {
+    const unshared = ofAlgorithms.filter((message) => isDeferred(message) || !isShared(message));
+    return [...messagesIn('first').filter(isDeferred), ...unshared];
+  }
+  return [...messagesIn('first'), ...ofAlgorithms.filter(isShared)].map((message) =>
+    isDeferred(message) ? { ...message, attributes: {} } : message,
   );
 }
 

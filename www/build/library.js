@@ -1,6 +1,6 @@
-// Generates the JSON files that the page imports: the Python library, the examples, a summary of
-// the parameters, the core's limits, and the names of the trace's tables. The page needs these
-// without waiting for a worker.
+// Generates the JSON files that the page imports: the Python library, the examples, the titles of
+// the assignments, a summary of the parameters, the core's limits, and the names of the trace's
+// tables. The page needs these without waiting for a worker.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { call, initSync } from '../pkg/bivouac_wasm.js';
@@ -83,7 +83,11 @@ function collectExamples(library) {
   });
 }
 
-/** Writes library.json, examples.json, params.json, limits.json and tables.json into www/pkg. */
+/** The title of each built-in assignment in all its languages, by the assignment's name. */
+const assignmentTitles = () =>
+  Object.fromEntries(call({ assignments: {} }).map(([name, { title }]) => [name, title]));
+
+/** Writes the JSON files into www/pkg. */
 export function writeLibrary() {
   initSync({ module: readFileSync(new URL('pkg/bivouac_wasm_bg.wasm', WWW)) });
   const names = readdirSync(LIBRARY, { withFileTypes: true })
@@ -93,6 +97,7 @@ export function writeLibrary() {
   const library = names.map(readAlgorithm);
   writeFileSync(new URL('pkg/library.json', WWW), JSON.stringify(library));
   writeFileSync(new URL('pkg/examples.json', WWW), JSON.stringify(collectExamples(library)));
+  writeFileSync(new URL('pkg/assignments.json', WWW), JSON.stringify(assignmentTitles()));
   writeFileSync(new URL('pkg/params.json', WWW), summarizeParams());
   writeFileSync(new URL('pkg/tables.json', WWW), JSON.stringify(collectTables()));
   writeFileSync(new URL('pkg/limits.json', WWW), JSON.stringify(call({ describe: {} }).limits));

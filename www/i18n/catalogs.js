@@ -9,9 +9,9 @@ import { FluentResource } from '@fluent/bundle';
 
 /**
  * The groups of UI texts that are downloaded separately. `first` is loaded with the page. `later`
- * has the texts for "All settings", "How it works" and the checker. `programs` and `lessons` have
- * the texts of the folders with those names.
- * @typedef {'first' | 'later' | 'programs' | 'lessons'} Part
+ * follows the first run, and has the texts for "All settings", "How it works", the checker and all
+ * built-in algorithms. The other groups are loaded with the code that uses them.
+ * @typedef {'first' | 'later' | 'generals' | 'votes' | 'payments' | 'programs' | 'lessons'} Part
  */
 
 const I18N_FOLDER = fileURLToPath(new URL('.', import.meta.url));

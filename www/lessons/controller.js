@@ -14,10 +14,12 @@ import {
   withParams,
 } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
+import { withRetry } from '../platform/loading.js';
 import { typesetFormulas } from '../markdown/parse.js';
 import { stepShowsPart } from '../store/lesson-state.js';
 import { fnv1a } from '../store/share-link.js';
 import { noticeAction } from '../store/state.js';
+import { loadSpacetimeRenderer } from '../views/stage/frame.js';
 import { firstViolatedProperty } from '../views/worlds.js';
 import { checkAnswers, readLesson } from './check.js';
 import { hasLabelForEachLie } from './lies.js';
@@ -203,6 +205,16 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
   }
 
   /**
+   * Makes a lesson the open one, once the page can draw all of its steps.
+   * @param {Lesson | null} next
+   */
+  async function select(next) {
+    if (next?.steps.some(({ show }) => show.view === 'spacetime'))
+      await withRetry(loadSpacetimeRenderer);
+    lesson = next;
+  }
+
+  /**
    * Opens a built-in lesson at step `at`.
    * @param {string} name
    * @param {number} at
@@ -210,7 +222,7 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
   async function open(name, at) {
     const loadedLesson = await loadLesson(name);
     await typesetFormulas(loadedLesson);
-    lesson = loadedLesson;
+    await select(loadedLesson);
     await go(at, {
       name,
       packed: '',
@@ -226,7 +238,7 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
    * @param {ParseResult} parseResult
    */
   async function openParsed(text, at, { lesson: parsedLesson, problems }) {
-    lesson = problems.length === 0 ? parsedLesson : null;
+    await select(problems.length === 0 ? parsedLesson : null);
     const lessonFields = { name: `text-${fnv1a(text).toString(36)}`, packed: pack(text), problems };
     if (lesson) await go(at, lessonFields);
     else store.dispatch({ type: 'lesson', change: { ...lessonFields, step: 0, phase: 'done' } });
@@ -276,13 +288,6 @@ const hasShownAnswer = ({ lesson, phase, now, ticks }) =>
   lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || now >= ticks);
 
 /**
- * Whether the user has jumped to the end of the run since the playhead was at `from`.
- * @param {State} state
- * @param {number} from
- */
-const hasSkipped = ({ now, ticks }, from) => now !== from && now >= ticks;
-
-/**
  * Adds the lies that the user has just chosen to the list of attempts at a lesson's task, unless
  * the user has already tried the same lies.
  * @param {LessonState['attempts']} attempts
@@ -315,17 +320,14 @@ export function createLessonController(store, { commands, progress, opener, name
    */
   const showRun = (scenario, play) => openStepRun(store, commands, step(), scenario, play);
   /**
-   * Shows the run that demonstrates an answer. For a question about many runs it jumps to the end,
-   * because one run is only an example. If the step has several remarks on that run, the run plays
-   * instead.
+   * Whether the page jumps to the end of a run, because the answer comes from many runs and this
+   * one is only an example. A run on which the step has several remarks plays instead.
    * @param {string} scenario
    * @param {LessonState['runSets']} runSets
    */
-  async function showAnswer(scenario, runSets) {
-    const shouldPlay = runSets.length === 0 || remarksFor(step(), [scenario]).length > 1;
-    const isOpen = await showRun(scenario, shouldPlay);
-    if (isOpen && !shouldPlay) store.dispatch({ type: 'seek', now: Infinity });
-  }
+  const isOnlyExample = (scenario, runSets) =>
+    runSets.length > 0 && remarksFor(step(), [scenario]).length <= 1;
+  const jumpToEnd = () => store.dispatch({ type: 'seek', now: Infinity });
   /**
    * Returns true if the user has gone to another lesson step or changed a setting since the lesson
    * state `before`, so that a pending result is stale. Every such change creates a new `settings`
@@ -344,8 +346,9 @@ export function createLessonController(store, { commands, progress, opener, name
   }
 
   /**
-   * Records the user's guess for the current lesson question, and plays the run that shows the
-   * correct answer.
+   * Records the user's guess for the current lesson question, and plays the step's run. The run
+   * starts at once, because the correct answer may have to wait for a download or a search. If
+   * that answer comes with another run, such as a counterexample, that one plays next.
    * @param {string | null} guess null if the presenter reveals the answer without a guess
    */
   async function answer(guess) {
@@ -354,18 +357,19 @@ export function createLessonController(store, { commands, progress, opener, name
     if (!question || state().phase !== 'asking') return;
     update({ guess, phase: 'playing', problem: '' });
     const stateBefore = state();
-    const { now } = store.state();
-    const result = await findCorrectAnswer(question, scenario, { ask }).catch(requestErrorText);
-    if (hasMovedOn(stateBefore)) return;
-    if (typeof result === 'string') return update({ phase: 'asking', problem: result });
+    const finding = findCorrectAnswer(question, scenario, { ask }).catch(requestErrorText);
     // If the user answered before the step's run was ready, it must be opened again.
     const isComputed = state().runs.length === step().show.worlds.length;
-    const isOpen = result.scenario === scenario && store.state().phase === 'ready' && isComputed;
+    if (store.state().phase === 'ready' && isComputed) replayFromStepStart(store, step());
+    else await showRun(scenario, true);
+    const result = await finding;
+    if (hasMovedOn(stateBefore)) return;
+    if (typeof result === 'string') return update({ phase: 'asking', problem: result });
     // If the question is about many runs, keep showing the step's own run until the user clicks one
     // of the others in the chart.
-    if (result.runs.length > 0) await showAnswer(scenario, result.runs);
-    else if (!isOpen && result.scenario !== null) await showAnswer(result.scenario, result.runs);
-    else if (isOpen && !hasSkipped(store.state(), now)) replayFromStepStart(store, step());
+    if (isOnlyExample(scenario, result.runs)) jumpToEnd();
+    else if (result.runs.length === 0 && result.scenario && result.scenario !== scenario)
+      await showRun(result.scenario, true);
     if (hasMovedOn(stateBefore)) return;
     update({ answer: result.answer, runSets: result.runs });
     if (result.scenario === null) finishStep();
@@ -388,7 +392,9 @@ export function createLessonController(store, { commands, progress, opener, name
     // The core can reject the change, for example if the user's line of code has an error.
     if (typeof result === 'string')
       return update({ phase: 'trying', problem: result, runSets: [] });
-    await showAnswer(result.scenario ?? changedScenario, result.runs);
+    const shownScenario = result.scenario ?? changedScenario;
+    const skips = isOnlyExample(shownScenario, result.runs);
+    if ((await showRun(shownScenario, !skips)) && skips) jumpToEnd();
     if (hasMovedOn(stateBefore)) return;
     recordAttempt(goal, result.answer);
     update({ runSets: result.runs });

@@ -79,7 +79,8 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
       return text === null ? refuse(t('lesson-damaged')) : control.openText(text, step ?? 0);
     },
     openFile: control.openFile,
-    list: () => lessonList(progress, open),
+    /** @param {(name: string) => void} openAssignment */
+    list: (openAssignment) => lessonList(progress, open, openAssignment),
     advance: (/** @type {1 | -1} */ by) => handleClickerPress(store, control, by, slide === 'step'),
   };
 }

@@ -2,8 +2,11 @@
 // a Markdown file in content/<language>/.
 
 import { html } from 'lit';
+import ASSIGNMENT_TITLES from '../pkg/assignments.json' with { type: 'json' };
 import { language, t } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
+import { inUserLanguage } from '../programs/assignments/address.js';
+import { guideLink } from '../ui/guide-link.js';
 import * as icons from '../ui/icons.js';
 import { parseLesson } from './parse.js';
 import { withPrograms } from './programs.js';
@@ -64,11 +67,13 @@ export async function loadLesson(name) {
 }
 
 /**
- * Renders the list of built-in lessons by course, with the user's progress in each.
+ * Renders the list of built-in lessons by course, with the user's progress in each, and below it
+ * the built-in assignments.
  * @param {Progress} progress
  * @param {(name: string) => void} open
+ * @param {(name: string) => void} openAssignment
  */
-export async function lessonList(progress, open) {
+export async function lessonList(progress, open, openAssignment) {
   const all = await Promise.all(LESSONS.map(loadLesson));
   /** @param {string} name */
   const card = (name) => {
@@ -87,8 +92,15 @@ export async function lessonList(progress, open) {
         <span class="quiet small">${summary}</span>
         ${state ? html`<span class="quiet small">${state}</span>` : null}</span></button></li>`;
   };
-  return Object.entries(COURSES).map(
+  return html`${Object.entries(COURSES).map(
     ([course, names]) => html`<h3>${t(`lesson-course.${course}`)}</h3>
       <ol class="lesson-list">${names.map(card)}</ol>`,
-  );
+  )}
+    <p>${guideLink('tutorial', t('lesson-tutorial'))}</p>
+    <h3>${t('lesson-assignments')}</h3>
+    <p class="quiet">${t('lesson-assignments.intro')}</p>
+    <p class="buttons">${Object.entries(ASSIGNMENT_TITLES).map(
+      ([name, title]) => html`<button data-assignment=${name}
+        @click=${() => openAssignment(name)}>${inUserLanguage(title)}</button>`,
+    )}</p>`;
 }

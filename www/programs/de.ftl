@@ -185,8 +185,6 @@ drafts-unsaved =
 
 ## Assignments
 
-assignment-list = Aufgaben
-    .intro = Schreibe einen Algorithmus in Python und sieh, welche Testfälle er besteht.
 assignment-link = Link für Studierende kopieren
     .copied = Der Link ist kopiert. Er öffnet die Aufgabe ohne deinen Code.
     .refused = Kopiere diesen Link. Er öffnet die Aufgabe ohne deinen Code: { $link }

@@ -186,8 +186,6 @@ drafts-unsaved =
 
 ## Assignments
 
-assignment-list = Assignments
-    .intro = Write an algorithm in Python, and see which cases it passes.
 assignment-link = Copy link for students
     .copied = The link is copied. It opens the assignment without your code.
     .refused = Copy this link. It opens the assignment without your code: { $link }

@@ -3,7 +3,6 @@
 // `commands.programs()`, which loads this module on first use.
 
 import { createAssignmentCommands } from './assignments/commands.js';
-import { assignmentList } from './assignments/list.js';
 import { createCheckerCommands } from './checker/commands.js';
 import * as checkView from './checker/view.js';
 import { convertOldDrafts } from './drafts/migration.js';
@@ -24,19 +23,11 @@ import { createEditorCommands, editedScenario } from './editor/commands.js';
 export function createProgramServices({ store, client, pool, queue }, storage) {
   const { drafts } = storage;
   const editorCommands = createEditorCommands(store, client, queue, drafts);
-  const assignments = createAssignmentCommands(store, {
-    client,
-    openRun: queue.openRun,
-    drafts,
-    editorCommands,
-  });
   return {
     ...editorCommands,
-    ...assignments,
+    ...createAssignmentCommands(store, { client, openRun: queue.openRun, drafts, editorCommands }),
     ...createCheckerCommands(store, pool, queue, editorCommands.runProgram),
     checkView,
-    /** @param {() => void} onOpened is called when the chosen assignment is in the editor */
-    assignmentList: (onOpened) => assignmentList(assignments, onOpened),
     /**
      * @param {() => void} onOpened is called when the chosen draft is in the editor
      * @param {() => void} redraw

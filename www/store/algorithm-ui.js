@@ -23,7 +23,7 @@
 
 /**
  * @typedef {{ id: string, file: string, change?: Record<string, string> }} Question a question in
- *   the tab "How it works". Its UI text has the key `question-<id>`, and its button opens the
+ *   the view "How it works". Its UI text has the key `question-<id>`, and its button opens the
  *   example scenario named `file`
  */
 /** @typedef {{ text: string, picture: (size: Size) => Picture }} ResultWithoutRun */
@@ -109,7 +109,7 @@
  *   space-time diagram
  * @property {(run: Run, block: number) => string} [blockName] the label of a mined block in the
  *   space-time diagram
- * @property {Question[]} [questions] the questions that the tab "How it works" lists and answers
+ * @property {Question[]} [questions] the questions that the view "How it works" lists and answers
  * @property {(run: Run) => Record<string, Figure>} [figures] the algorithm's own printable figures,
  *   by name
  * @property {Exam} [exam] which figures can be saved without answers; by default, none

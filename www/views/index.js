@@ -17,15 +17,15 @@ import * as story from './story/list.js';
 export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
 /**
- * A view whose code is loaded when it is first opened.
+ * A view whose code is loaded when it is first opened. It may use the UI texts of the group `later`.
  * @param {(state: State) => Promise<{ mount: View }>} load
  * @returns {View}
  */
 export const lazyView = (load) => (el, store, services) => {
   /** @type {(() => void) | null} */
   let unmount = () => {};
-  withRetry(() => load(store.state())).then(
-    ({ mount }) => unmount && (unmount = mount(el, store, services)),
+  withRetry(() => Promise.all([load(store.state()), loadTranslations('later')])).then(
+    ([{ mount }]) => unmount && (unmount = mount(el, store, services)),
   );
   return () => {
     unmount?.();
@@ -34,13 +34,10 @@ export const lazyView = (load) => (el, store, services) => {
 };
 
 const spacetime = lazyView(() => import('./spacetime/view.js'));
-const howItWorks = lazyView(() =>
-  loadTranslations('later').then(() => import('./how-it-works/view.js')),
+const howItWorks = lazyView(() => import('./how-it-works/view.js'));
+const editor = lazyView(({ programs }) =>
+  /** @type {NonNullable<State['programs']>} */ (programs).loadEditor(),
 );
-const editor = lazyView(async ({ programs }) => {
-  await loadTranslations('later');
-  return /** @type {NonNullable<State['programs']>} */ (programs).loadEditor();
-});
 const lazyWorlds = lazyView(() => import('./worlds.js'));
 
 /**

@@ -26,13 +26,23 @@ const MEMORY_MAX: u32 = 256 << 20;
 pub(crate) const WHOLE: &str = "bivouac_wasm";
 pub(crate) const SMALL: &str = "bivouac_small";
 
+/// The last two flags make the compressed download smaller: Rust has already inlined what is worth
+/// it, and functions with similar names have similar code, which gzip finds only if it is nearby.
+const WASM_OPT_FLAGS: &[&str] = &[
+    "-O2",
+    "--strip-debug",
+    "--strip-producers",
+    "--skip-pass=inlining-optimizing",
+    "--reorder-functions-by-name",
+];
+
 /// Writes a compiled module and its JavaScript into `www/pkg`.
 pub(crate) fn generate(compiled: &Path, profile: Profile, name: &str) -> Result<()> {
     bind(compiled, &shell::root().join("www/pkg"), name)?;
     if matches!(profile, Profile::Full) {
         let module = format!("www/pkg/{name}_bg.wasm");
         let shrink = ["node", "node_modules/binaryen/bin/wasm-opt", &module, "-o", &module];
-        shell::run(&[&shrink[..], &["-O2", "--strip-debug", "--strip-producers"]].concat())?;
+        shell::run(&[&shrink[..], WASM_OPT_FLAGS].concat())?;
     }
     Ok(())
 }

@@ -11,7 +11,8 @@ import { parseParams } from '../../../www/trace/scenario.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { lessonPage } from '../support/lesson-page.js';
-import { lessonOf, lessonText } from '../support/lessons.js';
+import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { sampleOf } from '../support/level.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { slowTest } from '../support/slow-test.js';
 
@@ -62,6 +63,7 @@ function openLesson(schedule = () => {}) {
 
 test('a lesson that was closed before the answer came stays closed', async () => {
   const { store, control, opened, reply } = openLesson();
+  store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
   const guessed = control.answer('attack');
   control.close();
   reply({ answer: 'retreat', scenario: 'v=2&alg=om&n=4' });
@@ -117,6 +119,31 @@ test('a reader who goes to the end before the answer came stays there', async ()
   reply({ answer: 'retreat', scenario: control.lesson()?.steps[0].scenario ?? '' });
   await guessed;
   assert.deepEqual([store.state().now, store.state().lesson?.phase], [9, 'done']);
+});
+
+for (const name of sampleOf(lessonNames(), { quick: 4 })) {
+  test(`${name}: each answer starts the run, although the core has not replied`, async () => {
+    const { store, commands, control, settle } = lessonPage();
+    commands.ask = () => new Promise(() => {});
+    for (const [index, { question, show }] of lessonOf(name).steps.entries()) {
+      if (!question) continue;
+      await control.open(name, index);
+      control.answer(null);
+      await settle();
+      const { playing, now, ticks } = store.state();
+      // A chart hides the run. At the end of the run, the panel shows a progress bar.
+      assert.ok(show.parts.includes('chart') ? now === ticks : playing, `step ${index + 1}`);
+    }
+  });
+}
+
+test('an answer that comes with another run replaces the run that has started', async () => {
+  const { store, control, opened, reply } = openLesson();
+  store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
+  const guessed = control.answer('attack');
+  reply({ answer: 'retreat', scenario: 'v=2&alg=om&n=4' });
+  await guessed;
+  assert.deepEqual(opened, ['v=2&alg=om&n=4']);
 });
 
 test('only a step without a task plays by itself, and not if the reader wants less motion', async () => {

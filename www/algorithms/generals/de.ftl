@@ -149,7 +149,6 @@ generals-view-diagram = Ausführungsgraph
 generals-details-role =
     .honest = Loyal
     .faulty = Verräter
-details-conflict = Der Befehlshaber hat ungleiche Befehle geschickt.
 details-general =
     .chain = Mit ihren Signaturen
     .forged = Gefälschte Signatur
@@ -269,11 +268,6 @@ stage-army =
 stage-branch = Fahnen: Befehle von { $node } im OM({ $m })
     .commander = Befehlshaber von OM({ $m })
     .headline = Das Bild zeigt einen Ast: ein OM({ $m }) mit { $node } als Befehlshaber.
-stage-conflict = ungleiche Befehle
-stage-conflict-or-lie = eine Lüge oder ungleiche Befehle
-    .short = Verrat
-stage-conflict-or-false = eine Lüge, ungleiche Befehle oder geändert
-    .short = { stage-false.short }
 stage-mixed = beide Befehle
 stage-queued = ungesendet
 stage-returning = reitet zurück
@@ -539,11 +533,3 @@ question-finished = Woher wissen die Generäle, wann sie fertig sind?
         nie. Ein echtes System braucht dafür ein Zeitlimit. Im Gleichschritt hat jede Runde eine feste
         Länge. Sonst endet ein Lauf auf dieser Seite, wenn keine Nachricht mehr unterwegs ist.
     .see = Die letzte Nachricht ankommen sehen
-
-## Details
-
-details-all-messages =
-    { $all ->
-        [one] 1 Nachricht
-       *[other] { $all } Nachrichten
-    }

@@ -145,7 +145,6 @@ generals-view-diagram = Execution graph
 generals-details-role =
     .honest = Loyal
     .faulty = Traitor
-details-conflict = The commander has sent two different orders.
 details-general =
     .chain = With its signatures
     .forged = Forged signature
@@ -268,11 +267,6 @@ stage-army =
 stage-branch = Flags: the orders of { $node } in its OM({ $m })
     .commander = commander of OM({ $m })
     .headline = The picture shows one branch: an OM({ $m }) with { $node } as its commander.
-stage-conflict = two different orders
-stage-conflict-or-lie = a lie, or two different orders
-    .short = treason
-stage-conflict-or-false = a lie, two different orders, or changed
-    .short = { stage-false.short }
 stage-mixed = both orders
 stage-queued = unsent
 stage-returning = rides back
@@ -538,11 +532,3 @@ question-finished = How do the generals know when they are finished?
         A real system needs a time-out for this. In lockstep, each round has a fixed length.
         Otherwise a run on this page ends when no message is on its way.
     .see = See the last message arrive
-
-## Details
-
-details-all-messages =
-    { $all ->
-        [one] 1 message
-       *[other] { $all } messages
-    }

@@ -187,7 +187,7 @@ hashes-copied =
 hashes-progress = Frühere Blöcke
 hashes-continue = Fortsetzen
 
-winners = Den nächsten Block bekommt
+blocks-winners = Den nächsten Block bekommt
     .hint = Nach der Lieferung wird eine längere geheime Kette für dich veröffentlicht. Du darfst es auch früher tun.
     .diverted =
         Zu früh! Der Händler hat nicht geliefert und sieht jetzt, dass die Münze an jemand anderen geht.

@@ -186,7 +186,7 @@ hashes-continue = Continue
 
 ## A lesson step in which the user chooses the winners
 
-winners = Give the next block to
+blocks-winners = Give the next block to
     .hint = After the shipment, a longer secret chain is published for you. You may also publish sooner.
     .diverted =
         Too early! The merchant has not shipped, and now sees the coin go to somebody else. Undo, or

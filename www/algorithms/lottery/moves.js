@@ -93,11 +93,11 @@ export function winnerButtons(menu) {
     ?.entries(now)
     .some((entry) => entry.isDiverted);
   const advice = isTooEarly
-    ? html`<p class="outcome">${t('winners.diverted')}</p>`
-    : html`<p class="quiet small">${t('winners.hint')}</p>`;
+    ? html`<p class="outcome">${t('blocks-winners.diverted')}</p>`
+    : html`<p class="quiet small">${t('blocks-winners.hint')}</p>`;
   const body = html`<div class="buttons">${miners}</div>
     <div class="buttons">
       ${button(t('fault-action.publish'), publish)}${button(t('fault-remove'), undo)}</div>
     <div role="status">${isDoubleSpend(run) ? advice : nothing}</div>`;
-  return faultSection('winners', t('winners'), body);
+  return faultSection('winners', t('blocks-winners'), body);
 }

@@ -244,9 +244,6 @@ story-relapse =
 story-observer =
     Der Beobachter beendete den Lauf, ohne zu prüfen, ob fehlerhafte Knoten die Einigkeit später
     zerstören könnten.
-story-last-vote =
-    Stimmen die Knoten nacheinander ab, gilt die letzte Stimme eines Nachbarn, bis eine neue ankommt:
-    für immer, wenn er ausgefallen oder abgeschnitten bleibt.
 ben-or-story-votes = Jetzt halten { story-running } { $counts }{ story-votes.decided }
 votes-event-unanimous =
     Nach Runde { $round } sah ein Beobachter Einigkeit über { $value }. Er sagte es keinem Knoten.

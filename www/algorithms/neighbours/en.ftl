@@ -253,9 +253,6 @@ story-relapse =
     The agreement would not last: sooner or later, an honest node would take { $value } from { $node }.
 story-observer =
     The observer ended the run without checking whether faulty nodes could undo the agreement later.
-story-last-vote =
-    When nodes vote one by one, a neighbour’s last vote stays valid until a new one arrives: for ever,
-    if that neighbour stays crashed or cut off.
 ben-or-story-votes = Now { story-running } hold { $counts }{ story-votes.decided }
 votes-event-unanimous =
     After round { $round }, an observer saw agreement on { $value }. It told no node.

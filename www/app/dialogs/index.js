@@ -1,14 +1,13 @@
 // The page's single `<dialog>` element. `state.dialog` selects its content, such as the list of
 // lessons or the help. Only the user closes the dialog; it stays open when a run finishes loading.
 
-import { html, nothing, render } from 'lit';
+import { html, render } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { t } from '../../i18n/index.js';
 import { iconButton } from '../../ui/buttons.js';
 import * as icons from '../../ui/icons.js';
 import { shortcutHelp } from '../keyboard.js';
 import { glossary } from '../../ui/glossary.js';
-import { guideLink } from '../../ui/guide-link.js';
 import { createSettingsDialog } from './settings.js';
 import { createShareDialog } from './share.js';
 import { scrollToPanel } from '../panel.js';
@@ -48,6 +47,7 @@ function onDismiss(el, isShown, close) {
  * @param {Store} store
  * @param {{ commands: Commands, href: () => string,
  *   lessons: import('../lessons.js').Lessons }} services
+ * @returns {() => void} ends the subscription to the store
  */
 export function mount(el, store, services) {
   const { commands } = services;
@@ -61,12 +61,7 @@ export function mount(el, store, services) {
     lessons: {
       title: t('lesson-title'),
       body: () => html`<div class="dialog-parts" @click=${closeAfterChoice}>
-        ${until(services.lessons.list(), nothing)}
-        <p>${guideLink('tutorial', t('lesson-tutorial'))}</p>
-        ${until(
-          commands.programs().then(({ assignmentList }) => assignmentList(scrollToPanel)),
-          nothing,
-        )}</div>`,
+        ${until(services.lessons.list(openAssignment), html`<progress aria-label=${t('markup-loading')}></progress>`)}</div>`,
     },
   };
   let isDialogShown = false;
@@ -77,6 +72,12 @@ export function mount(el, store, services) {
     const programs = await commands.programs();
     draftList ??= programs.draftList(scrollToPanel, draw);
     draw();
+  }
+
+  /** @param {string} name */
+  async function openAssignment(name) {
+    await (await commands.programs()).openAssignment(name);
+    scrollToPanel();
   }
 
   function close() {
@@ -115,12 +116,12 @@ export function mount(el, store, services) {
   }
 
   onDismiss(el, () => isDialogShown, close);
-  store.subscribe((state, before) => {
+  syncDialog();
+  return store.subscribe((state, before) => {
     // Also compare with the element, because the state looks unchanged if a dialog was closed and
     // reopened within one frame.
     const isInSync = (state.dialog !== null) === el.open;
     if (state.dialog !== before.dialog || !isInSync) syncDialog();
     else if (DISPLAYED_STATE_KEYS.some((key) => state[key] !== before[key])) draw();
   });
-  syncDialog();
 }

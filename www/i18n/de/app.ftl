@@ -126,4 +126,3 @@ dialog-close = Schließen
 ## The way to the lessons
 
 lesson-title = Lektionen
-lesson-tutorial = Tutorial: Schreibe und prüfe dein erstes Programm (auf Englisch)

@@ -73,3 +73,9 @@ reason-program =
     .takes = Er hat bei { $time } den Wert { $value } angenommen.
     .cause = Der Auslöser: { $event }
     .timer = In diesem Moment lief sein Timer „{ $name }“ ab.
+details-conflict = Der Befehlshaber hat ungleiche Befehle geschickt.
+details-all-messages =
+    { $all ->
+        [one] 1 Nachricht
+       *[other] { $all } Nachrichten
+    }

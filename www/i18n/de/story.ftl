@@ -95,3 +95,6 @@ story-agreed =
         [true] Alle { story-honest }en Knoten waren sich nach { story-rounds } einig: { $value }.
        *[false] Alle { story-honest }en Knoten sind sich einig: { $value }.
     }
+story-last-vote =
+    Stimmen die Knoten nacheinander ab, gilt die letzte Stimme eines Nachbarn, bis eine neue ankommt:
+    für immer, wenn er ausgefallen oder abgeschnitten bleibt.

@@ -131,4 +131,3 @@ dialog-close = Close
 ## The way to the lessons
 
 lesson-title = Lessons
-lesson-tutorial = Tutorial: write and check your first program

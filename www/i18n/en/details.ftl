@@ -75,3 +75,9 @@ reason-program =
     .takes = It has taken the value { $value } at { $time }.
     .cause = The cause: { $event }
     .timer = Its timer “{ $name }” fired at that moment.
+details-conflict = The commander has sent two different orders.
+details-all-messages =
+    { $all ->
+        [one] 1 message
+       *[other] { $all } messages
+    }

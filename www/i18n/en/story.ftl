@@ -100,3 +100,6 @@ story-agreed =
         [true] All { story-honest } nodes agreed on { $value } after { story-rounds }.
        *[false] All { story-honest } nodes agree on { $value }.
     }
+story-last-vote =
+    When nodes vote one by one, a neighbour’s last vote stays valid until a new one arrives: for ever,
+    if that neighbour stays crashed or cut off.

@@ -1,6 +1,7 @@
 // Commands that open a programming assignment, either with its starting code or with the code that
 // the user saved earlier (a draft).
 
+import ASSIGNMENT_TITLES from '../../pkg/assignments.json' with { type: 'json' };
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { parseParams } from '../../trace/scenario.js';
@@ -21,21 +22,19 @@ import { INTRO_EXERCISE_SCENARIO } from '../editor/commands.js';
 /** @import { OpenRun } from '../../store/commands/open-run.js' */
 
 /**
- * Creates the commands that list, open and restart assignments.
+ * Creates the commands that open and restart assignments.
  * @param {Store} store
  * @param {{ client: Client, openRun: OpenRun, drafts: Drafts,
  *   editorCommands: ReturnType<typeof createEditorCommands> }} parts
  */
 export function createAssignmentCommands(store, { client, openRun, drafts, editorCommands }) {
-  const shippedAssignments = () => client.request({ assignments: {} });
-
   /**
    * @param {string} address
    * @returns {Promise<OpenAssignment>}
    * @throws {Error} with a message for the user
    */
   async function read(address) {
-    const names = (await shippedAssignments()).map(([name]) => name);
+    const names = Object.keys(ASSIGNMENT_TITLES);
     const source = await decodeAssignmentAddress(address, names);
     if (!source) throw new Error(t('assignment-damaged', { names: names.join(', ') }));
     const answer = await client.request({ assignment: { source } });
@@ -100,7 +99,6 @@ export function createAssignmentCommands(store, { client, openRun, drafts, edito
   }
 
   return {
-    shippedAssignments,
     openAssignment,
     restartAssignment,
     /** @param {string} text */

@@ -2,10 +2,9 @@
 // "Run" and "Check", and the check's result.
 
 import { html, nothing } from 'lit';
-import { guard } from 'lit/directives/guard.js';
-import { until } from 'lit/directives/until.js';
 import { algorithmTitle } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
+import ASSIGNMENT_TITLES from '../../pkg/assignments.json' with { type: 'json' };
 import { button } from '../../ui/buttons.js';
 import { currentAssignment, inUserLanguage } from '../assignments/address.js';
 import { INTRO_EXERCISE_SCENARIO, isIntroExercise } from './commands.js';
@@ -76,12 +75,12 @@ function isSolved(state) {
  * @param {string | undefined} address the address of the solved assignment
  * @param {Programs} programs
  */
-async function nextButton(address, { shippedAssignments, openAssignment }) {
-  const all = await shippedAssignments();
+function nextButton(address, { openAssignment }) {
+  const all = Object.entries(ASSIGNMENT_TITLES);
   const position = all.findIndex(([name]) => name === address);
   const next = (!address || position >= 0) && all.at(position + 1);
   if (!next) return nothing;
-  const [name, { title }] = next;
+  const [name, title] = next;
   return button('next-exercise', t('editor-solved.next', { title: inUserLanguage(title) }), () =>
     openAssignment(name),
   );
@@ -95,7 +94,7 @@ function solvedBanner(state, programs) {
   if (!isSolved(state)) return nothing;
   const address = currentAssignment(state)?.address;
   return html`<p class="buttons workbench-row"><b>${t('editor-solved')}</b>
-    ${guard([address], () => until(nextButton(address, programs)))}</p>`;
+    ${nextButton(address, programs)}</p>`;
 }
 
 /** @param {State} state */

@@ -1,8 +1,5 @@
-// Loads the core's description of all algorithms and settings, and the UI texts for them. The
-// dialog "All settings" and the tab "How it works" need both.
-
-import { loadTranslations } from '../../i18n/index.js';
-import { withRetry } from '../../platform/loading.js';
+// Loads the core's description of all algorithms and settings. The dialog "All settings" and the
+// view "How it works" need it.
 
 /**
  * Creates the command `loadDescription`. Also prefetches the description whenever the worker has
@@ -12,8 +9,6 @@ import { withRetry } from '../../platform/loading.js';
  * @param {import('../../worker/client.js').Client} client
  */
 export function createDescribe(store, client) {
-  const loadTexts = () => loadTranslations('later');
-
   async function loadDescription() {
     // Ignore a broken worker here, because opening a run reports it.
     const description = await client.describe().catch(() => null);
@@ -25,7 +20,7 @@ export function createDescribe(store, client) {
   store.subscribe(({ preview, phase }) => {
     if (preview === prefetchedFor || phase === 'running') return;
     prefetchedFor = preview;
-    loadTexts().then(loadDescription, () => {});
+    loadDescription();
   });
-  return () => withRetry(loadTexts).then(loadDescription);
+  return loadDescription;
 }

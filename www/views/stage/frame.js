@@ -6,7 +6,6 @@ import { drawCross, addSlash } from '../../draw/glyphs.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { nodePhrase, nodesPhrase } from '../../ui/names.js';
 import { valueWord } from '../../ui/values.js';
-import { spacetimeRenderer } from '../spacetime/renderer.js';
 import { drawLabels } from './labels.js';
 import { drawCuts, drawLinks, drawRelayPath } from './links.js';
 import { drawGroupMarks, drawGroupTints, partitionGroups } from './partition.js';
@@ -22,6 +21,17 @@ import { drawTargets } from './targets.js';
  *   layout that it computed. Neither depends on the current tick, so they can be reused for many
  *   frames
  */
+
+/** @type {Renderer<any>} */
+let spacetimeRenderer;
+
+/**
+ * Downloads the renderer for scenes with `isSpacetime`. Only Python programs and some lessons have
+ * such scenes, and they call this when they are loaded.
+ */
+export async function loadSpacetimeRenderer() {
+  ({ spacetimeRenderer } = await import('../spacetime/renderer.js'));
+}
 
 /**
  * Chooses the renderer for a scene and computes its layout.
