@@ -91,7 +91,9 @@ async function host({ folder = '', isSlow = false } = {}) {
     response.setHeader('Content-Type', TYPES[extname(path)] ?? 'text/html');
     if (path === '/waiting') line.bytes = 0;
     if (path === '/times') tell(query.split(',').map(Number));
-    if (path === '/times' && isSlow) console.log(`  ${line.bytes} bytes so far from ${folder}`);
+    // The core is the last file that a picture waits for. What loads after the run is not counted.
+    if (isSlow && path.endsWith('.wasm'))
+      response.on('finish', () => console.log(`  ${line.bytes} bytes up to ${path} of ${folder}`));
     if (isSlow && files.has(path)) line.send(path, response);
     else response.end(path === '/waiting' ? WAITING : files.get(path));
   });
