@@ -94,20 +94,21 @@ export function startPlayer(store, scheduler, isMotionReduced) {
   function advance(state, run, ms) {
     headlineState.remainingMs -= ms;
     const entriesAhead = displayedStory(state, run).filter(({ tick }) => tick > exactTick);
-    if (
-      headlineState.remainingMs > 0 &&
-      shouldPauseFor(state, headlineState.entry) &&
-      entriesAhead.length > 0
-    )
-      return;
+    const remark = entriesAhead.find((entry) => shouldPauseFor(state, entry));
+    let lastTick = remark?.tick ?? Infinity;
+    const { remainingMs, entry } = headlineState;
+    if (remainingMs > 0 && shouldPauseFor(state, entry) && entriesAhead.length > 0) {
+      if (entry?.tick !== 0) return;
+      // An opening remark says what is about to happen, so the run may play up to the next one.
+      lastTick = Math.min(lastTick, state.ticks) - 1;
+    }
     const scale = playbackScale(run, state.ticks);
     const speed = Math.max(state.speed, isReplaying(state) ? scale.length / FAST_FORWARD_MS : 0);
     const playedTick = scale.tickAt(scale.position(exactTick) + ms * speed);
     const targetTick = isMotionReduced()
       ? (run.index.nextTick(Math.ceil(playedTick) - 1) ?? state.ticks)
       : playedTick;
-    const remark = entriesAhead.find((entry) => shouldPauseFor(state, entry));
-    exactTick = Math.min(targetTick, remark?.tick ?? Infinity);
+    exactTick = Math.min(targetTick, lastTick);
     headlineState = nextHeadlineState(
       headlineState,
       { ...state, now: Math.round(exactTick), entry: null },

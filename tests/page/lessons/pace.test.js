@@ -4,12 +4,18 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { splitList, parseParams } from '../../../www/trace/scenario.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
+import { parseLesson } from '../../../www/lessons/parse.js';
 import { currentHeadline } from '../../../www/views/story/headline.js';
 import { lessonPage } from '../support/lesson-page.js';
-import { lessonNames, lessonOf } from '../support/lessons.js';
+import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
+import { FRAME_MS } from '../support/player.js';
 
 const SECONDS_MAX = 30;
+/** The longest time between an answer and the first movement of its run. */
+const START_MS_MAX = 100;
+/** A quick reader manages 25 characters in a second. */
+const READING_MS_PER_CHARACTER = 40;
 
 /**
  * Does what a step asks for in the shortest way, and watches each run until it stops.
@@ -70,3 +76,49 @@ for (const language of Object.keys(LANGUAGES)) {
     });
   }
 }
+
+/**
+ * Answers the question of a step, and checks when the run starts and how long its remarks stay.
+ * @param {ReturnType<typeof lessonPage>} page
+ * @param {string} name
+ * @param {number} index
+ */
+async function checkAnswer({ store, control, watch }, name, index) {
+  await control.open(name, index);
+  await watch();
+  await control.answer(null);
+  const start = store.state().now;
+  /** @type {{ now: number, text: string }[]} */
+  const frames = [];
+  await watch(() => {
+    const state = store.state();
+    frames.push({ now: state.now, text: currentHeadline(state, store.run()).text });
+  });
+  const step = `#lesson=${name}&step=${index + 1}`;
+  const remarks = store.state().lesson?.remarks ?? [];
+  // A remark in the middle of a run describes a still picture.
+  const startsAtRemark = remarks.some(({ from }) => from && from <= start);
+  const waitMs = frames.findIndex(({ now }) => now !== start) * FRAME_MS;
+  assert.ok(startsAtRemark || waitMs <= START_MS_MAX, `${step} waits for ${waitMs} ms`);
+  // The last headline stays after the run has stopped.
+  const last = currentHeadline(store.state(), store.run()).text;
+  for (const { text } of remarks.filter(({ text }) => text !== last)) {
+    const shownMs = frames.filter((frame) => frame.text === text).length * FRAME_MS;
+    const readingMs = text.length * READING_MS_PER_CHARACTER;
+    assert.ok(shownMs >= readingMs, `${step} shows "${text}" for ${shownMs} ms`);
+  }
+}
+
+for (const name of sampleOf(lessonNames(), { quick: 14 })) {
+  test(`${name}: an answer starts its run at once, and each remark stays until it is read`, async () => {
+    const page = lessonPage();
+    for (const [index, { question }] of lessonOf(name).steps.entries())
+      if (question) await checkAnswer(page, name, index);
+  });
+}
+
+test('a run starts at once, and waits for a long opening remark before the next one', async () => {
+  const text = lessonText('three-generals').replace('::remark[', `$&${'Read on. '.repeat(16)}`);
+  const lesson = parseLesson(text);
+  await checkAnswer(lessonPage({ load: () => lesson }), 'three-generals', 0);
+});

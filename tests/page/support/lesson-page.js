@@ -63,14 +63,18 @@ export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {
     await settle();
   }
 
-  /** @returns {Promise<number>} the seconds on the simulated clock until the run stops playing */
-  async function watch() {
+  /**
+   * @param {() => void} [afterFrame]
+   * @returns {Promise<number>} the seconds on the simulated clock until the run stops playing
+   */
+  async function watch(afterFrame) {
     let frames = 0;
     for (await settle(); store.state().playing && frames < FRAMES_MAX; frames++) {
       nextFrame();
       // Drawing worlds asks for the story of each, which evicts the cached story of the player.
       for (const world of store.state().lesson?.runs ?? []) buildScene(world, store.state());
       await settle();
+      afterFrame?.();
     }
     return (frames * FRAME_MS) / 1000;
   }
