@@ -13,7 +13,14 @@ import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
 import { runTitle } from '../ui/names.js';
-import { byId, isFramed, prefersReducedMotion, setTimer, sleep } from '../platform/browser.js';
+import {
+  afterNextFrame,
+  byId,
+  isFramed,
+  prefersReducedMotion,
+  setTimer,
+  sleep,
+} from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
 import { createAnnouncer } from '../ui/live-region.js';
 import { tolerateBrowserTranslation } from '../ui/view.js';
@@ -164,7 +171,7 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
     keys.installShortcuts(store, commands, lessons);
     for (const [id, mountPart] of Object.entries(MOUNT_BY_ELEMENT_ID))
       mountPart(byId(id), store, services);
-    // The dialogs and the remaining texts are downloaded after the first run, or as soon as the
+    // The dialogs and the remaining texts are downloaded after the first picture, or as soon as the
     // user asks for a dialog. Only in the second case is a failure shown.
     /** @type {unknown} */
     let dialogs;
@@ -179,7 +186,7 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
       if (!dialogs && dialog && !before.dialog) withRetry(mountDialogs);
     });
     await firstRun;
-    mountDialogs().catch(() => {});
+    afterNextFrame(() => mountDialogs().catch(() => {}));
     // Render now: an off-screen iframe gets no animation frames, but may still be printed.
     if (isFramed()) scheduler.flush();
   }

@@ -17,7 +17,7 @@ import { loadFonts } from './fonts.js';
 import { applyFrameParameters, withoutFrameParameters } from './frame.js';
 import { checkBrowserSupport, createPage } from './page.js';
 import { scrollToPanel } from './panel.js';
-import { pageAddress as href, isFramed, setTimer } from '../platform/browser.js';
+import { afterNextFrame, pageAddress as href, isFramed, setTimer } from '../platform/browser.js';
 import { DEFAULT_SCENARIO } from './header.js';
 import { initialTheme } from './theme.js';
 import { t } from '../i18n/index.js';
@@ -33,14 +33,6 @@ import.meta.glob('../algorithms/*/style.css', { eager: true });
  * @returns {boolean} whether the fragment is the id of an element, and thus an ordinary anchor
  */
 const isElementId = (text) => document.getElementById(text) !== null;
-
-/**
- * Runs a task after the next frame. In an iframe it runs at once, because an off-screen iframe gets
- * no animation frames.
- * @param {() => void} task
- */
-const afterNextFrame = (task) =>
-  isFramed() ? task() : requestAnimationFrame(() => setTimer(task, 0));
 
 /** Scrolls to an assignment's task. This is deferred because the page may not be mounted yet. */
 const scrollToAssignment = () => void setTimer(scrollToPanel, 0);

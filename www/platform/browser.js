@@ -30,6 +30,14 @@ export function tryOrNull(action) {
 export const isFramed = () => window.parent !== window;
 
 /**
+ * Runs a task after the next frame. In an iframe it runs at once, because an off-screen iframe gets
+ * no animation frames.
+ * @param {() => void} task
+ */
+export const afterNextFrame = (task) =>
+  isFramed() ? task() : requestAnimationFrame(() => setTimer(task, 0));
+
+/**
  * Finds an element that index.html always contains.
  * @param {string} id
  */
