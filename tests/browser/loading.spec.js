@@ -142,6 +142,7 @@ test('the first answer plays its run without the full core, and outlasts a faile
   await expect(page.locator('#lesson progress')).toBeVisible();
   disconnect();
   await expect(page.getByText('A download failed.')).toBeVisible();
+  await expect(page.locator('#lesson progress')).toBeHidden();
   await expect(answer).toHaveAttribute('aria-pressed', 'true');
   await page.unrouteAll();
   await page.getByRole('button', { name: 'Try again' }).click();
