@@ -74,7 +74,8 @@ const GENERATORS = {
 
 /**
  * Every setting in which a cell differs from the page's run is an axis, or the page names it.
- * A default that neither gives may follow other settings.
+ * That includes defaults, except the time limit (`assertNumbers` checks whether it matters) and the
+ * settings of a graph that replaces another.
  * @param {Plan} plan
  * @param {any} page
  * @param {any} cell
@@ -84,7 +85,9 @@ function assertNamesOverrides(plan, page, cell) {
   assert.equal(text.includes('Each run repeats'), Boolean(cell.values.schedule), text);
   const axes = plan.axes.flatMap(({ key, tiedSettings }) => (tiedSettings ? [key, 'n', 't'] : key));
   const ignored = [...axes, ...paramKeysWithRole('seed', 'label', 'text')];
-  for (const key of new Set([...page.given, ...cell.given])) {
+  const unnamed = ['until', ...paramKeysWithRole('graph')];
+  const defaults = Object.keys(cell.values).filter((key) => !unnamed.includes(key));
+  for (const key of new Set([...page.given, ...cell.given, ...defaults])) {
     if (ignored.includes(key) || page.values[key] === cell.values[key]) continue;
     const isPlacement = key === 'faulty' && text.includes(t('runs-placement.random'));
     assert.ok(

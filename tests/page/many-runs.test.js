@@ -120,11 +120,37 @@ test('cells of other sizes leave out what fits one run, and say so', async () =>
   const resized = await planFor(text);
   const shared = { v: '2', alg: 'om', rule: 'flat', faulty: 'random' };
   assert.deepEqual(parseParams(resized.sweep.text), shared);
-  assert.deepEqual(resized.leftOut, ['m', 'schedule']);
+  assert.deepEqual(resized.leftOut, ['schedule']);
   assert.match(settingsText(await planFor('v=2&alg=raft&n=3')), /: 4s/);
   const same = await planFor(text, { show: 'messages', keys: ['loss'] });
   const { faulty, schedule } = parseParams(same.sweep.text);
   assert.deepEqual([faulty, schedule, same.leftOut], ['0,3', 'alter-0-to-1-round-1-says-a', []]);
+});
+
+test('the caption says so if the algorithm is adjusted to the faulty nodes of each cell', async () => {
+  const depth = 'Depth m: adjusted to the number of traitors.';
+  const faults = 'Tolerated faults (f): adjusted to the number of faulty nodes.';
+  for (const [settings, key, sentence] of [
+    ['om&n=7&t=1', 'm', depth],
+    ['om&n=7&t=1&m=1', 'm', depth],
+    ['om&n=7&t=2&m=1', 'm', depth],
+    ['sm&n=7&t=1', 'm', depth],
+    ['ben-or&n=7&t=1', 'f', faults],
+    ['ben-or&n=7&f=1', 'f', faults],
+    ['floodset&n=7&t=1', 'f', faults],
+    ['neighbours&n=9&t=1', 'f', faults],
+  ])
+    for (const axis of ['t', 'loss']) {
+      const plan = await planFor(`v=2&alg=${settings}`, { show: 'messages', keys: [axis] });
+      const cells = await runSweep(pool, { ...plan.sweep, runs: 1 });
+      const isAdjusted =
+        axis === 't' &&
+        cells
+          .map(({ scenario }) => parse(scenario).parsed)
+          .every(({ values, faulty }) => Number(values[key]) === faulty.length);
+      const caption = settingsText(plan);
+      assert.equal(caption.includes(sentence), isAdjusted, `${settings}, ${axis}: ${caption}`);
+    }
 });
 
 test('the chart begins at the cell of the scenario, and with a choice that it allows', async () => {

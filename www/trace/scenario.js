@@ -197,6 +197,14 @@ export function withCodeElided(text) {
 const SIZE_DEPENDENT_TYPES = ['count', 'ids_or_random', 'edges', 'values', 'literals', 'numbers'];
 
 /**
+ * The keys that say how many faulty nodes an algorithm is built to tolerate, such as the m of OM(m).
+ * By default they follow `t`.
+ */
+export const TOLERANCE_KEYS = PARAMS.filter(({ formula = '' }) => /\bt\b/.test(formula)).map(
+  ({ key }) => key,
+);
+
+/**
  * Removes all settings that depend on the number of nodes or of faulty nodes.
  * @param {string} text
  * @returns {string}
@@ -204,9 +212,9 @@ const SIZE_DEPENDENT_TYPES = ['count', 'ids_or_random', 'edges', 'values', 'lite
 export function withoutSizeDependentParams(text) {
   const params = parseParams(text);
   const sizeDependentParams = PARAMS.filter(
-    ({ key, type, formula = '', overriddenBy }) =>
+    ({ key, type, overriddenBy }) =>
       SIZE_DEPENDENT_TYPES.includes(type) ||
-      /\bt\b/.test(formula) ||
+      TOLERANCE_KEYS.includes(key) ||
       // Settings of the type `weights`, such as `power`, depend on the number of nodes only if they
       // list one weight per node. A single fraction fits any size, and so does an alternative to
       // `inputs`, which has one weight per value.

@@ -99,7 +99,7 @@ const SCREENSHOTS = [
     path: 'docs/pictures/many-runs.png',
     address: '?view=many-runs#v=2&alg=om&n=4&t=1',
     prepare: (page) => page.locator('[data-sweep=done]').waitFor(),
-    viewport: { width: 1440, height: 912 },
+    viewport: { width: 1440, height: 900 },
     element: '#panel',
   },
   {

@@ -10,6 +10,11 @@ runs-status =
     .failed = Die Läufe sind fehlgeschlagen. { $failure }
 runs-stop = Anhalten
 runs-again = Neu starten
+runs-adjusted =
+    { $setting }: an die Zahl der { $family ->
+        [generals] Verräter
+       *[other] fehlerhaften Knoten
+    } angepasst.
 runs-left-out = In diesen Läufen fehlt: { $settings }.
 runs-schedule = Jeder Lauf wiederholt die von Hand gesetzten Fehler und Züge.
 runs-settings = Einstellungen dieser Läufe: { $settings }.

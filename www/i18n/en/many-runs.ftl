@@ -10,6 +10,11 @@ runs-status =
     .failed = The runs failed. { $failure }
 runs-stop = Stop
 runs-again = Start again
+runs-adjusted =
+    { $setting }: adjusted to the number of { $family ->
+        [generals] traitors
+       *[other] faulty nodes
+    }.
 runs-left-out = These runs leave out: { $settings }.
 runs-schedule = Each run repeats the faults and moves that were set by hand.
 runs-settings = Settings of these runs: { $settings }.

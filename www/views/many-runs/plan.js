@@ -7,6 +7,7 @@ import {
   parseAmount,
   paramKeysWithRole,
   parseParams,
+  TOLERANCE_KEYS,
   withoutParams,
   withoutSizeDependentParams,
   withParams,
@@ -154,7 +155,15 @@ export function planSweep(scenario, parsed, offer, choice) {
   const [shownParams, sweepParams] = [scenario, text].map(parseParams);
   const strategy = keys.includes('t') ? (sweepParams.strategy ?? parsed.values.strategy) : '';
   const placement = keys.includes('t') ? (sweepParams.faulty ?? 'last') : '';
-  const unlistedKeys = [...keys, ...SINGLE_RUN_KEYS, ...(placement ? ['strategy', 'faulty'] : [])];
+  const adjusted = TOLERANCE_KEYS.filter(
+    (key) => isResized && key in parsed.values && !(key in sweepParams) && !keys.includes(key),
+  );
+  const unlistedKeys = [
+    ...keys,
+    ...adjusted,
+    ...SINGLE_RUN_KEYS,
+    ...(placement ? ['strategy', 'faulty'] : []),
+  ];
   return {
     algorithm: parsed.algorithm,
     family: parsed.family,
@@ -168,6 +177,7 @@ export function planSweep(scenario, parsed, offer, choice) {
     leftOut: Object.keys(shownParams).filter(
       (key) => !(key in sweepParams) && !unlistedKeys.includes(key),
     ),
+    adjusted,
     hasSchedule: Boolean(sweepParams.schedule),
     strategy,
     placement,

@@ -90,13 +90,14 @@ export function cellName(axes, position) {
  * @param {import('./plan.js').Plan} plan
  */
 export function settingsText(plan) {
-  const { settings, leftOut, strategy, placement } = plan;
+  const { family, adjusted, settings, leftOut, strategy, placement } = plan;
   /** @param {string[]} setting */
   const settingText = ([key, value]) =>
     t('runs-result', { fact: settingLabel(plan, key), value: optionLabel(plan, key, value) });
   const strategyLabel = optionLabel(plan, 'strategy', strategy);
   const labels = leftOut.map((key) => settingLabel(plan, key));
   return joinSentences(
+    ...adjusted.map((key) => t('runs-adjusted', { setting: settingLabel(plan, key), family })),
     strategy && t('runs-strategy', { who: settingLabel(plan, 'strategy'), does: strategyLabel }),
     placement && t(`runs-placement.${placement}`),
     settings.length > 0 && t('runs-settings', { settings: settings.map(settingText).join('; ') }),
