@@ -74,8 +74,8 @@ const GENERATORS = {
 
 /**
  * Every setting in which a cell differs from the page's run is an axis, or the page names it.
- * That includes defaults, except the time limit (`assertNumbers` checks whether it matters) and the
- * settings of a graph that replaces another.
+ * Default values are compared too, except those of the graph and of the time limit. `assertNumbers`
+ * checks that a time limit is named if it decides a result.
  * @param {Plan} plan
  * @param {any} page
  * @param {any} cell

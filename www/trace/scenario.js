@@ -198,7 +198,7 @@ const SIZE_DEPENDENT_TYPES = ['count', 'ids_or_random', 'edges', 'values', 'lite
 
 /**
  * The keys that say how many faulty nodes an algorithm is built to tolerate, such as the m of OM(m).
- * By default they follow `t`.
+ * Their defaults are computed from `t`, the number of faulty nodes.
  */
 export const TOLERANCE_KEYS = PARAMS.filter(({ formula = '' }) => /\bt\b/.test(formula)).map(
   ({ key }) => key,
