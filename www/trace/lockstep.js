@@ -14,10 +14,8 @@ export const isLockstep = ({ settings }) => settings.messengers === 'lockstep';
  * so the page shows no milliseconds.
  * @param {Header} header
  */
-export function hasOnlyRounds(header) {
-  const { schedule, until, churn } = header.settings;
-  return isLockstep(header) && !/-(at|by)-/.test(schedule) && !until && !Number(churn);
-}
+export const hasOnlyRounds = (header) =>
+  isLockstep(header) && !header.has_timed_faults && !header.settings.until;
 
 /**
  * The round at a tick. The last round includes its end, at which the generals decide.

@@ -20,6 +20,7 @@ use crate::{Family, Scenario};
 use bivouac_scenario::{Extension, ValueName};
 use bivouac_sim::fields::MessageKind;
 use bivouac_sim::network::topology::Graph;
+use bivouac_sim::schedule::ScheduleEntry;
 use bivouac_sim::trace::{
     CHANGE_NAMES, Changes, EventKind, NONE, OUTCOME_NAMES, RoundSpan, Texts, Ticks, Trace,
 };
@@ -63,6 +64,9 @@ pub struct Header {
     /// True if the trace has a row for each message. It is false for a very large vote among
     /// neighbours, whose trace records only how the nodes' values change.
     pub has_messages: bool,
+    /// Whether nodes go offline at random times, or an entry of the schedule names a time or a
+    /// duration. The moments of such a run cannot be named by rounds alone.
+    pub has_timed_faults: bool,
     /// How many of the nodes are clients. They have the last ids.
     pub clients: u32,
     /// The ids of the nodes that count as faulty, ascending: those that are Byzantine at any time,
@@ -265,6 +269,8 @@ fn build_header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
         clients: scenario.client_count(),
         complete: scenario.graph == Graph::Complete,
         has_messages: trace.has_messages(),
+        has_timed_faults: scenario.network.churn.is_some()
+            || scenario.schedule.iter().any(ScheduleEntry::is_timed),
         family: scenario.family(),
         faulty: faulty_nodes(scenario, trace),
         byzantine: scenario.faulty.clone(),

@@ -150,6 +150,17 @@ impl Action {
 }
 
 impl ScheduleEntry {
+    /// Whether the entry names a time or a duration, as `crash-2-at-5ms` does and
+    /// `drop-1-to-2-round-1` does not.
+    pub fn is_timed(&self) -> bool {
+        match self {
+            Self::At(..) | Self::On(_, MessageFault::Delay(_) | MessageFault::Duplicate(_)) => true,
+            Self::On(Selector { which, .. }, _) => {
+                matches!(which, MessageFilter::Period(..)) && *which != MessageFilter::ALL
+            }
+        }
+    }
+
     /// The key by which a schedule is sorted: first the timed entries by tick, then the entries
     /// that select messages. Entries with equal keys are applied in the order in which they were
     /// given.

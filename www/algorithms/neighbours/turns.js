@@ -57,8 +57,7 @@ export function countFinishedRounds({ index: { votes }, report: { limit } }, tic
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['timeText']>}
  */
 export function turnText(run, tick) {
-  const { n, turn_ticks: turnTicks, settings } = run.trace.header;
-  const hasTimedFaults = /\d(us|ms|s|min)\b/.test(settings.schedule) || Number(settings.churn) > 0;
+  const { n, turn_ticks: turnTicks, has_timed_faults: hasTimedFaults } = run.trace.header;
   if (hasTimedFaults || hasLocalRounds(run)) return null;
   const round = run.index.votes.roundContaining(tick);
   if (!turnTicks) return t('story-moment', { round });
