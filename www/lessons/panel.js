@@ -80,7 +80,7 @@ function lessonHeader({ step }, title, steps, control) {
     (_, index) => html`<span class="lesson-mark" ?data-reached=${index <= step}></span>`,
   );
   return html`<header class="lesson-head">
-    <p class="kicker">${title}</p>
+    <p class="kicker" dir="auto">${title}</p>
     <p class="lesson-position" role="img" aria-label=${position}>${marks}</p>
     ${iconButton('close-lesson', icons.close, t('lesson-close'), control.close, {
       className: 'plain tool',
@@ -147,7 +147,7 @@ function answerFeedback(question, { guess, answer }) {
     : correctNumberText(question, answer);
   const isRight = guess !== null && isCorrectAnswer(question, guess, answer);
   const verdict = isRight ? 'lesson-right' : guess === null ? 'lesson-answer-is' : 'lesson-wrong';
-  return taskFeedback(isRight, html`${t(verdict)}: ${label}`, explanation);
+  return taskFeedback(isRight, html`${t(verdict)}: <bdi>${label}</bdi>`, explanation);
 }
 
 const waitingNote = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
@@ -209,7 +209,7 @@ function stepper({ key, range, label }, current, control) {
     aria-label=${t(`lesson-${direction}`)} ?disabled=${!to}
     @click=${() => to && control.change({ [key]: to })}>${icon}</button>`;
   return html`<div class="stepper" role="group" aria-labelledby="setting-${key}">
-    <span id="setting-${key}">${renderMarkdown(label)}</span>
+    <span id="setting-${key}" dir="auto">${renderMarkdown(label)}</span>
     ${stepButton('less', icons.minus, lowerValue)}
     <output class="stepper-value">${value}</output>
     ${stepButton('more', icons.plus, higherValue)}</div>`;
@@ -408,7 +408,7 @@ export const mount = defineView(({ el, store }, control) => {
     const problem = lesson.problem || (failure ? errorText(failure.error) : '');
     return html`<div class="lesson-inner">
       ${lessonHeader(lesson, text.title, text.steps.length, control)}
-      <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
+      <h2 id="lesson-heading" tabindex="-1" dir="auto">${heading}</h2>
       <div class="lesson-text">${renderMarkdown(body)}</div>
       ${goal ? nothing : tools}
       ${question && questionPart(question, lesson, control, store)}

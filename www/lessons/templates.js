@@ -14,7 +14,7 @@ import * as icons from '../ui/icons.js';
 export const answerButton = (label, { value, isChosen, isRight, disabled, note }, choose) =>
   html`<li><button class="answer" data-answer=${value}
     ?data-right=${isRight} aria-pressed=${isChosen} ?disabled=${disabled}
-    @click=${choose}><span>${renderMarkdown(label)}</span>${note ? html` <small>${note}</small>` : nothing}</button></li>`;
+    @click=${choose}><span dir="auto">${renderMarkdown(label)}</span>${note ? html` <small>${note}</small>` : nothing}</button></li>`;
 
 /**
  * Renders the outcome of a task, with a tick if the user was right. A wrong guess gets no warning,

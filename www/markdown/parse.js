@@ -1,7 +1,8 @@
 // Parses the Markdown of lessons and assignments: CommonMark with tables, formulas and directives.
 // HTML is treated as text. Links must be web or mail addresses, and images must be embedded as data
-// URLs.
+// URLs. Only raster images are shown, up to a number of pixels.
 
+import { imageDimensionsFromData } from 'image-dimensions';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { directiveFromMarkdown } from 'mdast-util-directive';
 import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
@@ -11,7 +12,9 @@ import { gfmTable } from 'micromark-extension-gfm-table';
 import { math } from 'micromark-extension-math';
 import { t } from '../i18n/index.js';
 import { truncateForQuote } from './source.js';
+import { tryOrNull } from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
+import { memoize } from '../trace/memoize.js';
 
 /** @import { Definition, Nodes, Root, RootContent } from 'mdast' */
 /** @import { Problem } from '../store/lesson-state.js' */
@@ -47,6 +50,21 @@ const VALUE_DIRECTIVE = /^:[a-hr]\[/;
 /** As in Pandoc, a formula has no space just inside its dollar signs, so "$5 and $10" is text. */
 const SPACED_DOLLARS = /^\$\s|\s\$$/;
 const STEP_DIRECTIVES = ['run', 'show', 'world', 'remark'];
+/** The pixels of all images of a text together. A browser needs four bytes for each. */
+const PIXELS_MAX = 25_000_000;
+
+/**
+ * The number of pixels of a raster image, from its header. Anything else counts as infinitely
+ * large, because a short SVG can keep a browser drawing for hours.
+ * @param {string} url a data URL in base64
+ */
+function countPixels(url) {
+  const bytes = tryOrNull(() =>
+    Uint8Array.from(atob(url.split(',')[1]), (char) => char.charCodeAt(0)),
+  );
+  const size = bytes && !/^data:image\/svg/i.test(url) && imageDimensionsFromData(bytes);
+  return size ? size.width * size.height : Infinity;
+}
 
 /**
  * The source line on which a Markdown node begins.
@@ -87,6 +105,8 @@ export function parseMarkdown(markdown, pictures, report) {
   );
   /** @type {Formula[]} */
   const formulas = [];
+  const pixelsOf = memoize(countPixels);
+  let pixelsLeft = PIXELS_MAX;
 
   /**
    * @param {RootContent} node
@@ -113,7 +133,16 @@ export function parseMarkdown(markdown, pictures, report) {
     const type = 'alt' in node ? 'image' : 'link';
     if (!(type === 'image' ? IMAGE_URL : LINK_URL).test(url))
       report(target, t(`lesson-problem-address.${type}`, { got: truncateForQuote(url) }));
-    return { ...node, type, url };
+    if (!('alt' in node)) return { ...node, type, url };
+    if (pixelsOf(url) > pixelsLeft) {
+      const value = t('lesson-picture-not-shown', {
+        description: node.alt ?? '',
+        most: PIXELS_MAX,
+      });
+      return { type: 'emphasis', children: [{ type: 'text', value }] };
+    }
+    pixelsLeft -= pixelsOf(url);
+    return { ...node, type, url, data: { pixels: pixelsOf(url) } };
   }
   /** @param {Nodes} node */
   function resolveChildren(node) {

@@ -3,10 +3,11 @@
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
+import { keyed } from 'lit/directives/keyed.js';
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 
-/** @import { Nodes, Table, TableRow } from 'mdast' */
+/** @import { Image, Nodes, Table, TableRow } from 'mdast' */
 /** @import { Problem } from '../store/lesson-state.js' */
 /** @import { MathElement } from './formulas.js' */
 /** @import { Formula } from './parse.js' */
@@ -14,11 +15,11 @@ import { t } from '../i18n/index.js';
 const MATHML_NAMESPACE = 'http://www.w3.org/1998/Math/MathML';
 
 /**
- * Renders Markdown nodes as Lit templates.
+ * Renders Markdown nodes as Lit templates. Each block takes the direction of its own script.
  * @param {readonly Nodes[]} nodes
  * @returns {unknown[]}
  */
-export const renderMarkdown = (nodes) => nodes.map(renderNode);
+export const renderMarkdown = (nodes) => nodes.map((node) => renderNode(node, 'auto'));
 
 /**
  * @param {MathElement | string} node
@@ -34,6 +35,23 @@ function mathElement(node) {
   return element;
 }
 
+/**
+ * Shows an image once the browser has confirmed its size, and otherwise its description. The frame
+ * of a GIF can be far larger than its header says, and a hidden image is not decoded.
+ * @param {Image} image `data.pixels` is the size in its header
+ */
+function renderImage({ url, alt, data }) {
+  /** @this {HTMLImageElement} */
+  function reveal() {
+    if (this.naturalWidth * this.naturalHeight > Object(data).pixels) this.removeAttribute('src');
+    this.hidden = false;
+  }
+  return keyed(
+    url,
+    html`<img class="markdown-picture" src=${url} alt=${alt ?? ''} hidden @load=${reveal} @error=${reveal}>`,
+  );
+}
+
 /** @param {Table} table */
 function renderTable({ align, children: [head, ...body] }) {
   /** @param {TableRow} row */
@@ -45,7 +63,7 @@ function renderTable({ align, children: [head, ...body] }) {
         ? html`<th scope="col" data-align=${side}>${content}</th>`
         : html`<td data-align=${side}>${content}</td>`;
     });
-  return html`<div class="markdown-block" tabindex="0"><table>
+  return html`<div class="markdown-block" tabindex="0" dir="auto"><table>
     <thead><tr>${cells(head)}</tr></thead>
     <tbody>${body.map((row) => html`<tr>${cells(row)}</tr>`)}</tbody></table></div>`;
 }
@@ -54,25 +72,28 @@ function renderTable({ align, children: [head, ...body] }) {
  * Renders one Markdown node. The URLs of links and images are safe, because `parseMarkdown` has
  * validated them.
  * @param {Nodes | Formula} node
+ * @param {'auto' | typeof nothing} [dir] only an outermost block has one, because `auto` ignores the
+ *   text of children that have their own
  * @returns {unknown}
  */
-function renderNode(node) {
-  const renderChildren = () => ('children' in node ? renderMarkdown(node.children) : '');
+function renderNode(node, dir = nothing) {
+  const renderChildren = () =>
+    'children' in node ? node.children.map((child) => renderNode(child)) : '';
   switch (node.type) {
     case 'paragraph':
-      return html`<p>${renderChildren()}</p>`;
+      return html`<p dir=${dir}>${renderChildren()}</p>`;
     case 'strong':
       return html`<strong>${renderChildren()}</strong>`;
     case 'emphasis':
       return html`<em>${renderChildren()}</em>`;
     case 'inlineCode':
-      return html`<code>${node.value}</code>`;
+      return html`<code dir="ltr">${node.value}</code>`;
     case 'code':
       return html`<pre class="markdown-block" tabindex="0"><code>${node.value}</code></pre>`;
     case 'heading':
-      return html`<h3>${renderChildren()}</h3>`;
+      return html`<h3 dir=${dir}>${renderChildren()}</h3>`;
     case 'blockquote':
-      return html`<blockquote>${renderChildren()}</blockquote>`;
+      return html`<blockquote dir=${dir}>${renderChildren()}</blockquote>`;
     case 'break':
       return html`<br>`;
     case 'thematicBreak':
@@ -81,7 +102,7 @@ function renderNode(node) {
       return html`<a href=${node.url} title=${node.url} target="_blank"
         rel="noopener noreferrer">${renderChildren()}</a>`;
     case 'image':
-      return html`<img class="markdown-picture" src=${node.url} alt=${node.alt ?? ''}>`;
+      return renderImage(node);
     case 'table':
       return renderTable(node);
     case 'formula': {
@@ -92,8 +113,8 @@ function renderNode(node) {
     }
     case 'list':
       return node.ordered
-        ? html`<ol start=${node.start ?? 1}>${renderChildren()}</ol>`
-        : html`<ul>${renderChildren()}</ul>`;
+        ? html`<ol dir=${dir} start=${node.start ?? 1}>${renderChildren()}</ol>`
+        : html`<ul dir=${dir}>${renderChildren()}</ul>`;
     case 'listItem':
       return html`<li>${renderChildren()}</li>`;
     case 'textDirective':

@@ -4,8 +4,8 @@
 import { expect, test } from '../support/test.js';
 import { pack } from '../../../www/platform/packed-text.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED } from '../../page/support/authors.js';
-import { stepWith, svgAddress, svgOf } from '../../page/support/authors.js';
-import { goal, lessonText, question } from '../../page/support/lesson-texts.js';
+import { stepWith, SVG_BOMB, svgAddress, svgOf } from '../../page/support/authors.js';
+import { goal, lessonText, question, THREE } from '../../page/support/lesson-texts.js';
 
 /** @import { Page } from '@playwright/test' */
 
@@ -40,13 +40,6 @@ async function watch(page) {
 
 /**
  * @param {Page} page
- * @param {number} width of the picture in the lesson
- */
-const expectPicture = (page, width) =>
-  expect(page.locator('#lesson img')).toHaveJSProperty('naturalWidth', width);
-
-/**
- * @param {Page} page
  * @param {string} text
  */
 const dropLesson = (page, text) =>
@@ -73,7 +66,7 @@ for (const file of ['index.html', 'embed.html']) {
     await expect(text.locator('td')).toHaveText(['4', '1']);
     await expect(text.locator('blockquote')).toHaveText('A quote');
     expect(await text.locator('pre').innerText()).toContain('(me):\n    me.decide');
-    await expectPicture(page, 240);
+    await expect(text.getByRole('img')).toHaveJSProperty('naturalWidth', 240);
     expect(hasFormulas()).toBe(file === 'index.html');
     expect(alarms).toEqual([]);
   });
@@ -87,7 +80,8 @@ for (const file of ['index.html', 'embed.html']) {
     const formula = '$\\text{<img src=hostile.png>} \\rule{9999em}{9999em}$';
     await page.goto(`./${file}${fragment(`${html}\n\n![a](${svgAddress(svg)})\n\n${formula}`)}`);
     await expect(page.locator('.lesson-text p').first()).toHaveText(html);
-    await expectPicture(page, 240);
+    await expect(page.locator('.lesson-text em')).toContainText('a (This picture is not shown.');
+    await expect(page.locator('#lesson img')).toHaveCount(0);
     expect((await page.locator('#lesson math').boundingBox())?.height).toBeLessThan(400);
 
     await page.goto('about:blank');
@@ -100,6 +94,85 @@ for (const file of ['index.html', 'embed.html']) {
     expect(alarms).toEqual([]);
   });
 }
+
+test('a short picture that would take gigabytes or hours leaves its description @firefox', async ({
+  page,
+}) => {
+  // Its header says 1 × 1, and its frame 12,288 × 12,288.
+  const gif = 'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///ywAAAAAADAAMAACAkQBADs=';
+  await page.goto(`./${fragment(`![Many circles](${svgAddress(SVG_BOMB)})\n\n![A dot](${gif})`)}`);
+  await expect(page.locator('.lesson-text')).toContainText('Many circles (This picture is not');
+  await expect(page.getByRole('img', { name: 'A dot' })).toHaveJSProperty('naturalWidth', 0);
+});
+
+test('every text of an author in Hebrew runs from right to left', async ({ page }) => {
+  const sentence = 'שלום עולם?';
+  const text = `# X
+
+## X
+
+::run{scenario="${THREE}"}
+::remark[X]{from="0ms"}
+
+X
+
+- X
+
+> X
+
+| X |
+| - |
+
+### X
+
+:::question
+X
+
+- [x] X
+- [ ] X
+
+---
+
+X
+:::
+
+## X
+
+::world[X]{with="order=retreat"}
+::world[X]{with="n=4"}
+
+${goal().replace(/Goal|Add generals\.|Generals|Enough\./g, 'X')}`.replaceAll('X', sentence);
+  /** For each Hebrew text on the page, whether its question mark is to the left of its words. */
+  const directions = () =>
+    page.evaluate((wanted) => {
+      const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+      const found = [];
+      for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+        const start = String(node.textContent).indexOf(wanted);
+        if (start < 0 || node.parentElement?.closest('.unseen')) continue;
+        const [letter, mark] = [2, 1].map((fromEnd) => {
+          const range = new Range();
+          range.setStart(node, start + wanted.length - fromEnd);
+          range.setEnd(node, start + wanted.length - fromEnd + 1);
+          return range.getBoundingClientRect();
+        });
+        if (mark.width > 0) found.push(mark.x < letter.x || node.parentElement?.outerHTML);
+      }
+      return found;
+    }, sentence);
+  await page.goto(`./#lesson-text=${pack(text)}.1`);
+  await page.locator('.answer').first().click();
+  await page.locator('[data-action=to-end]').click();
+  await page.locator('.outcome').waitFor();
+  // Title, heading, five blocks, question, two answers, the right one, explanation and remark.
+  await expect.poll(directions).toEqual(Array(13).fill(true));
+  await page.locator('[data-action=lesson-next]').click();
+  await page.locator('.world-title').first().waitFor();
+  await expect.poll(directions).toEqual(Array(4).fill(true));
+  await page.locator('[data-action=lesson-next]').click();
+  await page.locator('.lesson-question').waitFor();
+  await expect.poll(directions).toEqual(Array(4).fill(true));
+});
 
 test('a dropped lesson names its broken line, plays once it is corrected, and has a link', async ({
   page,

@@ -10,6 +10,7 @@ import { parseLesson } from '../../../www/lessons/parse.js';
 import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors.js';
+import { pictureAddress, SVG_BOMB, svgAddress } from '../support/authors.js';
 import { ask, parse } from '../support/core.js';
 import { goal, lessonText, prose, question } from '../support/lesson-texts.js';
 import { requestErrorText } from '../../../www/i18n/core-texts.js';
@@ -65,10 +66,31 @@ test('a step has tables, quotes, code, pictures, formulas and headings', async (
   );
 });
 
-test('a picture does not count as text', () => {
-  const address = `data:image/png;base64,${'A'.repeat(200_000)}`;
+test('a picture does not count as text', async () => {
+  const address = (await pictureAddress(4, 4)).replace(/=*$/, '').padEnd(200_022, 'A');
   const [{ children }] = nodesOf(`![a](${address})![b][One]\n\n[one]: ${address}`);
   assert.ok(children.length === 2 && children.every((/** @type {any} */ it) => it.url === address));
+});
+
+test('only raster pictures are shown, up to 25 million pixels in all, and the lesson still opens', async () => {
+  /** @param {string[]} addresses */
+  async function shown(...addresses) {
+    const text = addresses.map((address) => `![A ring](${address})`).join('\n\n');
+    assert.equal(await problemsOf(text), '');
+    return nodesOf(text).map(({ children: [node] }) => {
+      if (node.type !== 'image') assert.match(toString(node), /^A ring .*not shown.*25,000,000/);
+      return node.type === 'image';
+    });
+  }
+  const small = await pictureAddress(4, 4);
+  const asPng = svgAddress(SVG_BOMB).replace('svg+xml', 'png');
+  const asSvg = small.replace('png', 'svg+xml');
+  const others = [svgAddress(SVG_BOMB), asPng, asSvg, 'data:image/png;base64,A'];
+  assert.deepEqual(await shown(...others, small), [false, false, false, false, true]);
+  for (const format of /** @type {const} */ (['png', 'jpeg', 'gif', 'webp'])) {
+    const million = await pictureAddress(1000, 1000, format);
+    assert.deepEqual(await shown(...Array(26).fill(million)), [...Array(25).fill(true), false]);
+  }
 });
 
 test('hostile links, pictures and formulas are refused with their line', async () => {

@@ -1,6 +1,7 @@
 // Lessons with all that an author can write, and texts that try to run a script, to load something
 // or to block the browser.
 
+import sharp from 'sharp';
 import { lessonText, prose } from './lesson-texts.js';
 
 /** @param {string} svg */
@@ -10,8 +11,28 @@ export const svgAddress = (svg) => `data:image/svg+xml;base64,${btoa(svg)}`;
 export const svgOf = (content) =>
   `<svg xmlns="http://www.w3.org/2000/svg" width="240" height="60">${content}</svg>`;
 
-const CIRCLES = svgOf(
-  '<circle cx="100" cy="30" r="26" fill="none" stroke="black"/><circle cx="135" cy="30" r="26" fill="none" stroke="black"/>',
+const CIRCLES = svgOf('<circle cx="100" cy="30" r="26"/><circle cx="135" cy="30" r="26"/>');
+
+/**
+ * A grey picture as a data URL.
+ * @param {number} width
+ * @param {number} height
+ * @param {'png' | 'jpeg' | 'gif' | 'webp'} [format]
+ */
+export async function pictureAddress(width, height, format = 'png') {
+  const picture = sharp({ create: { width, height, channels: 3, background: 'grey' } });
+  const bytes = await picture
+    .toFormat(format, { effort: format === 'webp' ? 0 : undefined })
+    .toBuffer();
+  return `data:image/${format};base64,${bytes.toString('base64')}`;
+}
+
+/** Each of its nine groups uses the one before ten times, which makes a billion circles. */
+export const SVG_BOMB = svgOf(
+  `<circle id="g0" r="9"/>${Array.from(
+    { length: 9 },
+    (_, i) => `<g id="g${i + 1}">${`<use href="#g${i}"/>`.repeat(10)}</g>`,
+  ).join('')}`,
 );
 
 /**
@@ -36,7 +57,7 @@ def start(me):
     me.decide('a')
 ~~~
 
-![Two circles](${svgAddress(CIRCLES)})
+![A grey bar](${await pictureAddress(240, 60)})
 `;
 
 export const CHOICES = `## Choices

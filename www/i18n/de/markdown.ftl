@@ -12,7 +12,7 @@ lesson-problem-inside = ::{ $name } steht in einer Liste, einem Zitat oder einem
 lesson-problem-address =
     .link = Ein Link kann nicht zu „{ $got }“ führen. Erlaubt: eine Adresse, die mit https://, http://
         oder mailto: beginnt.
-    .image = Ein Bild kann nicht von „{ $got }“ kommen. Erlaubt: PNG, JPEG, GIF, WebP oder SVG, im
+    .image = Ein Bild kann nicht von „{ $got }“ kommen. Erlaubt: PNG, JPEG, GIF oder WebP, im
         Text gespeichert als data:image/png;base64,…
 lesson-problem-formula = Die Formel „{ $got }“ ist nicht lesbar ({ $reason }). Erlaubt: die Mathematik
     von LaTeX. Schreibe \$ für ein Dollarzeichen.
@@ -35,4 +35,6 @@ lesson-problem-unit =
        *[markup] der Zeichen * _ ` $ [ { "{" }
     }
 
+lesson-picture-not-shown = { $description } (Dieses Bild wird nicht gezeigt. Erlaubt: PNG, JPEG, GIF und
+    WebP, mit zusammen bis zu { $most } Pixeln.)
 lesson-line = Zeile { $line }

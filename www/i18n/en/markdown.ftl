@@ -12,7 +12,7 @@ lesson-problem-inside = ::{ $name } stands inside a list, a quote or another par
 lesson-problem-address =
     .link = A link cannot lead to “{ $got }”. Allowed: an address that begins with https://, http://
         or mailto:.
-    .image = A picture cannot come from “{ $got }”. Allowed: PNG, JPEG, GIF, WebP or SVG that is
+    .image = A picture cannot come from “{ $got }”. Allowed: PNG, JPEG, GIF or WebP that is
         stored in the text, as data:image/png;base64,…
 lesson-problem-formula = The formula “{ $got }” cannot be read ({ $reason }). Allowed: the mathematics
     of LaTeX. Write \$ for a dollar sign.
@@ -34,4 +34,6 @@ lesson-problem-unit =
        *[markup] of the characters * _ ` $ [ { "{" }
     }
 
+lesson-picture-not-shown = { $description } (This picture is not shown. Allowed: PNG, JPEG, GIF and WebP,
+    with up to { $most } pixels in all.)
 lesson-line = Line { $line }

@@ -31,7 +31,7 @@ import { resultLine } from '../checker/view.js';
 function taskText(text) {
   const plainTask = (/** @type {Problem[]} */ problems) =>
     html`<p>${t('assignment-task-wrong')}</p>${problemList(problems)}
-      <p class="assignment-plain">${text}</p>`;
+      <p class="assignment-plain" dir="auto">${text}</p>`;
   const { markdown, pictures, problems } = preprocessSource(text);
   if (problems.length > 0) return plainTask(problems);
   const parsedTask = parseMarkdown(markdown, pictures, (node, problem) =>
