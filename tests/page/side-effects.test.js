@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { offer } from '../../www/algorithms/generals/controls.js';
-import { offersOtherFaulty } from '../../www/programs/checker/view.js';
 import { nextSeedChanges } from '../../www/store/controls.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { settingLabel } from '../../www/store/setting-labels.js';
@@ -90,10 +89,11 @@ const STEPS = {
     const experiment = () => [page.parsed().faulty, page.parsed().m, page.parsed().values.power];
     const before = experiment();
     const { scenario } = page.state();
-    await page.check(false);
+    await page.check();
     assert.ok(page.state().check.report, `${page.state().check.message} ${scenario}`);
     // A general who turned traitor during the run is one from the start in the search.
-    if (!/corrupt/.test(scenario)) assert.deepEqual(experiment(), before, scenario);
+    const hasGoneOn = page.state().notices.some(({ message }) => /search went on/.test(message));
+    if (!/corrupt/.test(scenario) && !hasGoneOn) assert.deepEqual(experiment(), before, scenario);
     if (page.state().check.report?.violation)
       assert.ok(page.run()?.report.violations.length, scenario);
     return ['seed'];
@@ -216,7 +216,7 @@ test('a change leaves alone what was useless before it, and names what it has ma
 
 test('a search keeps the traitors, and the next change applies to the run that it found', async () => {
   const page = await open('v=2&alg=om&n=7&faulty=0,5,6', 100);
-  await page.check(false);
+  await page.check();
   assert.ok(page.run()?.report.violations.length);
   const { seed, order } = page.parsed();
   await page.move('alg', 'sm');
@@ -225,15 +225,32 @@ test('a search keeps the traitors, and the next change applies to the run that i
   assert.doesNotMatch(scenario, /faults|timing|t_max|trusted|channels|order=random/);
 });
 
-test('if nothing fails with these traitors, the search offers to try others', async () => {
-  // Three generals survive a traitorous commander, but not a traitorous lieutenant.
-  const scenario = 'v=2&alg=om&n=3&faulty=0';
+test('if nothing fails with these faulty nodes, the search says so, and goes on with others', async () => {
+  for (const [keys, change] of /** @type {const} */ ([
+    // Three generals survive a traitorous commander, but not a traitorous lieutenant.
+    ['om&n=3&faulty=0', /“Commander” is now: loyal/],
+    ['om&n=3&m=1', /“Traitors” is now: 1/],
+    // Seven obey a loyal commander despite two traitors, but may disagree if it is one of the two.
+    ['om&n=7&m=1&faulty=3,6&strategy=split', /“Commander” is now: a traitor/],
+    ['sm&n=4&m=1&t=2', /“Commander” is now: a traitor/],
+  ])) {
+    const page = await open(`v=2&alg=${keys}`, 300);
+    const count = page.parsed().faulty.length || 1;
+    await page.check();
+    assert.ok(page.run()?.report.violations.length, keys);
+    assert.equal(page.parsed().faulty.length, count, keys);
+    assert.match(page.state().notices[0].message, /^Nothing failed with your choice of traitors/);
+    assert.match(page.state().notices[0].message, change);
+  }
+});
+
+test('a search that finds nothing with other traitors either leaves the run as it is', async () => {
+  const scenario = 'v=2&alg=om&n=4&faulty=0';
   const page = await open(scenario, 100);
-  await page.check(false);
-  assert.deepEqual([page.state().scenario, offersOtherFaulty(page.state())], [scenario, true]);
-  await page.check(true);
-  assert.match(String(page.parsed().faulty), /^[12]$/);
-  assert.match(page.state().notices[0].message, /“Commander” is now: loyal/);
+  await page.check();
+  const { check, notices } = page.state();
+  assert.deepEqual([page.state().scenario, check.report?.result], [scenario, 'not_found']);
+  assert.match(notices[0].message, /so the search went on with its own/);
 });
 
 test('more traitors than m bring an offer of the matching OM(m), which keeps the chosen lies', async () => {

@@ -1,7 +1,7 @@
 // The button “Find a run that fails” below the stage. It loads the checker on first use.
 
 import { html, nothing } from 'lit';
-import { t, tFor } from '../i18n/index.js';
+import { t } from '../i18n/index.js';
 import { usableSettings } from '../store/state.js';
 import { linkButton } from '../ui/buttons.js';
 import { defineView } from '../ui/view.js';
@@ -15,10 +15,8 @@ import { defineView } from '../ui/view.js';
  */
 export const mount = defineView(({ store }, { commands }) => {
   async function toggle() {
-    const { check, stopCheck, checkView } = await commands.programs();
-    return store.state().check.isBusy
-      ? stopCheck()
-      : check(checkView.offersOtherFaulty(store.state()));
+    const { check, stopCheck } = await commands.programs();
+    return store.state().check.isBusy ? stopCheck() : check();
   }
 
   return {
@@ -30,9 +28,7 @@ export const mount = defineView(({ store }, { commands }) => {
       const parsed = usableSettings(state);
       if (state.lesson || !parsed || isTooLarge || state.ui?.guaranteesNothing) return nothing;
       const view = state.programs?.checkView;
-      const label = view?.offersOtherFaulty(state)
-        ? tFor(parsed, 'check-others', { count: parsed.faulty.length })
-        : (view?.buttonText(state, 'check-find') ?? t('check-find'));
+      const label = view?.buttonText(state, 'check-find') ?? t('check-find');
       return html`<div class="check-result" role="status">${view?.searchStatus(state)}</div>
         ${view?.progress(state.check)}
         ${linkButton('find-failure', label, toggle)}`;

@@ -35,6 +35,6 @@ test('two traitors among four break SM(1), as How it works warns and the checker
   await expect(page.locator('.condition')).toContainText('SM(1) does not tolerate 2 traitors');
   await page.getByRole('button', { name: 'Find a run that fails' }).click();
   // Nothing fails while the commander is loyal.
-  await page.getByRole('button', { name: 'Try other traitors' }).click();
   await expect(page.locator('#find-failure')).toContainText('Violated: agreement.');
+  await expect(page.locator('#notices')).toContainText('the search went on with its own');
 });

@@ -19,7 +19,7 @@ control-traitors = Verräter
 control-commander = Befehlshaber
     .attack = loyal, befiehlt Angriff
     .retreat = loyal, befiehlt Rückzug
-    .traitor = ist ein Verräter
+    .traitor = ein Verräter
 control-messages = Nachrichten
     .om = mündlich
     .sm = signiert
@@ -33,11 +33,7 @@ control-rule = Regel
         } gedacht.
     .offer = { $name }({ $m }) mit { $n } Generälen verwenden
 generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit die Zahl der Verräter bleibt.
-generals-check-others =
-    { $count ->
-        [0] Mit einem Verräter versuchen
-       *[other] Andere Verräter versuchen
-    }
+generals-check-others = Mit deiner Wahl der Verräter ging nichts schief, darum wählte die Suche selbst.
 control-messengers = Boten
 
 ## The names of settings.

@@ -19,7 +19,7 @@ control-traitors = Traitors
 control-commander = Commander
     .attack = loyal, orders attack
     .retreat = loyal, orders retreat
-    .traitor = is a traitor
+    .traitor = a traitor
 control-messages = Messages
     .om = oral
     .sm = signed
@@ -33,11 +33,7 @@ control-rule = Rule
         }.
     .offer = Use { $name }({ $m }) with { $n } generals
 generals-control-swapped = Another general has changed sides, so that the number of traitors stays.
-generals-check-others =
-    { $count ->
-        [0] Try with a traitor
-       *[other] Try other traitors
-    }
+generals-check-others = Nothing failed with your choice of traitors, so the search went on with its own.
 control-messengers = Messengers
 
 ## The names of settings.

@@ -1,7 +1,7 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Fehlschlag suchen
-check-others = Andere fehlerhafte Knoten versuchen
+check-others = Mit deiner Wahl der fehlerhaften Knoten ging nichts schief, darum wählte die Suche selbst.
 check-folded = Weitere Schritte, die dazu geführt haben
 check-model-n = Knoten (n)
 check-model-t_max = Fehlerhaft (t)

@@ -1,7 +1,7 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Find a run that fails
-check-others = Try other faulty nodes
+check-others = Nothing failed with your choice of faulty nodes, so the search went on with its own.
 check-folded = Further steps that led to it
 check-model-n = Nodes (n)
 check-model-t_max = Faulty (t)

@@ -3,7 +3,8 @@
 
 import { sum } from 'd3-array';
 import { requestErrorText } from '../../i18n/core-texts.js';
-import { t } from '../../i18n/index.js';
+import { t, tFor } from '../../i18n/index.js';
+import { joinSentences } from '../../ui/events.js';
 import { tickOf } from '../../trace/time.js';
 import { withoutParams, withParams } from '../../trace/scenario.js';
 import { sideEffectNotice } from '../../store/side-effects.js';
@@ -15,6 +16,7 @@ import {
   isCheckResultCurrent,
   keepsExperiment,
   nextSearchRunNumber,
+  shouldTryOtherFaulty,
 } from './fault-model.js';
 import { NO_CHECK, programSource, selectAction } from '../../store/state.js';
 import { latestOnly } from '../../store/commands/cancellation.js';
@@ -116,6 +118,18 @@ export function createCheckerCommands(
   const set = (change) => dispatch({ type: 'check', change });
 
   /**
+   * Says that the search has gone on to other faulty nodes.
+   * @param {string} [changes] the settings that its counterexample has changed
+   */
+  const otherFaultyNotice = (changes) => ({
+    code: 'OTHER_FAULTY',
+    message: joinSentences(
+      tFor(state().preview?.parsed ?? { family: '' }, 'check-others'),
+      changes,
+    ),
+  });
+
+  /**
    * Opens a counterexample without the keys of the search, and says which settings it has changed.
    * @param {string} found
    */
@@ -124,7 +138,7 @@ export function createCheckerCommands(
       ui,
       preview,
       opened,
-      check: { report },
+      check: { report, triesOtherFaulty },
     } = state();
     const before = preview?.parsed;
     const parse = async (/** @type {string} */ text) =>
@@ -135,7 +149,10 @@ export function createCheckerCommands(
     const after = await parse(scenario);
     if (!ui || !before || !after || !report || state().opened !== opened) return false;
     set({ report: { ...report, scenario } });
-    const notice = sideEffectNotice(ui, { before, after, touched: ['seed'] });
+    const changes = sideEffectNotice(ui, { before, after, touched: ['seed'] });
+    const notice = triesOtherFaulty
+      ? { ...changes, ...otherFaultyNotice(changes?.message) }
+      : changes;
     return openRun(scenario, { ...OPEN_OPTIONS, notice });
   }
 
@@ -163,9 +180,13 @@ export function createCheckerCommands(
 
   /** @type {Series[]} */
   let series = [];
-  const check = latestOnly(async (signal, /** @type {boolean} */ widens = false) => {
-    // Wait for all queued edits, so that the check applies to the latest scenario.
-    await afterRun(() => {});
+  /**
+   * Checks or grades the current scenario, and stores the result.
+   * @param {AbortSignal} signal
+   * @param {boolean} widens true to start anew, and let the search choose the faulty nodes
+   * @returns {Promise<void>}
+   */
+  async function search(signal, widens) {
     const from = widens ? 0 : nextSearchRunNumber(state());
     const triesOtherFaulty = widens || (from > 0 && state().check.triesOtherFaulty);
     if (from === 0) series = [];
@@ -186,7 +207,16 @@ export function createCheckerCommands(
     const result = assignment
       ? gradeAssignment(work, assignment, state().program.text)
       : searchForCounterexample(work, text, series, from);
-    set({ message: await result.then(() => '', failureText), isBusy: false });
+    const message = await result.then(() => '', failureText);
+    if (signal.aborted || !shouldTryOtherFaulty(state())) return set({ message, isBusy: false });
+    dispatch({ type: 'notice', notice: otherFaultyNotice() });
+    await search(signal, true);
+  }
+
+  const check = latestOnly(async (signal) => {
+    // Wait for all queued edits, so that the check applies to the latest scenario.
+    await afterRun(() => {});
+    await search(signal, false);
     // Show the counterexample only if the user has not opened another run or edited the program
     // meanwhile.
     if (isCheckResultCurrent(state())) await showCounterexample();

@@ -124,8 +124,8 @@ export function scenarioToCheck(state) {
 }
 
 /**
- * Whether the search is about the user's own experiment: it keeps the faulty nodes unless asked to
- * try others, and the run that it finds is an ordinary run.
+ * Whether the search is about the user's own experiment: it tries the user's faulty nodes before
+ * any others, and the run that it finds is an ordinary run.
  * @param {State} state
  */
 export const keepsExperiment = (state) => Boolean(state.ui?.searchKeeps) && !programSource(state);
@@ -165,3 +165,11 @@ export const isCheckResultCurrent = (state) =>
  */
 export const nextSearchRunNumber = (state) =>
   (isCheckResultCurrent(state) && state.check.report?.next_run) || 0;
+
+/**
+ * Whether a search has found no failure with the user's faulty nodes, so that it goes on with as
+ * many of its own choice.
+ * @param {State} state
+ */
+export const shouldTryOtherFaulty = (state) =>
+  keepsExperiment(state) && !state.check.triesOtherFaulty && nextSearchRunNumber(state) > 0;

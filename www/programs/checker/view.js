@@ -77,16 +77,16 @@ function headline({ result, heading, runs, unjudged }) {
 /**
  * Renders the result of a check as one line, which expands to say what was searched.
  * @param {Check} check
- * @param {boolean} [offersFaults] true if a button offers to add faulty nodes, so that the result
- *   need not explain how
+ * @param {boolean} [addsFaulty] true if the search adds faulty nodes by itself, so that the
+ *   result need not explain how
  * @param {Condition[]} [conditions] those of the algorithm's theorem. With too few generals or
  *   rounds, a search without a finding gets no tick, which would look like a guarantee
  */
-export function result({ report, message }, offersFaults = false, conditions = []) {
+export function result({ report, message }, addsFaulty = false, conditions = []) {
   if (!report) return message;
   const { violation, model, early_end, unjudged } = report;
   const warnings = joinSentences(
-    report.result === 'not_found' && model.t === 0 && !offersFaults && t('core-check.no_faulty'),
+    report.result === 'not_found' && model.t === 0 && !addsFaulty && t('core-check.no_faulty'),
     unjudged > 0 && t('core-check.unjudged', { unjudged }),
   );
   const isGood = !violation && unjudged < report.runs;
@@ -123,14 +123,3 @@ export function searchStatus(state) {
     ? result(state.check, keepsExperiment(state), state.preview?.parsed?.conditions)
     : nothing;
 }
-
-/**
- * Whether a whole search has found no failure with the user's faulty nodes, so that the next one
- * chooses them itself.
- * @param {State} state
- */
-export const offersOtherFaulty = (state) =>
-  keepsExperiment(state) &&
-  !state.check.triesOtherFaulty &&
-  nextSearchRunNumber(state) > 0 &&
-  state.check.report?.early_end !== 'stopped';
