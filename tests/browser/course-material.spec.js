@@ -38,6 +38,20 @@ test('the frame from Share works on another origin without CORS headers @firefox
   await expect(page.locator('.notice')).toHaveCount(0);
 });
 
+test('a frame and its link are named after the lesson that they show', async ({ page }) => {
+  for (const [address, title] of [
+    ['neighbours', 'Neighbours'],
+    ['three-generals.6', 'Three generals'],
+  ]) {
+    await page.goto(`./#lesson=${address}`);
+    await expect(page.locator('.lesson-head')).toContainText(title);
+    await openShare(page, 'embed');
+    await expect(page.locator('#embed-code')).toHaveValue(
+      RegExp(`title="${title}".*>${title}</a>`),
+    );
+  }
+});
+
 test('the page that a strict frame opens can keep drafts', async ({ page }) => {
   await page.goto(`./embed.html#${FOUR}`);
   await page.locator('[data-digest]').first().waitFor();

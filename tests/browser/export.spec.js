@@ -110,6 +110,24 @@ for (const [name, [address, word, choice]] of Object.entries(FIGURES)) {
   });
 }
 
+test('no two files of a run have the same name, with or without answers', async ({ page }) => {
+  await open(page, 'v=2&alg=om&n=4&t=1');
+  await openShare(page, 'export');
+  const figures = page.locator('[data-export-figure]');
+  const names = [];
+  for (const isExam of [false, true]) {
+    await page.getByLabel('Without answers').setChecked(isExam);
+    for (let index = 0; index < (await figures.locator('option').count()); index++) {
+      await figures.selectOption({ index });
+      if (await page.locator('[data-take=svg]').isVisible())
+        names.push((await take(page, 'svg')).name);
+    }
+  }
+  expect(names).toEqual([...new Set(names)]);
+  expect(names.filter((name) => name.endsWith('-question.svg')).length).toBeGreaterThan(0);
+  expect((await take(page, 'csv')).name).not.toContain('question');
+});
+
 test('a browser that returns noise instead of a picture gets advice and no PNG', async ({
   page,
 }) => {

@@ -45,7 +45,7 @@ test('a link loads only the core that it needs', async ({ page }) => {
   }
 });
 
-/** The source modules of each script and style sheet of the site, by its path. */
+/** The source modules of each script of the site, by its path. */
 const CHUNKS = new URL('../../www/pkg/chunks.json', import.meta.url);
 
 test('the three algorithms load nothing from www/programs or www/lessons', async ({ page }) => {
@@ -54,8 +54,8 @@ test('the three algorithms load nothing from www/programs or www/lessons', async
   /** @type {string[]} */
   const sources = [];
   page.on('request', (request) => {
-    const [path] = request.url().match(/assets\/.*\.(js|css)$/) ?? [];
-    if (path) sources.push(...chunks[path]);
+    const [path] = request.url().match(/assets\/.*\.js$/) ?? [];
+    if (path) sources.push(...chunks[path].filter((source) => !source.endsWith('.css')));
   });
   for (const [address, expected] of [
     [`./#${FOUR}`, []],
@@ -160,16 +160,20 @@ test('Learn lists the assignments without the full core', async ({ page }) => {
   await page.locator('.cm-editor').waitFor();
 });
 
-test('a dialog whose download has failed opens when the user tries again', async ({ page }) => {
-  await page.route('**/dialogs-*.js', (route) => route.abort());
+test('no tab says that there is no run while the first one is loading', async ({ page }) => {
+  const release = await holdDownloads(page, '**/*.wasm');
   await page.goto(`./#${FOUR}`);
-  await page.locator('[data-fonts]').waitFor();
-  await expect(page.locator('#loading')).toBeHidden();
-  await page.locator('[data-action=share]').click();
-  await expect(page.getByText('A download failed.')).toBeVisible();
-  await page.unrouteAll();
-  await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.locator('#share-link')).toHaveValue(/alg=om/);
+  await page.locator('#tab-story').waitFor();
+  for (const tab of await page.getByRole('tab').all()) {
+    await tab.click();
+    await expect(tab).toHaveAttribute('aria-selected', 'true');
+    await expect(page.locator('#panel')).not.toContainText('no run');
+  }
+  release();
+  await shown(page).waitFor();
+  await page.locator('#tab-story').click();
+  await page.evaluate(() => (location.hash = 'v=2&alg=om&n=0'));
+  await expect(page.locator('#panel')).toContainText('There is no run to show.');
 });
 
 test('from generals to Many runs, to Raft and back, while the network fails in between', async ({

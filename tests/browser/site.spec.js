@@ -99,3 +99,12 @@ test.describe('without JavaScript', () => {
     await expect(page.getByRole('img')).toBeVisible();
   });
 });
+
+test('the page locks out Dark Reader, which would recolour only half of the stage', async ({
+  request,
+}) => {
+  for (const file of ['index.html', 'embed.html']) {
+    const html = await (await request.get(file)).text();
+    expect(html.includes('<meta name="darkreader-lock">'), file).toBe(true);
+  }
+});

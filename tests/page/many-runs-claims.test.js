@@ -7,7 +7,7 @@ import { t } from '../../www/i18n/index.js';
 import { paramKeysWithRole, withParams } from '../../www/trace/scenario.js';
 import { settingLabel } from '../../www/store/setting-labels.js';
 import { axisScale } from '../../www/views/many-runs/chart.js';
-import { planSweep, cellPositions } from '../../www/views/many-runs/plan.js';
+import { planSweep, cellPositions, currentCell } from '../../www/views/many-runs/plan.js';
 import { statisticValue, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { isInArea } from './support/area.js';
@@ -253,5 +253,52 @@ test('along the share of A, the nodes start with A as often as the axis says', a
       const drawn = inputs.filter((value) => value === 0).length / inputs.length;
       assert.ok(Math.abs(drawn - share) < 0.04, `${cells[i].scenario}: ${drawn}`);
     }
+  }
+});
+
+/**
+ * @param {string} keys
+ * @returns {Plan} the chart with which the tab opens
+ */
+function firstPlan(keys) {
+  const { parsed } = parse(`v=2&alg=${keys}`);
+  const offer = uiOf(parsed).manyRuns(parsed);
+  return planSweep(parsed.scenario, parsed, offer, offer.initialChoice);
+}
+
+test('the framed share of A is that of the listed values, and the axis says that its runs shuffle them', () => {
+  for (const inputs of ['a,b,b,b,b', 'b,a,a,b,a', 'b,b,b,b,b', 'a,a,a,a,a', 'c,a,b,c,c']) {
+    const keys = `neighbours&n=5&graph=star&values=3&inputs=${inputs}&update=random&sample=1`;
+    const { axes } = firstPlan(keys);
+    const framed = axes[0].values[currentCell(axes, parse(`v=2&alg=${keys}`).parsed)];
+    assert.equal(framed, (inputs.split('a').length - 1) / 5, keys);
+    assert.match(axes[0].label, /placed at random/);
+  }
+});
+
+/**
+ * What the label of each dashed line means, for the scenario of a point.
+ * @type {Record<string, (scenario: string) => number>}
+ */
+const BASELINES = {
+  'its share of the power'(scenario) {
+    const { power, blocks } = parse(scenario).parsed.values;
+    return power * blocks;
+  },
+  'chance = starting share, as in the voter model if all runs finish'(scenario) {
+    const [a, b] = parse(scenario).parsed.values.shares.split(',').map(Number);
+    return a / (a + b);
+  },
+};
+
+test('a dashed line is what its label says, and claims nothing about other runs', async () => {
+  for (const keys of ['lottery&n=4&t=1&strategy=selfish&delay=250ms', 'neighbours&n=9&sample=1']) {
+    const { baseline, axes, sweep, question } = firstPlan(keys);
+    const meaning = BASELINES[String(baseline?.label)] ?? assert.fail(baseline?.label);
+    const cells = await runSweep(pool, { ...sweep, runs: 1 });
+    for (const [i, value] of axes[0].values.entries())
+      assert.ok(Math.abs(Number(baseline?.at(value)) - meaning(cells[i].scenario)) < 1e-9, keys);
+    // On a slow network, a large honest miner gets more than its share too.
+    assert.doesNotMatch(question, /pay|honest/);
   }
 });

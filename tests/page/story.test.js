@@ -62,7 +62,8 @@ test('a badge is a plain statement, and in a narrow bar one stands for all', () 
     'A coin was spent twice',
   ]);
   assert.ok(labels('v=2&alg=om&n=4&faulty=0').includes('Validity does not apply'));
-  assert.equal(verdictLabel({ properties: [] }, 'error', 'violated'), 'The program has an error');
+  const noProperties = { properties: [], settings: {} };
+  assert.equal(verdictLabel(noProperties, 'error', 'violated'), 'The program has an error');
   const raft = storeAt('v=2&alg=raft&n=3&requests=on', 1);
   const count = raft.run()?.trace.header.properties.length ?? 0;
   assert.ok(count > 4);
@@ -233,7 +234,7 @@ for (const [keys, caveat] of Object.entries({
     /a lucky minority can win/,
   'lottery&n=4&blocks=6&t=1&power=0.6&seed=56': /^If published, an attacker’s longer chain/,
   'neighbours&n=12&sample=1': /^A won, although more nodes started with B/,
-  'neighbours&n=12&t=1&faulty=random&strategy=split&sample=1': /^The agreement would not last/,
+  'neighbours&n=12&t=1&faulty=random&strategy=split&sample=1': /without checking whether faulty/,
   'neighbours&n=12&graph=ring': /just copies the first/,
 }))
   test(`the ending corrects what the verdicts of ${keys} suggest`, () => {

@@ -22,13 +22,7 @@ export const lessonToResume = (documents) =>
   (documents.read('visit', 'last') ?? { open: FIRST_LESSON }).open;
 
 const loadLessonModules = () =>
-  withRetry(() =>
-    Promise.all([
-      import('../lessons/index.js'),
-      import('../lessons/style.css'),
-      loadTranslations('lessons'),
-    ]),
-  );
+  withRetry(() => Promise.all([import('../lessons/index.js'), loadTranslations('lessons')]));
 
 /**
  * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets. `data-chart` marks

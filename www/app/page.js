@@ -101,11 +101,7 @@ function syncWindowTitle(store) {
  */
 async function loadPrograms(dependencies, documents) {
   const [{ startProgramServices }] = await withRetry(() =>
-    Promise.all([
-      import('../programs/services.js'),
-      import('../programs/style.css'),
-      loadTranslations('programs'),
-    ]),
+    Promise.all([import('../programs/services.js'), loadTranslations('programs')]),
   );
   return startProgramServices(dependencies, documents, byId('unsaved'));
 }

@@ -26,7 +26,7 @@ import { t } from '../i18n/index.js';
 /** @import { Engine } from '../worker/index.js' */
 /** @import { Lessons } from './lessons.js' */
 
-import.meta.glob('../algorithms/*/style.css', { eager: true });
+import.meta.glob('../{algorithms,programs,lessons}/**/style.css', { eager: true });
 
 /**
  * @param {string} text

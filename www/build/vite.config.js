@@ -97,12 +97,9 @@ const preloadPage = {
 const listChunks = {
   name: 'bivouac-list-chunks',
   generateBundle(_, bundle) {
-    const sources = Object.values(bundle).flatMap((chunk) => {
-      if (chunk.type !== 'chunk') return [];
-      const styles = chunk.moduleIds.filter((id) => id.endsWith('.css'));
-      const sheets = [...(chunk.viteMetadata?.importedCss ?? [])];
-      return [[chunk.fileName, chunk.moduleIds], ...sheets.map((sheet) => [sheet, styles])];
-    });
+    const sources = Object.values(bundle).flatMap((chunk) =>
+      chunk.type === 'chunk' ? [[chunk.fileName, chunk.moduleIds]] : [],
+    );
     writeFileSync(`${root}/pkg/chunks.json`, JSON.stringify(Object.fromEntries(sources)));
   },
 };
@@ -117,6 +114,8 @@ export const page = {
   build: {
     emptyOutDir: true,
     target,
+    // The page has one style sheet, because Vite never repeats the failed download of a further one.
+    cssCodeSplit: false,
     // No polyfill is needed: every browser that can run the page supports module preloading.
     modulePreload: { polyfill: false },
     // `cargo xtask` makes LICENSES.txt from this list.

@@ -166,6 +166,7 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
       type: 'lesson',
       change: {
         ...change,
+        title: lesson.title,
         step: index,
         guess: null,
         answer: null,

@@ -85,8 +85,9 @@
  * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one
  *   sentence, such as how many nodes have decided. The sentence is shown above the stage once it
  *   has changed since the last Story entry
- * @property {(run: Run, state: State) => string | null} [excerptText] names the part of the run
- *   that the user has selected, if the stage shows only that part. It replaces the headline
+ * @property {(run: Run, state: State) => string | null} [excerptText] names what the user is looking
+ *   at, if that is only a part or an edited copy of the run. It replaces the headline and the
+ *   badges, which are about the whole run
  * @property {(run: Run, event: RunEvent) => EventWording} [eventWording] algorithm-specific wording
  *   for the description of an event
  * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event
@@ -98,6 +99,9 @@
  * @property {(run: Run) => Record<string, 'main' | 'none'>} [propertyRelevance] the properties that
  *   matter more or less than usual in a run, by name. A summary of several violations names the
  *   `main` property first, and a property with the relevance `none` has no badge
+ * @property {(run: Run) => Record<string, number>} [judgedFrom] for a property that holds from the
+ *   start only because there is nothing to judge yet: the tick at which that changes, or Infinity.
+ *   Until then, its badge is hollow
  * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
  *   the page offers no search for a failing run
  * @property {string[]} [searchKeeps] if set, that search keeps the faulty nodes and these settings

@@ -92,6 +92,7 @@ export const DEFAULT_SHOW = {
 /**
  * @typedef {object} LessonState
  * @property {string} name the file name of a built-in lesson, or the id of a custom one
+ * @property {string} title
  * @property {string} packed the compressed text of a custom lesson, for the URL; empty for a
  *   built-in lesson
  * @property {readonly Problem[]} problems errors in the lesson's source. A lesson with errors has
@@ -128,6 +129,7 @@ export const DEFAULT_SHOW = {
 /** @type {LessonState} */
 const INITIAL_LESSON = Object.freeze({
   name: '',
+  title: '',
   packed: '',
   problems: [],
   step: 0,

@@ -45,6 +45,7 @@ import { clamp } from '../trace/clamp.js';
  *   default picture
  * @property {string} [follow] the id of the payment whose spread the stage shows
  * @property {string} [around] the name of the block that is selected in the view "Blocks"
+ * @property {boolean} [isCopyEdited] whether that view is open, and the user has edited its blocks
  * @property {string} [branch] the selected branch of a general's tree, such as `0-6`
  */
 /**
@@ -114,8 +115,8 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {object} Check
  * @property {string} text the scenario that is checked
  * @property {boolean} isBusy
- * @property {boolean} triesOtherFaulty true if the user has asked the search to choose the faulty
- *   nodes, which it otherwise keeps (see `AlgorithmUi.searchKeeps`)
+ * @property {boolean} triesOtherFaulty true if the search has gone on to choose the faulty nodes
+ *   itself, which it keeps at first (see `AlgorithmUi.searchKeeps`)
  * @property {number | null} progress the completed fraction of the work, if known
  * @property {string} message the current activity, or why the check ended early
  * @property {CheckReport | null} report

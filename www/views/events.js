@@ -183,13 +183,13 @@ export const mount = defineView(({ el, store, query, update, persistentState }) 
   return {
     reads: ['now', 'preview', 'phase'],
     responsive: true,
-    render(_, run) {
+    render(state, run) {
       const { first, last } = measure();
       const rows =
         run && range(first, last).map((event) => eventRow(store, run, event, input.search.event));
       return html`${searchBar(store, input.search, setSearch)}
         <div class="log-list" @scroll=${update}>
-          ${run ? null : noRunNote()}
+          ${run ? null : noRunNote(state)}
           <div class="log-spacer"><ol class="log-window">${rows}</ol></div>
         </div>`;
     },

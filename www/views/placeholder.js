@@ -12,8 +12,14 @@ import { defineView, paint, measurePictureArea } from '../ui/view.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** The note that a tab shows instead of its content while there is no run. */
-export const noRunNote = () => html`<p class="quiet pad">${t('panel-no-run')}</p>`;
+/**
+ * The note that a tab shows instead of its content if there is no run, and none is on its way.
+ * @param {State} state
+ */
+export const noRunNote = ({ phase }) =>
+  ['starting', 'running'].includes(phase)
+    ? nothing
+    : html`<p class="quiet pad">${t('panel-no-run')}</p>`;
 
 /**
  * @param {State} state

@@ -66,31 +66,34 @@ export const definitionText = ({ name, kind, definition }) =>
 
 /**
  * A plain statement about a verdict, such as “Agreement” or “A coin was spent twice”.
- * @param {Pick<Header, 'properties'>} subject
+ * @param {Pick<Header, 'properties' | 'settings'>} subject
  * @param {string} name the name of a property or of an error
  * @param {Verdict} verdict
  */
-export function verdictLabel({ properties }, name, verdict) {
-  const isPython = properties.find((candidate) => candidate.name === name)?.definition === 'python';
-  const property = propertyTitle(name);
+export function verdictLabel({ properties, settings }, name, verdict) {
+  const definition = properties.find((candidate) => candidate.name === name)?.definition;
+  const titleId = `verdict-title.${definition}`;
+  const depth = Number(settings.confirmations);
+  const property = hasTranslation(titleId) ? t(titleId, { depth }) : propertyTitle(name);
   if (verdict !== 'violated') return t('verdict-label', { property, verdict });
-  if (isPython) return t('verdict-violated.python', { property });
+  if (definition === 'python') return t('verdict-violated.python', { property });
   const specificId = `verdict-violated.${name}`;
   return t(hasTranslation(specificId) ? specificId : 'verdict-violated', { property });
 }
 
 /**
+ * @param {Header['settings']} settings
  * @param {PropertyInfo} property
  * @param {Verdict} verdict
  * @param {string} [reason]
  * @returns {Badge}
  */
-function createBadge(property, verdict, reason = '') {
+function createBadge(settings, property, verdict, reason = '') {
   const { name, definition } = property;
   const specificId = `property-${definition}.${verdict}`;
   const statusText =
     reason || t(hasTranslation(specificId) ? specificId : 'verdict-here', { verdict });
-  const label = verdictLabel({ properties: [property] }, name, verdict);
+  const label = verdictLabel({ properties: [property], settings }, name, verdict);
   return { name, verdict, label, help: joinSentences(definitionText(property), statusText) };
 }
 
@@ -111,6 +114,23 @@ export function summaryBadge(all) {
 }
 
 /**
+ * The core's verdict on a property at a tick, except that a property gets no tick before there is
+ * anything to judge.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {string} name
+ * @returns {ReturnType<Run['index']['verdict']>}
+ */
+export function shownVerdict(run, tick, name) {
+  const found = run.index.verdict(tick, name);
+  if (found.verdict !== 'held' || tick >= (run.ui.judgedFrom?.(run)[name] ?? 0)) return found;
+  return {
+    ...found,
+    verdict: tick < run.trace.header.ticks || run.report.limit ? 'open' : 'vacuous',
+  };
+}
+
+/**
  * Returns the verdict badges of a run at a tick: one for each property, and one for each error that
  * the Python code has raised by then.
  * @param {Run} run
@@ -123,9 +143,10 @@ export function badges(run, tick) {
   const relevance = run.ui.propertyRelevance?.(run) ?? {};
   const relevantProperties = header.properties.filter(({ name }) => relevance[name] !== 'none');
   const all = relevantProperties.map((property) => {
-    const { verdict, violation } = run.index.verdict(tick, property.name);
+    const { verdict, violation } = shownVerdict(run, tick, property.name);
     const soFar = verdict === 'held' && tick < header.ticks ? t('verdict-here.so-far') : '';
     const badge = createBadge(
+      header.settings,
       property,
       verdict,
       violation ? plainText(reasonText(header, violation)) : soFar,
@@ -152,13 +173,12 @@ export function badges(run, tick) {
  * @returns {Badge[]}
  */
 function shownBadges(state, run) {
-  const { now, preview } = state;
-  const knownVerdicts = resultWithoutRun(state) && preview?.parsed?.result?.verdict;
-  return run
-    ? badges(run, now)
-    : (preview?.parsed?.properties ?? []).map((property) =>
-        createBadge(property, knownVerdicts?.[property.name] ?? 'open'),
-      );
+  if (run) return run.ui.excerptText?.(run, state) ? [] : badges(run, state.now);
+  const { properties = [], values = {}, result } = state.preview?.parsed ?? {};
+  const knownVerdicts = resultWithoutRun(state) && result?.verdict;
+  return properties.map((property) =>
+    createBadge(values, property, knownVerdicts?.[property.name] ?? 'open'),
+  );
 }
 
 /**

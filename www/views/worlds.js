@@ -14,7 +14,7 @@ import { describeNode, drawFrame, buildFrame, createLayoutCache } from './stage/
 import { buildScene } from './stage/scene.js';
 import { chooseOnStage } from './stage/pointer.js';
 import { hitTest } from './stage/targets.js';
-import { definitionText, reasonText } from './verdicts.js';
+import { definitionText, reasonText, shownVerdict } from './verdicts.js';
 
 /** @import { Size } from '../draw/pen.js' */
 /** @import { Verdict } from '../pkg/types.js' */
@@ -90,7 +90,7 @@ function lessonCaption(show, world, i) {
   const name =
     firstViolatedProperty(run, tick) ?? parts?.property(world) ?? header.properties[0]?.name;
   const property = header.properties.find((candidate) => candidate.name === name);
-  const { verdict, violation } = run.index.verdict(tick, name);
+  const { verdict, violation } = shownVerdict(run, tick, name);
   if (!property || (verdict !== 'held' && !violation)) return heading;
   const specificId = parts ? `${parts.verdictKey}.${name}` : '';
   const explanation = violation ? reasonText(header, violation) : definitionText(property);
@@ -125,7 +125,7 @@ function card(state, world, i) {
     html`<p class="world-${verdict}">${icons.verdict[verdict]}
     <span><b>${label}</b> <span class="world-long">${coloredText(text)}</span></span></p>`;
   return html`<li class="world" ?data-broken=${verdict === 'violated'}>
-    <p class="world-title"><span class="kicker">${name}</span> <b title=${title}>${title}</b></p>
+    <p class="world-title"><span class="kicker">${name}</span> <b title=${title} dir="auto">${title}</b></p>
     <div class="world-verdict">${verdictLine}</div>
     <canvas role="img" aria-label=${nodes.join('; ')} data-world=${i}></canvas>
     ${lesson && run.ui.lesson?.world?.below(world)}</li>`;

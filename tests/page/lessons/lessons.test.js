@@ -332,6 +332,7 @@ test('HTML in a lesson stays plain text', () => {
  */
 const lessonAt = (name, step) => ({
   name,
+  title: '',
   packed: '',
   problems: [],
   step,

@@ -1,5 +1,6 @@
-// The end of a vote's Story says what further rounds would bring, and which choices of the model
-// matter. The oracles of claims/ read each run, and a pattern makes sure that the Story is not silent.
+// The end of a vote's Story says which choices of the model matter, and predicts nothing that the
+// core has not found. The oracles of claims/ read each run, and a pattern makes sure that the Story
+// is not silent.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,19 +14,13 @@ const ONE_LIAR = 'n=9&t=1&strategy=stubborn&inputs=a,a,a,a,a,b,a,a,b';
 
 /** @type {Record<string, [string, RegExp]>} */
 const CASES = {
-  'the two sides of a bipartite graph swap for ever': [
+  'a sampled vote that runs out of rounds is not called stuck, as in the CLI': [
     `${SQUARE}&update=sync`,
-    /^After 4 rounds, the nodes are stuck, and will never agree\..* swap their values/,
+    /^After 4 rounds, the nodes still disagree\./,
   ],
-  'a lost vote could end the swapping': [`${SQUARE}&update=sync&loss=0.001`, /still disagree/],
-  'separate groups never agree': [`${SQUARE}&edges=0-3,1-2`, /never agree\..* No edge connects/],
-  'nodes that win every tie never change': [
-    `${SQUARE}&own_vote=on&tie=own`,
-    /never agree\..* never beats/,
-  ],
-  'a stubborn liar would undo a sampled agreement': [
+  'the observer does not check whether a sampled agreement lasts': [
     `${ONE_LIAR}&sample=1`,
-    /^The agreement would not last: .* take B from node 8\..* The observer ended/,
+    /^All honest nodes agreed .* without checking/,
   ],
   'the observer does not check whether an agreement lasts': [
     ONE_LIAR,

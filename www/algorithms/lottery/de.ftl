@@ -2,7 +2,7 @@
 
 runs-question-forks = Wie viele Blöcke verwaisen, wenn das Netz langsam ist?
 runs-question-settled = Wie viele Blöcke dauert es, bis alle eine Version einer Zahlung behalten?
-runs-question-attacker = Wann lohnt sich der Angriff? Wo die Punkte über der gestrichelten Linie liegen.
+runs-question-attacker = Bekommt der Angreifer einen größeren Anteil an den Blöcken, als er an der Leistung hat?
 runs-question-merchant = Wie oft verliert der Händler sein Geld?
 runs-confirmations =
     .safe = Gegen { $power } der Rechenleistung fällt das Risiko ab { $count ->
@@ -15,7 +15,7 @@ runs-confirmations =
     .never =
         Gegen { $power } der Rechenleistung genügt keine Zahl von Bestätigungen: Ab 50 % holt ein
         Angreifer, der weiterschürft, früher oder später auf.
-runs-honest = wenn er ehrlich wäre
+runs-power-share = sein Anteil an der Leistung
 runs-setting-power = Leistung des Angreifers
 runs-setting-block_time = Zeit für einen Block
 runs-setting-confirmations = Bestätigungen
@@ -67,11 +67,7 @@ exam-forks = Welche Blöcke sind verwaist?
         früheren Zeitpunkt wählen.
     .open = Das ist keine faire Aufgabe: Ein Fork ist noch offen, und der Baum zeigt nicht, welchem
         Zweig jeder Miner folgt. Bitte einen anderen Zeitpunkt wählen.
-lottery-check-others =
-    { $count ->
-        [0] Mit einem Angreifer versuchen
-       *[other] Andere Angreifer versuchen
-    }
+lottery-check-others = Mit deiner Wahl der Angreifer ging nichts schief, darum wählte die Suche selbst.
 blocks-hint =
     .dice = Würfel drücken: Miner gewinnt
     .win = Einen Block gewinnen lassen
@@ -139,6 +135,7 @@ hashes-about =
     sparen, lost der Lauf seine Gewinner aus, sofern sie nicht vorgegeben sind. Diese Nonces
     werden nachträglich gesucht.
     .copy = Du änderst eine Kopie, der Lauf bleibt also, wie er ist.
+hashes-editing = Du bearbeitest eine Kopie der Blöcke dieses Laufs.
 hashes-none = Bisher wurde kein Block geschürft.
 hashes-limit = Hashes werden nur bis zur Höhe { $max } berechnet.
 hashes-around = Bei Block

@@ -2,7 +2,7 @@
 
 runs-question-forks = How many blocks go stale if the network is slow?
 runs-question-settled = How many blocks does it take until all keep one version of a payment?
-runs-question-attacker = When does the attack pay? Where the points are above the dashed line.
+runs-question-attacker = Does the attacker get a larger share of the blocks than it has of the power?
 runs-question-merchant = How often does the merchant lose its money?
 runs-confirmations =
     .safe = Against { $power } of the power, the risk falls below 1 % at { $count ->
@@ -15,7 +15,7 @@ runs-confirmations =
     .never =
         Against { $power } of the power, no number of confirmations is enough: from 50 % on, an attacker
         who keeps mining catches up sooner or later.
-runs-honest = if it were honest
+runs-power-share = its share of the power
 runs-setting-power = attacker’s power
 runs-setting-block_time = time for a block
 runs-setting-confirmations = confirmations
@@ -65,11 +65,7 @@ exam-forks = Which blocks are stale?
     .long = This is no fair question: the figure has no room for all blocks. Choose an earlier moment.
     .open = This is no fair question: a fork is still open, and the tree does not show which branch
         each miner follows. Choose another moment.
-lottery-check-others =
-    { $count ->
-        [0] Try with an attacker
-       *[other] Try other attackers
-    }
+lottery-check-others = Nothing failed with your choice of attackers, so the search went on with its own.
 blocks-hint =
     .dice = press dice: the miner wins
     .win = Let it win a block
@@ -136,6 +132,7 @@ hashes-about =
     A block’s hash is the SHA-256 of its contents, and must start with 000. To save time, the run
     draws its winners at random, unless they were set by hand. These nonces are found afterwards.
     .copy = You edit a copy, so the run stays as it is.
+hashes-editing = You are editing a copy of the run’s blocks.
 hashes-none = No block has been mined so far.
 hashes-limit = Hashes are computed only up to height { $max }.
 hashes-around = Around block

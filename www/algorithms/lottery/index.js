@@ -2,12 +2,15 @@
 // blocks/ shows their hashes. Miners spread payments by gossip, so the table of payments and the
 // toolbar are reused from algorithms/gossip.
 
+import { t } from '../../i18n/index.js';
+import { withRetry } from '../../platform/loading.js';
 import { lazyView } from '../../views/index.js';
 import { gossipQueries } from '../gossip/queries.js';
 import { paymentTable } from '../gossip/table/view.js';
 import * as toolbar from '../gossip/toolbar.js';
 import { changesWithFaulty, controls } from './controls.js';
 import { blockName, details, event, merchantLabel } from './details.js';
+import { judgedFrom } from './ledger.js';
 import { manyRuns } from './many-runs.js';
 import { MINER_ACTIONS, minerMoveButtons, pauseAfter, winnerButtons } from './moves.js';
 import { describeMiner } from './stage/miners.js';
@@ -18,14 +21,11 @@ import './pen-styles.js';
 
 const table = paymentTable(true);
 
-const blocks = lazyView(async () => {
-  const [view] = await Promise.all([import('./blocks/view.js'), import('./blocks/style.css')]);
-  return view;
-});
+const blocks = lazyView(() => import('./blocks/view.js'));
 
 /** @type {import('../../views/figures.js').Figure} */
 const blocksFigure = async (scene, commands) =>
-  (await import('./blocks/figure.js')).blocksFigure(scene, commands);
+  (await withRetry(() => import('./blocks/figure.js'))).blocksFigure(scene, commands);
 
 /** @param {import('../../trace/run.js').Run} run */
 const hasPayments = (run) => gossipQueries(run).payments.list.length > 0;
@@ -54,6 +54,9 @@ export default {
   speedAt,
   status,
   propertyRelevance: (run) => ({ no_double_spend: hasPayments(run) ? 'main' : 'none' }),
+  judgedFrom,
+  excerptText: (_, { stage, playing }) =>
+    stage.isCopyEdited && !playing ? t('hashes-editing') : null,
   eventWording: event,
   details,
   diagram: (run) => (hasPayments(run) ? table : null),

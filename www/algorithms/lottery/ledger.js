@@ -3,6 +3,7 @@
 // the sales in the trace.
 
 import { group } from 'd3-array';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { VERSION } from '../gossip/payments.js';
 import { gossipQueries } from '../gossip/queries.js';
@@ -80,4 +81,25 @@ const buildLedger = memoizeWeak((trace) => {
   const entries = (/** @type {number} */ tick) =>
     payments.list.slice(0, payments.countMadeUntil(tick)).map((payment) => entry(tick, payment));
   return { merchant, requiredConfirmations, sales, entries };
+});
+
+/**
+ * Finality demands nothing until an honest miner has confirmed a block, and "no double spend"
+ * nothing until the merchant has shipped. Returns these two ticks; cached per run.
+ * @type {(run: import('../../trace/run.js').Run) => Record<string, number>}
+ */
+export const judgedFrom = memoizeWeak(({ trace, index: { faults } }) => {
+  const { header, events, sales } = trace;
+  const chain = chainOf({ trace });
+  const confirmation = eventsByKind(trace)
+    .events('head', 'reorganise')
+    .find((event) => {
+      const [tick, node] = [events.time[event], events.node[event]];
+      const height = chain.heightOf(chain.head(tick, node));
+      return height >= Number(header.settings.confirmations) && !faults.isByzantine(tick, node);
+    });
+  return {
+    finality: confirmation === undefined ? Infinity : events.time[confirmation],
+    no_double_spend: sales.tick[0] ?? Infinity,
+  };
 });

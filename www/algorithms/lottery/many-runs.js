@@ -120,7 +120,7 @@ export function manyRuns(parsed) {
     baseline:
       spendsTwice || !hasTheory
         ? undefined
-        : { label: t('runs-honest'), at: (share) => share * blocks },
+        : { label: t('runs-power-share'), at: (share) => share * blocks },
     ...commonOptions,
   };
 }

@@ -5,7 +5,7 @@ runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
     .sampled = Wie hängt die Chance, dass A gewinnt, von seinem Anteil am Anfang ab?
 runs-proportional = Chance = Anteil am Anfang, wie im Voter-Modell, wenn alle Läufe fertig werden
 runs-setting-values = Werte
-runs-setting-shares = Anteil von A am Anfang
+runs-setting-shares = Anteil von A am Anfang, zufällig verteilt
 runs-setting-liars = Lügner
 runs-setting-degree = zufällige Nachbarn
 runs-fact-winner = der häufigste Wert am Ende
@@ -217,7 +217,15 @@ story-round =
         [one] 1 Knoten wechselte
        *[other] { $changed } Knoten wechselten
     }. { $counts }.
-story-votes = In Runde { $round } halten { story-running } { $counts }{ story-votes.decided }
+story-votes = { story-votes.when } halten { story-running } { $counts }{ story-votes.decided }
+    .when =
+        { $round ->
+            [0] Am Anfang
+           *[other] { $isSync ->
+                [true] Nach Runde { $round }
+               *[false] In Runde { $round }
+            }
+        }
     .decided =
         { $decided ->
             [0] {"."}
@@ -232,15 +240,7 @@ votes-story-wrong =
             [rounds] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
            *[other] Am Ende sind sich die Knoten noch immer nicht einig.
         }
-story-deadlock = Nach { story-rounds } stecken die Knoten fest und werden sich nie einig.
-    .swaps =
-        Alle Nachbarn eines Knotens halten denselben Wert, also ist es egal, wen er zieht. Da alle
-        gleichzeitig abstimmen, tauschen Nachbarn ihre Werte für immer.
-    .apart = Keine Kante verbindet Knoten mit verschiedenen Werten, also kann sich kein Wert ändern.
-    .keeps = Die Stimme eines Nachbarn schlägt nie die eigene, also kann sich kein Wert ändern.
 story-ring = Mit zwei Nachbarn und dieser Regel für Gleichstand kopiert ein Knoten nur den ersten.
-story-relapse =
-    Die Einigkeit würde nicht halten: Irgendwann übernähme ein ehrlicher Knoten { $value } von { $node }.
 story-observer =
     Der Beobachter beendete den Lauf, ohne zu prüfen, ob fehlerhafte Knoten die Einigkeit später
     zerstören könnten.

@@ -5,7 +5,7 @@ runs-question-votes = How many rounds do the nodes need to agree?
     .sampled = How does the chance that A wins depend on its starting share?
 runs-proportional = chance = starting share, as in the voter model if all runs finish
 runs-setting-values = values
-runs-setting-shares = starting share of A
+runs-setting-shares = starting share of A, placed at random
 runs-setting-liars = liars
 runs-setting-degree = random neighbours
 runs-fact-winner = the most common value at the end
@@ -227,7 +227,15 @@ story-round =
         [one] 1 node
        *[other] { $changed } nodes
     } changed. { $counts }.
-story-votes = In round { $round }, { story-running } hold { $counts }{ story-votes.decided }
+story-votes = { story-votes.when }, { story-running } hold { $counts }{ story-votes.decided }
+    .when =
+        { $round ->
+            [0] At the start
+           *[other] { $isSync ->
+                [true] After round { $round }
+               *[false] In round { $round }
+            }
+        }
     .decided =
         { $decided ->
             [0] {"."}
@@ -242,15 +250,7 @@ votes-story-wrong =
             [rounds] After { story-rounds }, the nodes still disagree.
            *[other] In the end, the nodes still disagree.
         }
-story-deadlock = After { story-rounds }, the nodes are stuck, and will never agree.
-    .swaps =
-        All neighbours of a node hold the same value, so the draws do not matter. As all vote at the
-        same time, neighbours swap their values for ever.
-    .apart = No edge connects nodes with different values, so no value can change.
-    .keeps = One neighbour’s vote never beats a node’s own, so no value can change.
 story-ring = With two neighbours and this tie rule, a node just copies the first one.
-story-relapse =
-    The agreement would not last: sooner or later, an honest node would take { $value } from { $node }.
 story-observer =
     The observer ended the run without checking whether faulty nodes could undo the agreement later.
 ben-or-story-votes = Now { story-running } hold { $counts }{ story-votes.decided }

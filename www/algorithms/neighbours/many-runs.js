@@ -2,7 +2,7 @@
 // lasts despite liars, or, if the nodes decide by themselves, how many rounds they need. For a
 // sampled vote without liars, it shows how the chance to win depends on the starting share.
 
-import { range, sum } from 'd3-array';
+import { mean, range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { settingAxis, lossAxis } from '../../store/controls.js';
 import { parseAmount, splitList } from '../../trace/scenario.js';
@@ -50,17 +50,19 @@ export const faultyCounts = (n) =>
 
 /**
  * The sweep axis for the probability that a node starts with A. The other values share the rest
- * equally.
+ * equally. The axis has the share of A among the scenario's `inputs`, if it lists them.
  * @param {ParsedScenario['values']} values
  * @returns {Axis}
  */
-function shareAxis({ values, shares }) {
+function shareAxis({ values, shares, inputs }) {
   const others = Number(values) - 1;
   const weights = shares ? splitList(shares).map(parseAmount) : Array(others + 1).fill(1);
   const rounded = (/** @type {number} */ share) => Number(share.toFixed(4));
   return settingAxis('shares', [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9], {
     unit: 'share',
-    current: rounded(weights[0] / sum(weights)),
+    current: rounded(
+      mean(splitList(inputs), (input) => Number(input === 'a')) ?? weights[0] / sum(weights),
+    ),
     toScenarioValue: (share) =>
       `[${[share * others, ...Array(others).fill(1 - share)].map(rounded)}]`,
     requiredChanges: { inputs: null },

@@ -15,14 +15,7 @@ import {
 } from '../../views/story/decisions.js';
 import { firstEventEntries, defineStory } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
-import {
-  deadlockText,
-  lastVoteText,
-  observerText,
-  rarerWinnerText,
-  ringText,
-  undoneAgreementText,
-} from './story-ending.js';
+import { lastVoteText, observerText, rarerWinnerText, ringText } from './story-ending.js';
 import { countFinishedRounds } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -47,7 +40,6 @@ export const story = defineStory((run) => {
   const momentNames = ['first-unanimous', ...(nodesDecide ? [] : ['first-decision'])];
   const unanimous = kinds.events('unanimous');
   const agreement = agreementText(run);
-  const deadlock = deadlockText(run);
   return {
     startText: joinSentences(
       t(`story-rule.${settings.sample ? 'sampled' : algorithm}`, {
@@ -71,12 +63,10 @@ export const story = defineStory((run) => {
       ...decisionEntries(run, honestDecisions(run)),
     ],
     endText: joinSentences(
-      agreement &&
-        joinSentences(undoneAgreementText(run), rarerWinnerText(run), agreement, ringText(run)),
+      agreement && joinSentences(rarerWinnerText(run), agreement, ringText(run)),
       ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
     ),
-    failure: deadlock && t('story-deadlock', { rounds: Number(settings.rounds) }),
-    notes: joinSentences(deadlock, agreement && observerText(run), lastVoteText(run)),
+    notes: joinSentences(agreement && observerText(run), lastVoteText(run)),
   };
 });
 
@@ -104,8 +94,11 @@ export function status(run, tick) {
   const decided = nodes.filter((node) => run.index.decision(tick, node) !== null).length;
   const args = { ...valueCountArguments(run, tick, nodes), decided };
   if (nodes.length === 0) return '';
+  // If all vote at once, they keep the values of the previous round until the current one ends.
+  const isSync = run.trace.header.turn_ticks === undefined;
+  if (isSync) args.round = countFinishedRounds(run, tick);
   if (args.size > HEADLINE_VALUES_MAX) args.counts = t('story-values', args);
-  return tFor(run.trace.header, 'story-votes', args);
+  return tFor(run.trace.header, 'story-votes', { ...args, isSync });
 }
 
 /**

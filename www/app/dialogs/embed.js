@@ -88,7 +88,8 @@ export function createEmbedSection(store, redraw, copyField) {
       kind === 'strict' || isSingleFileBuild()
         ? SANDBOX_FLAGS
         : `${SANDBOX_FLAGS} allow-same-origin`;
-    const code = embedHtml({ address, sandbox, link: `${page}#${text}`, title: runTitle(state) });
+    const title = state.lesson?.title || runTitle(state);
+    const code = embedHtml({ address, sandbox, link: `${page}#${text}`, title });
     return html`<div class="control-row">${optionDropDown('controls')}
         ${optionDropDown('view', (name) => viewTitle(state, name))}${optionDropDown('autoplay')}
         ${isSingleFileBuild() ? nothing : optionDropDown('kind')}</div>

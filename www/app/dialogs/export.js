@@ -128,11 +128,15 @@ export function createExportSection(store, commands, redraw) {
   }
 
   /** @param {ExportableFile} exportable */
-  async function save({ extension, view = 'stage', createBlob }) {
+  async function save({ extension, view, createBlob }) {
     if (status === t('export-writing')) return;
     showStatus(t('export-writing'));
-    const suffix = view === 'stage' ? '' : `-${view}`;
-    const file = `${toFileName(runTitle(store.state()))}${suffix}.${extension}`;
+    const parts = [
+      toFileName(runTitle(store.state())),
+      view !== 'stage' && view,
+      view && !includesAnswers && t('export-question'),
+    ];
+    const file = `${parts.filter(Boolean).join('-')}.${extension}`;
     try {
       const blob = await createBlob();
       if (blob) download(file, blob);

@@ -30,6 +30,7 @@ export-file =
 export-figure = Abbildung
     .stage = Bild dieses Zeitpunkts
 export-without-answers = Ohne Lösungen, für eine Klausur
+export-question = aufgabe
 exam-obstacle = Diese Abbildung ergibt keine faire Aufgabe. Geeignet sind: Ausführungsgraph und Baum
     der Berichte von OM(m), der Ausführungsgraph von SM(m), „Stimmen“ einer Mehrheitsabstimmung
     und der Blockbaum.

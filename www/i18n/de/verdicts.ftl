@@ -4,6 +4,11 @@ verdict-label =
         [vacuous] { CAPITALIZE($property) } entfällt
        *[other] { CAPITALIZE($property) }
     }
+verdict-title =
+    .finality = Endgültigkeit nach { $depth } { $depth ->
+            [one] Block
+           *[other] Blöcken
+        }
 verdict-violated = { CAPITALIZE($property) } ist verletzt
     .python = „{ CAPITALIZE($property) }“ gilt nicht
     .linearizability = Nicht linearisierbar

@@ -30,6 +30,8 @@ export-file =
 export-figure = Figure
     .stage = Picture of this moment
 export-without-answers = Without answers, for an exam
+# The end of the name of such a file.
+export-question = question
 exam-obstacle = This figure cannot be a fair question. These can: the execution graph and the tree
     of reports of OM(m), the execution graph of SM(m), “Votes” of a majority vote, and the
     block tree.

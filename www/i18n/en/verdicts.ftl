@@ -6,6 +6,12 @@ verdict-label =
         [vacuous] { CAPITALIZE($property) } does not apply
        *[other] { CAPITALIZE($property) }
     }
+# Titles that name a setting on which the verdict depends.
+verdict-title =
+    .finality = finality after { $depth } { $depth ->
+            [one] block
+           *[other] blocks
+        }
 verdict-violated = { CAPITALIZE($property) } is violated
     .python = “{ CAPITALIZE($property) }” does not hold
     .linearizability = Not linearizable

@@ -301,8 +301,7 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
  */
 export function card(state, store, commands, algorithmView, sectionChoice) {
   const run = store.run();
-  if (state.phase !== 'ready' || !run)
-    return html`<p class="quiet note">${t('panel-no-run')}</p>${algorithmView}`;
+  if (state.phase !== 'ready' || !run) return html`${noRunNote(state)}${algorithmView}`;
   const context = { state, store, run, commands };
   const { selection } = state;
   const content =

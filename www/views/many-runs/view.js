@@ -202,11 +202,11 @@ export const mount = defineView(({ update, persistentState }, { commands, task }
   }
 
   return {
-    reads: ['scenario', 'preview', usableSettings, 'ui'],
+    reads: ['scenario', 'preview', usableSettings, 'ui', 'phase'],
     render(state) {
       const parsed = usableSettings(state);
       const offer = parsed && state.ui?.manyRuns(parsed);
-      if (!parsed || !offer) return state.preview ? noRunNote() : nothing;
+      if (!parsed || !offer) return noRunNote(state);
       if (tabState.algorithm !== parsed.algorithm)
         Object.assign(tabState, { algorithm: parsed.algorithm, choice: null });
       const requestedChoice = task

@@ -58,8 +58,6 @@ const REPORTED_FAULTS_MAX = 6;
  * @property {Entry[]} entries in any order; entries with the same tick keep their order
  * @property {string} endText the text of the last entry. `defineStory` adds the violations, and any
  *   limit that cut the run off
- * @property {string} [failure] a more precise headline for the violation at the end, if there is
- *   one
  * @property {boolean} [isEndTextMain] true if the last headline does not repeat an earlier violation
  * @property {string} [notes] explanations that follow all other text of the last entry
  */
@@ -168,7 +166,7 @@ export function violationTexts({ trace: { header } }, violation) {
  * @param {Entry[]} violations
  * @returns {Entry}
  */
-function lastEntry(run, { endText, failure, notes, isEndTextMain }, violations) {
+function lastEntry(run, { endText, notes, isEndTextMain }, violations) {
   const { report } = run;
   const { header } = run.trace;
   const tick = header.ticks;
@@ -197,7 +195,7 @@ function lastEntry(run, { endText, failure, notes, isEndTextMain }, violations) 
   return {
     tick,
     text: joinSentences(text || t('story-over'), notes),
-    failure: finalViolation && (failure || finalViolation.failure),
+    failure: finalViolation?.failure,
     earlierFailure,
   };
 }

@@ -80,9 +80,9 @@ export const mount = defineView(({ el, store }, { commands }) => {
   const shownStory = () => displayedStory(store.state(), store.run());
   return {
     responsive: true,
-    reads: ['stage', shownStory, (state) => currentEntryIndex(state, shownStory())],
+    reads: ['stage', 'phase', shownStory, (state) => currentEntryIndex(state, shownStory())],
     render(state, run) {
-      if (!run) return noRunNote();
+      if (!run) return noRunNote(state);
       const story = shownStory();
       const count = currentEntryIndex(state, story) + 1;
       if (story !== seenEntries.story || count > seenEntries.count) seenEntries = { story, count };

@@ -193,8 +193,24 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
   const announce = () => copyChangeEvents.dispatchEvent(new Event('change'));
   const copyOf = memoize(() => new BlockCopy(commands, announce), editableCopies);
   copyChangeEvents.addEventListener('change', update, { signal });
+  /** @param {boolean} isCopyEdited */
+  function reportEdits(isCopyEdited) {
+    const { stage } = store.state();
+    if (isCopyEdited !== Boolean(stage.isCopyEdited))
+      store.dispatch({ type: 'stage', options: { ...stage, isCopyEdited } });
+  }
   return {
-    reads: ['stage', 'isOpening', store.run, ({ now }) => countChangesUntil(store.run(), now)],
-    render: (_, run) => (run ? blocksView(store, run, copyOf(run.report.digest)) : noRunNote()),
+    reads: [
+      'stage',
+      'phase',
+      'isOpening',
+      store.run,
+      ({ now }) => countChangesUntil(store.run(), now),
+    ],
+    render: (state, run) =>
+      run ? blocksView(store, run, copyOf(run.report.digest)) : noRunNote(state),
+    updated: () =>
+      reportEdits(Boolean(editableCopies.get(store.run()?.report.digest ?? '')?.edits.size)),
+    dispose: () => reportEdits(false),
   };
 });

@@ -2,6 +2,7 @@
 // name, its share of the mining power, or its branch. The dice are only an illustration: their faces
 // are derived from the tick, whereas the wins come from the trace.
 
+import { range } from 'd3-array';
 import { drawMask, drawCenteredText } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
@@ -22,6 +23,8 @@ import { chainOf } from '../chain.js';
 
 /** The approximate total number of dice, shared among the miners by mining power. */
 const DICE_COUNT = 10;
+/** Dice are in the exact ratio of the powers if there are enough in all, and few in each panel. */
+const EXACT_DICE = { totalMin: 7, panelMax: 6 };
 /** How long a throw of the dice lasts, in real milliseconds at speed 1x. */
 const THROW_MS = 300;
 /** A panel that is this wide, in px, calls a miner without a name "Miner". */
@@ -94,6 +97,19 @@ export function panelBox({ nodes, r, panel: { width, line } }, node) {
 }
 
 /**
+ * How many dice stand for all the power. Powers of 4 : 3 : 2 : 1 : 4 get 14.
+ * @param {number[]} shares of each miner, from 0 to 1
+ */
+function totalDice(shares) {
+  const isWhole = (/** @type {number} */ count) => Math.abs(count - Math.round(count)) < 0.001;
+  const isExact = (/** @type {number} */ total) => shares.every((share) => isWhole(share * total));
+  const totals = range(1, EXACT_DICE.panelMax + 1).map((most) => most / Math.max(...shares));
+  return (
+    totals.find((total) => Math.round(total) >= EXACT_DICE.totalMin && isExact(total)) ?? DICE_COUNT
+  );
+}
+
+/**
  * The number of a miner's dice, the distance between them, and the box of their outline.
  * @param {LotteryFrame} frame
  * @param {number} node
@@ -101,7 +117,8 @@ export function panelBox({ nodes, r, panel: { width, line } }, node) {
 export function layOutDice({ run, now, layout, gestures }, node) {
   const { width, line } = layout.panel;
   const padding = gestures.includes('winners') ? 4 : 0;
-  const count = Math.max(1, Math.round(DICE_COUNT * minersOf(run).share(now, node)));
+  const shares = minersOf(run).ids.map((id) => minersOf(run).share(now, id));
+  const count = Math.max(1, Math.round(totalDice(shares) * shares[node]));
   const pitch = Math.min(line - padding, (width - 2 * padding) / count);
   const center = { x: layout.nodes[node].x, y: panelBox(layout, node).y + line / 2 };
   return { count, pitch, box: boxAround(center, (count * pitch) / 2 + padding, line / 2) };

@@ -1,6 +1,7 @@
 // The badges of a lottery: the definitions of its properties, and the reasons of their violations.
 
 import { fact } from '../oracle.js';
+import { verdictAt } from '../shared/verdicts.js';
 import { claim, isIn, isValid, lotteryOf, placeOf } from './lottery.js';
 
 /** @import { RunRecord } from '../../record.js' */
@@ -72,6 +73,24 @@ export const oracles = [
     'After an honest merchant has shipped, its chain never gets the other version of the payment.',
     ({ run, lottery, tick, verdict }) =>
       verdict !== 'held' || !(faultless(run).includes(lottery.merchant) && isSpentTwice(run, tick)),
+  ),
+  fact(
+    'a badge gets its tick when there is something to judge',
+    ({ tick, passages }, run, expect) => {
+      const { block, needed } = lotteryOf(run);
+      const hasConfirmed = run
+        .upTo(tick, 'head', 'reorganise')
+        .some((one) => block(one.subject).height >= needed && !run.isByzantine(one.tick, one.node));
+      const hollow = tick < run.end || run.report.limit ? 'open' : 'vacuous';
+      for (const [property, label, applies] of /** @type {const} */ ([
+        ['finality', 'Finality', hasConfirmed],
+        ['no_double_spend', 'No double spend', run.upTo(tick, 'ship').length > 0],
+      ])) {
+        const badge = passages.find(({ view, text }) => view === 'badge' && text.startsWith(label));
+        if (badge && verdictAt(run, tick, property) === 'held')
+          expect(badge.verdict, applies ? 'held' : hollow, label);
+      }
+    },
   ),
   fact('no chain has both versions of a payment', ({ tick }, run, expect) => {
     expect(chainsOf(run, tick, run.nodes).every(isValid), true);

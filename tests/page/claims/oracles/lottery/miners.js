@@ -1,5 +1,6 @@
 // The miners on the stage, the messages between them, and the legend.
 
+import { range } from 'd3-array';
 import { colourOf, fact, labels, take } from '../oracle.js';
 import { claim, hasBranches, isShare, lotteryOf } from './lottery.js';
 import { drawnBlocks, kindOf, kindsOf } from './tree.js';
@@ -49,6 +50,12 @@ const miners = [
     const { tick } = moment;
     const honest = run.nodes.filter((node) => !run.followsStrategy(tick, node));
     const areEqual = new Set(honest.map((node) => share(tick, node).toFixed(6))).size === 1;
+    // Ten dice in all, unless seven or more are in the exact ratio, with at most six in a panel.
+    const isExact = (/** @type {number} */ count) =>
+      run.nodes
+        .map((node) => count * share(tick, node))
+        .every((dice) => dice < 6.5 && Math.abs(dice - Math.round(dice)) < 0.001);
+    const total = range(7, 6 * PANELS_MAX + 1).find(isExact) ?? 10;
     for (const node of run.nodes) {
       const { panel } = marksOf(moment, node);
       const said = panel
@@ -61,7 +68,7 @@ const miners = [
       expect(isRight, true, said);
       expect(!said, areEqual && honest.includes(node), `no share at ${node}`);
       const dice = panel.filter(({ style }) => style === 'scroll' || style === 'die-won').length;
-      const wanted = mining(tick).includes(node) ? Math.max(1, 10 * share(tick, node)) : 0;
+      const wanted = mining(tick).includes(node) ? Math.max(1, total * share(tick, node)) : 0;
       expect(Math.abs(dice - wanted) < 0.501, true, `${dice} dice of ${node}`);
     }
   }),

@@ -10,6 +10,7 @@ import {
   ENOUGH,
   honestAt,
   isFinished,
+  isSync,
   leadersOf,
   roundAt,
   ruleIn,
@@ -120,12 +121,12 @@ const rounds = [
     },
   ),
   sentence(
-    `In round {number}, the ${GROUP} hold {counts}[.|,]`,
-    (context, round, group, counts) => {
+    `{At the start|After round \\d+|In round \\d+}, the ${GROUP} hold {counts}[.|,]`,
+    (context, when, group, counts) => {
       const { run, tick } = context;
       context.group = groupAt(run, tick, group);
       const values = valuesAt(run, tick, context.group);
-      return round === roundAt(run, tick) && values.length > 0 && areCounts(counts, values);
+      return when === valuesDate(run, tick) && values.length > 0 && areCounts(counts, values);
     },
   ),
   fact('the Story of a vote names its rounds only in its sentences', ({ story }, _, expect) => {
@@ -137,7 +138,7 @@ const rounds = [
       const nodes = runningAt(run, tick);
       const decided = nodes.filter((node) => decisionAt(run, tick, node)).length;
       const values = valuesAt(run, tick, nodes).sort().join('');
-      return values && { round: roundAt(run, tick), values, decided };
+      return values && { when: valuesDate(run, tick), values, decided };
     };
     const headline = moment.passages.find(({ view }) => view === 'headline');
     const now = stateAt(moment.tick);
@@ -277,5 +278,17 @@ const definitions = [
   ),
   ...labels('No two honest nodes decide differently, even if one of them crashes later.'),
 ];
+
+/**
+ * Since when the values at a tick are held, as the table of the rounds has it. If all vote at once,
+ * they are those of the last round that has ended.
+ * @type {(run: RunRecord, tick: number) => string}
+ */
+function valuesDate(run, tick) {
+  const current = roundAt(run, tick);
+  const hasEnded = current === 0 || (tick >= endOf(run, current) && isFinished(run, current));
+  const round = isSync(run) && !hasEnded ? current - 1 : current;
+  return round === 0 ? 'At the start' : `${isSync(run) ? 'After' : 'In'} round ${round}`;
+}
 
 export const oracles = [...ofAllVotes, ...start, ...rounds, ...events, ...ending, ...definitions];

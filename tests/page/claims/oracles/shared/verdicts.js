@@ -59,7 +59,7 @@ export const verdictAt = (run, tick, property) =>
 export const propertiesIn = ({ passages }) =>
   passages
     .filter(({ view }) => view === 'badge')
-    .map(({ text }) => text.split(/:| does not apply/)[0])
+    .map(({ text }) => text.split(/:| does not apply| after /)[0])
     .map((label) => propertyOf(label, 0) ?? propertyOf(label, 1));
 
 /**
@@ -85,14 +85,22 @@ export function fitsVerdict({ run, tick, verdict }, { holds, applies }) {
 }
 
 export const oracles = [
-  sentence(`${choiceOf(0)}{ does not apply|}:`, (context, label, isVacuous) => {
-    const { run, tick, verdict } = context;
-    context.property = propertyOf(label, 0);
-    return (
-      verdict === verdictAt(run, tick, context.property) &&
-      (isVacuous ? ['vacuous'] : ['held', 'open']).includes(String(verdict))
-    );
-  }),
+  sentence(
+    `${choiceOf(0)}{ after \\d+ blocks?|}{ does not apply|}:`,
+    (context, label, after, isVacuous) => {
+      const { run, tick, verdict } = context;
+      context.property = propertyOf(label, 0);
+      const recorded = verdictAt(run, tick, context.property);
+      // The oracles of the lottery check when these two get their tick.
+      const mayWait = recorded === 'held' && /finality|double/.test(String(context.property));
+      const depth = context.property === 'finality' ? run.settings.confirmations : undefined;
+      return (
+        (verdict === recorded || mayWait) &&
+        after?.match(/\d+/)?.[0] === depth &&
+        (isVacuous ? ['vacuous'] : ['held', 'open']).includes(String(verdict))
+      );
+    },
+  ),
   sentence(`${choiceOf(1)}[.|:]`, (context, label) => {
     const { run, tick, view, verdict = 'violated' } = context;
     context.property = propertyOf(label, 1);
