@@ -155,6 +155,9 @@ impl EdgeList {
             refusals::check_shape(&[layout.header.as_slice(), &rows].concat())?;
             refusals::check_columns(&layout, &rows)?;
         }
+        if layout.header.is_none() {
+            refusals::check_lengths(&rows)?;
+        }
 
         let mut list = Self::from_rows(&rows, &layout)?;
         let [source, target] = layout.labels(rows[0])?.map(|it| quote(&unescape(it)));

@@ -89,8 +89,8 @@ core-edge-list =
     .missing_value = Zeile { $line } lautet „{ $got }“, und ein Knoten scheint zu fehlen. Lösche die
         Zeile, oder setze ihre Bezeichnungen in doppelte Anführungszeichen, wenn beide Knoten sind.
     .uneven = Zeile { $line } lautet „{ $got }“. Ihre Spalten passen nicht zu denen der anderen
-        Zeilen. Eine Kopfzeile muss jede Spalte benennen, und eine Bezeichnung, die das Trennzeichen
-        enthält, braucht doppelte Anführungszeichen.
+        Zeilen. Erlaubt: eine Kante je Zeile, etwa a,b, oder eine Kopfzeile, die jede Spalte benennt.
+        Eine Bezeichnung, die das Trennzeichen enthält, braucht doppelte Anführungszeichen.
     .open_quote = Zeile { $line } lautet „{ $got }“. Ein Feld, das mit einem Anführungszeichen
         beginnt, muss auch mit einem enden.
     .unclear_header = Zeile { $line } lautet „{ $got }“ und kann eine Kopfzeile oder eine Kante sein.

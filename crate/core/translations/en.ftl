@@ -82,8 +82,9 @@ core-edge-list =
         with the same separator: spaces, a tab, a comma, a semicolon or |.
     .missing_value = Line { $line } is “{ $got }”, which seems to lack a node. Delete the line, or put
         its labels in double quotes if both are nodes.
-    .uneven = Line { $line } is “{ $got }”. Its columns do not match those of the other lines. A
-        header must name every column, and a label that contains the separator needs double quotes.
+    .uneven = Line { $line } is “{ $got }”. Its columns do not match those of the other lines.
+        Allowed: one edge in each line, such as a,b, or a header that names every column. A label that
+        contains the separator needs double quotes.
     .open_quote = Line { $line } is “{ $got }”. A field that begins with a double quote must end with
         one.
     .unclear_header = Line { $line } is “{ $got }”, which could be a header or an edge. If it is a

@@ -142,6 +142,57 @@ fn other_formats_are_refused() {
     }
 }
 
+/// Each table has three people and three columns of bits, in one of the ways to write it.
+#[test]
+fn a_table_of_bits_is_not_read_as_the_nodes_0_and_1() {
+    for table in [
+        ",c1,c2,c3\nAda,0,1,1\nBob,1,0,0\nCy,0,0,1",
+        "Unnamed: 0,c1,c2,c3\nAda,0,1,1\nBob,1,0,0\nCy,0,0,1",
+        ",c1,c2,c3\nAda,0.0,1.0,1.0\nBob,1.0,0.0,0.0\nCy,0.0,0.0,1.0",
+        ",c1,c2,age\nAda,0,1,36\nBob,1,0,41\nCy,0,0,29",
+        "c1,c2\n0,1\n1,0\n0,0",
+        "0,1\n1,0\n0,0",
+    ] {
+        for text in [",", ";", "\t"].map(|separator| table.replace(',', separator)) {
+            assert!(matches!(parse(&text), Err(EdgeListError::Matrix(_))), "{text}");
+        }
+    }
+    for text in ["0,1\n1,0", "source,target\n0,1\n1,0\n0,0", "1,2\n2,1\n1,1"] {
+        assert_eq!(parse(text).expect(text).counts.edges, 1, "{text}");
+    }
+}
+
+/// Tries all pairs of lengths. An edge has up to three fields, so a longer row among shorter ones
+/// is a group of nodes.
+#[test]
+fn groups_of_different_sizes_are_not_read_as_edges() {
+    for (one, other) in (2..=6).flat_map(|one| (2..=6).map(move |other| (one, other))) {
+        let rows =
+            [&["1", "2", "3", "4", "5", "6"][..one], &["1", "7", "8", "9", "5", "6"][..other]];
+        let are_groups = one != other && one.max(other) > 3;
+        for separator in [",", ";", "\t", " "] {
+            let [first, second] = rows.map(|row| row.join(separator));
+            let text = format!("{first}\n{second}\n{first}");
+            assert_eq!(parse(&text).is_err(), are_groups, "{text}");
+            let named = ["source", "target", "a", "b", "c", "d"].join(separator);
+            assert!(parse(&format!("{named}\n{text}")).is_ok(), "{text}");
+        }
+    }
+    let second_line = |got: &str| Err(EdgeListError::Uneven(Line { line: 2, got: got.into() }));
+    assert_eq!(parse("1,2,3,4\n1,5,6"), second_line("1,5,6"));
+    assert_eq!(parse("1,2,3,4\n1,5,6,"), second_line("1,5,6,"));
+    for text in [
+        "Ada,Bob,2\nBob,Cy",
+        "Ada,Bob,2,\nBob,Cy,,\nBob,Ada,2,",
+        "Ada,Bob,2,# old friends\nBob,Cy,3,\nBob,Ada,2,",
+        "Ada Bob 2 # old friends\nBob Cy",
+        "Ada Bob {'weight': 2, 'since': 1990}\nBob Cy {}",
+        "Ada Bob {'weight': 2} 1990\nBob Cy {}",
+    ] {
+        assert_eq!(parse(text).expect(text).settings, "n=3&edges=0-1,1-2&names=Ada,Bob,Cy");
+    }
+}
+
 #[test]
 fn an_isolated_first_edge_and_a_weighted_star_are_edges() {
     for (text, settings) in [

@@ -2,7 +2,10 @@
 //! changes how a file is read.
 
 use super::layout::{Layout, first_two};
-use super::table::{Row, distinct_fields, is_edge_data, is_id, is_number, is_unique, parse_number};
+use super::table::{
+    Row, distinct_fields, has_comment_marker, is_dictionary, is_edge_data, is_id, is_number,
+    is_unique, parse_number,
+};
 use super::{EdgeListError, Line};
 use std::collections::BTreeMap;
 
@@ -76,10 +79,7 @@ fn is_matrix(rows: &[Row], start: usize) -> bool {
         "" => Some(0.0),
         field => parse_number(field),
     };
-    let is_bits = |row: &Row| {
-        row.fields.len() > 2
-            && row.fields.iter().all(|it| matches!(parse_number(it), Some(0.0 | 1.0)))
-    };
+    let is_bits = |row: &Row| row.fields.len() > 2 && row.fields.iter().all(|it| is_bit(it));
     let mut positions = (0..size).flat_map(|i| (0..size).map(move |j| (i, j)));
     let is_square = rows.iter().all(|row| row.fields.len() == start + size)
         && positions.clone().all(|(i, j)| cell(i, j).is_some());
@@ -88,6 +88,10 @@ fn is_matrix(rows: &[Row], start: usize) -> bool {
             && (size > USUAL_WIDTH_MAX
                 || (0..size).all(|i| cell(i, i) == Some(0.0))
                 || (size > PATTERN_ROWS_MIN && positions.all(|(i, j)| cell(i, j) == cell(j, i)))))
+}
+
+fn is_bit(field: &str) -> bool {
+    matches!(parse_number(field), Some(0.0 | 1.0))
 }
 
 /// Whether `first` has the numbers of nodes and edges of `body`, as in many exercises.
@@ -106,6 +110,11 @@ fn states_size(first: Row, body: &[Row]) -> bool {
 /// not empty.
 pub(super) fn check_columns(layout: &Layout, body: &[Row]) -> Result<(), EdgeListError> {
     let [source, target] = layout.columns;
+    let first = layout.header.unwrap_or(body[0]).line();
+    let joins_bits = |row: &Row| is_bit(row.field(source)) && is_bit(row.field(target));
+    if body.len() >= PATTERN_ROWS_MIN && body.iter().all(joins_bits) {
+        return Err(EdgeListError::Matrix(first));
+    }
     let are_apart =
         || distinct_fields(body, &[source]).is_disjoint(&distinct_fields(body, &[target]));
     let is_unclear = if layout.header.is_none() {
@@ -129,9 +138,25 @@ pub(super) fn check_columns(layout: &Layout, body: &[Row]) -> Result<(), EdgeLis
         || body.iter().all(has_punctuation)
         || (body[0].fields.len() > 2 && has_label_in_two_columns(layout, body) && are_apart())
     {
-        return Err(EdgeListError::UnclearColumns(layout.header.unwrap_or(body[0]).line()));
+        return Err(EdgeListError::UnclearColumns(first));
     }
     Ok(())
+}
+
+/// Refuses rows without a header that differ in length, if one is longer than an edge with a weight.
+/// Such rows are probably groups of nodes, as in `1,2,3,4` and `1,5,6`. `rows` is not empty.
+pub(super) fn check_lengths(rows: &[Row]) -> Result<(), EdgeListError> {
+    let further_fields = |row: &Row| {
+        let fields = row.fields.iter().skip(2).take_while(|it| !has_comment_marker(it));
+        fields.filter(|it| !it.is_empty() && !is_dictionary(it)).count()
+    };
+    let first = further_fields(&rows[0]);
+    match rows.iter().find(|row| further_fields(row) != first) {
+        Some(other) if rows.iter().any(|row| further_fields(row) > 1) => {
+            Err(EdgeListError::Uneven(other.line()))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Refuses a file in which `#` begins a section. In TGF, `#` alone follows a list of all nodes, and
