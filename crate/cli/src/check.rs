@@ -129,10 +129,14 @@ fn check_one(
     let lost_notices: Vec<_> =
         input::notices_lost_by_rewriting(&text).filter(|it| !notices.contains(it)).collect();
     notices.extend(lost_notices);
-    // Print only two kinds of warning: a disconnected network graph, which can explain a violation
-    // without any fault, and a conversion from version 1.
-    let is_relevant =
-        |notice: &&Notice| matches!(notice, Notice::Groups { .. } | Notice::Converted { .. });
+    // Print only a warning about a disconnected network graph, which can explain a violation without
+    // any fault, or about a text that may mean something other than its author intended.
+    let is_relevant = |notice: &&Notice| {
+        matches!(
+            notice,
+            Notice::Groups { .. } | Notice::Converted { .. } | Notice::DecimalComma { .. }
+        )
+    };
     for notice in notices.iter().filter(is_relevant) {
         eprintln!("bivouac: {}", texts::notice_message(notice));
     }

@@ -24,6 +24,11 @@ core-errors =
 core-notices =
     .UNKNOWN = { $key }: Dieser Schlüssel ist unbekannt.
     .MISSPELT = { $key }: Dieser Schlüssel ist unbekannt. Am ähnlichsten ist { $nearest }.
+    .DECIMAL_COMMA = { $key }: „{ $got }“ wird als Liste von zwei Zahlen gelesen. Wenn du eine
+        Dezimalzahl meinst, schreibe { $meant }.{ $key ->
+            [shares] {" "}Jeder Wert braucht eine eigene Zahl, etwa 0.7,0.3.
+           *[power] {""}
+        }
     .E_CUT = Dieser Link wurde abgeschnitten oder geändert: Seine Prüfsumme ist falsch.
     .REPAIRED = Dieser Link wurde repariert: Ein anderes Programm hatte Zeichen eingefügt oder
         geändert.

@@ -23,6 +23,11 @@ core-errors =
 core-notices =
     .UNKNOWN = { $key }: this key is unknown.
     .MISSPELT = { $key }: this key is unknown. The most similar key is { $nearest }.
+    .DECIMAL_COMMA = { $key }: “{ $got }” is read as a list of two numbers. If you meant a decimal
+        number, write { $meant }.{ $key ->
+            [shares] {" "}Each value needs a number of its own, as in 0.7,0.3.
+           *[power] {""}
+        }
     .E_CUT = This link was cut off or changed: its checksum is wrong.
     .REPAIRED = This link was repaired: another program had added or changed characters in it.
     .CONVERTED = This scenario is from version 1, and its run may differ now. What has

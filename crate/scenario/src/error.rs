@@ -125,6 +125,15 @@ pub enum Notice {
         /// The known key that was probably meant.
         nearest: &'static str,
     },
+    /// A list of two weights looks like one share with a decimal comma. It is still read as a list.
+    DecimalComma {
+        /// The key of the list.
+        key: &'static str,
+        /// The list as the user wrote it, such as `0,4`.
+        got: String,
+        /// The share that was probably meant, such as `0.4`.
+        meant: String,
+    },
     /// The link's checksum does not match its content, so the link was truncated or edited.
     #[serde(rename = "E_CUT")]
     Cut,

@@ -6,8 +6,9 @@ use crate::error::{InputError, Notice, Reason};
 use crate::param_types::{ParamType, ParamValue};
 use crate::params::{Param, ParamTable, Role};
 use crate::text::{self, Pair, Source, checksum, normalize_escapes};
+use crate::units::parse_millionths;
 use crate::{packed, version_1};
-use bivouac_sim::{NodeId, Tick};
+use bivouac_sim::{MILLION, NodeId, Tick};
 use std::collections::BTreeMap;
 
 /// The parsed `key=value` pairs of a scenario. Getters fall back to the defaults of the parameter
@@ -142,7 +143,7 @@ impl Settings {
         if !value.is_empty() {
             self.explicit.insert(param.key, value);
         }
-        Ok(None)
+        Ok(decimal_comma_notice(param, raw))
     }
 
     /// Handles a key that the scenario's algorithm does not have. It is an error if the key belongs
@@ -333,6 +334,20 @@ impl Settings {
         let algorithm = self.algorithm;
         self.table.all().iter().filter(move |param| param.belongs_to(algorithm))
     }
+}
+
+/// The notice for a valid list of weights that is a share between 0 and 1 if its comma is a decimal
+/// comma, such as `0,4` or `37,5%`. All other types reject a decimal comma or have no decimals. This
+/// needs the `raw` text, because the parsed lists `0,05` and `0,5` are equal.
+fn decimal_comma_notice(param: &Param, raw: &str) -> Option<Notice> {
+    // `0,100` and `0,1000` are lists in per cent and per mille.
+    if param.kind != ParamType::Weights || raw.ends_with("00") {
+        return None;
+    }
+    let got = text::unescape(raw).unwrap_or_else(|| raw.into());
+    let meant = got.replace(',', ".");
+    let is_share = meant != got && (1..MILLION).contains(&parse_millionths(&meant)?);
+    is_share.then_some(Notice::DecimalComma { key: param.key, got, meant })
 }
 
 /// Whether the checksum in the key `c` matches the other pairs. A text without a checksum passes.

@@ -1,5 +1,6 @@
 //! The tests of the text of a scenario, and of links.
 
+mod decimal_commas;
 mod edge_lists;
 mod hostile_links;
 mod round_trips;

@@ -28,10 +28,12 @@ fn survives_writing(text: &str) -> bool {
     for written in [&canonical, &signed] {
         let again = Scenario::read(&REGISTRY, written, Source::File);
         assert!(again.errors.is_empty(), "{text}\n{written}\n{:?}", again.errors);
-        let cut = again
-            .notices
-            .iter()
-            .any(|notice| !matches!(notice, Notice::Unknown { .. } | Notice::Misspelt { .. }));
+        let cut = again.notices.iter().any(|notice| {
+            !matches!(
+                notice,
+                Notice::Unknown { .. } | Notice::Misspelt { .. } | Notice::DecimalComma { .. }
+            )
+        });
         assert!(!cut, "{text}\n{written}\n{:?}", again.notices);
         let same = again.scenario.expect("a scenario");
         assert_eq!(same.canonical_text(), canonical, "{text}");

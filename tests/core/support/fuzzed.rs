@@ -43,10 +43,10 @@ fn read(bytes: &[u8], source: Source) {
         let again = Scenario::read(&REGISTRY, written, Source::File);
         assert!(again.errors.is_empty(), "{text:?} {:?}", again.errors);
         assert!(
-            again
-                .notices
-                .iter()
-                .all(|notice| matches!(notice, Notice::Unknown { .. } | Notice::Misspelt { .. })),
+            again.notices.iter().all(|notice| matches!(
+                notice,
+                Notice::Unknown { .. } | Notice::Misspelt { .. } | Notice::DecimalComma { .. }
+            )),
             "{text:?}"
         );
         assert_eq!(
