@@ -22,7 +22,7 @@ test('generals that succeed beyond the bound end with a headline that says so', 
   ]) {
     const run = load(`v=2&alg=${keys}`);
     const headline = sentenceAt(run, run.trace.header.ticks);
-    assert.equal(headline.match(/guarantee needs more (\w+)/)?.[1], lack, keys);
+    assert.equal(headline.match(/it needs more (\w+)/)?.[1], lack, keys);
     assert.equal(endingOf(run).includes('Unmet assumption'), Boolean(lack), keys);
   }
 });

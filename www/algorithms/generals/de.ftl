@@ -361,7 +361,7 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
         } sich entschieden.
     .quiet = Diese Runde hat keine Nachrichten.
     .bound =
-        Hier ging nichts schief, aber die Garantie des Theorems verlangt mehr { $name ->
+        Hier ging nichts schief, aber zum Schutz vor allen Lügen braucht es mehr { $name ->
             [few_traitors] Runden
            *[other] Generäle
         }.

@@ -369,7 +369,7 @@ story-generals = Watch whether the loyal generals decide the same.
         } decided.
     .quiet = This round has no messages.
     .bound =
-        Nothing failed in this run, but the theorem’s guarantee needs more { $name ->
+        Nothing failed in this run, but to be safe against all lies, it needs more { $name ->
             [few_traitors] rounds
            *[other] generals
         }.

@@ -57,6 +57,7 @@ blocks-genesis = Genesis
 blocks-by = von { $name }
 blocks-more = +{ $count }
 blocks-version = Version { $letter }
+    .only = Zahlung
 blocks-pool = Pool
 blocks-builds = baut auf
     .share = { $percent } bauen darauf

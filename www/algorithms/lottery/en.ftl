@@ -56,6 +56,7 @@ blocks-genesis = genesis
 blocks-by = by { $name }
 blocks-more = +{ $count }
 blocks-version = version { $letter }
+    .only = payment
 blocks-pool = pool
 blocks-builds = builds on
     .share = { $percent } build on it

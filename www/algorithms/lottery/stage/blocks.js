@@ -232,7 +232,9 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
   if (payments.length === 1) {
     const value = versionLetter(payments[0].value) ?? 'u';
     const { letter } = valueStyle(value);
-    const long = t('blocks-version', { letter });
+    const hasVersions =
+      isDoubleSpend(scene) || scene.trace.header.settings.client === 'conflicting';
+    const long = hasVersions ? t('blocks-version', { letter }) : t('blocks-version.only');
     const text = estimateTextWidth(long, FONT_SIZE_MIN, 700) <= box.width ? long : letter;
     return pen.text(text, 0, middle + 4, `value-text.${value}`);
   }

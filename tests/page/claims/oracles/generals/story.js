@@ -318,7 +318,7 @@ const assumptions = [
     ({ run }) => traitorsOf(run) > untilViolation(run).everChosen.length,
   ),
   sentence(
-    'Nothing failed in this run, but the theorem’s guarantee needs more {generals|rounds}.',
+    'Nothing failed in this run, but to be safe against all lies, it needs more {generals|rounds}.',
     ({ run }, what) =>
       run.report.violations.length === 0 &&
       (what === 'generals' ? hasTooFewGenerals(run) : traitorsOf(run) > depthOf(run)),

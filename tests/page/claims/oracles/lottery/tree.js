@@ -133,7 +133,10 @@ const blocks = [
         const signs = marks.filter(({ style }) => /^(dot|value-text)\./.test(style));
         const more = Number(marks.find(({ style }) => style === 'note')?.text ?? 0);
         expect(signs.map(colourOf), versions.slice(0, versions.length - more), block.name);
-        if (signs[0]?.text) expect(signs[0].text.at(-1)?.toLowerCase(), versions[0], block.name);
+        const label = signs[0]?.text;
+        if (label === 'payment')
+          expect(run.settings.client, 'honest', `one version in ${block.name}`);
+        else if (label) expect(label.at(-1)?.toLowerCase(), versions[0], block.name);
       }
     },
   ),
