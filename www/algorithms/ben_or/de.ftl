@@ -33,16 +33,16 @@ param-miss = Nachrichten, die nie ankommen
 ## How it works. A word in brackets links to the glossary.
 
 about-ben-or = { core-algorithms.ben-or }
-    .summary = Wenn Nachrichten beliebig lange brauchen dürfen, kann kein Algorithmus ohne Zufall
-        immer entscheiden (der Satz [flp:FLP]). Darum werfen die Knoten [coin:Münzen], wenn die
-        Stimmen nichts entscheiden.
+    .summary = Wenn Nachrichten beliebig lange brauchen dürfen und ein Knoten ausfallen kann, kann
+        kein Algorithmus ohne Zufall immer entscheiden (der Satz [flp:FLP]). Darum werfen die
+        Knoten [coin:Münzen], wenn die Stimmen nichts entscheiden.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Wenn alle ehrlichen Knoten mit demselben Wert beginnen,
-        entscheiden sie sich für diesen Wert. Das dauert eine Runde.
+        entscheiden sich die korrekten für diesen Wert. Das dauert eine Runde.
     .guarantee-3 = [termination:Terminierung]: Jeder korrekte Knoten entscheidet sich. Das geschieht
         mit Wahrscheinlichkeit 1. Wie viele Runden es dauert, entscheidet der Zufall.
-    .assumption-1 = Protokoll B wird mit f Knoten fertig, die lügen, wenn n > 5f ist. Protokoll A
-        wird mit f Knoten fertig, die ausfallen, wenn n > 2f ist.
+    .assumption-1 = Protokoll B wird mit f Knoten fertig, die lügen oder ausfallen, wenn n > 5f ist.
+        Protokoll A wird mit f Knoten fertig, die ausfallen, wenn n > 2f ist.
     .assumption-2 = Jede Nachricht kommt irgendwann an. Sie darf beliebig lange brauchen.
     .step-report = Phase 1. Jeder Knoten sendet seinen Wert an alle und wartet auf n − f Werte. Wenn
         mehr als (n + f) / 2 davon v sind, schlägt er v vor. Sonst schlägt er nichts vor („?“).
@@ -57,7 +57,6 @@ about-ben-or = { core-algorithms.ben-or }
         nächsten Runde.
 
 question-coins = Warum werfen die Knoten Münzen?
-    .answer = Wenn Nachrichten beliebig lange brauchen dürfen, kann kein Algorithmus ohne Zufall
-        immer entscheiden. Das gilt schon, wenn nur ein Knoten ausfallen kann (Fischer, Lynch,
-        Paterson 1985).
+    .answer = Wenn Nachrichten beliebig lange brauchen dürfen und ein Knoten ausfallen kann, kann
+        kein Algorithmus ohne Zufall immer entscheiden (Fischer, Lynch, Paterson 1985).
     .see = Die Münzen entscheiden sehen

@@ -29,15 +29,16 @@ param-miss = Messages that never arrive
 ## How it works. A word in brackets links to the glossary.
 
 about-ben-or = { core-algorithms.ben-or }
-    .summary = If messages may take any time, no algorithm without chance can always decide
-        (the [flp:FLP] theorem). So the nodes toss [coin:coins] when the votes decide nothing.
+    .summary = If messages may take any time and one node may crash, no algorithm without chance can
+        always decide (the [flp:FLP] theorem). So the nodes toss [coin:coins] when the votes decide
+        nothing.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
-    .guarantee-2 = [validity:Validity]: If all honest nodes start with the same value, they decide
-        this value. This takes one round.
+    .guarantee-2 = [validity:Validity]: If all honest nodes start with the same value, the correct
+        ones decide this value. This takes one round.
     .guarantee-3 = [termination:Termination]: Every correct node decides. This happens with
         probability 1. Chance decides how many rounds it takes.
-    .assumption-1 = Protocol B tolerates f nodes that lie, if n > 5f. Protocol A tolerates f nodes
-        that crash, if n > 2f.
+    .assumption-1 = Protocol B tolerates f nodes that lie or crash, if n > 5f. Protocol A tolerates
+        f nodes that crash, if n > 2f.
     .assumption-2 = Every message arrives at some time. It may take as long as it likes.
     .step-report = Phase 1. Each node sends its value to all and waits for n − f values. If more
         than (n + f) / 2 of them are v, it will propose v. If not, it will propose nothing (“?”).
@@ -50,6 +51,6 @@ about-ben-or = { core-algorithms.ben-or }
     .step-toss = If there are fewer, the node tosses a coin. It holds the result in the next round.
 
 question-coins = Why do the nodes toss coins?
-    .answer = If messages may take any time, no algorithm without chance can always decide. This is
-        true even if only one node may crash (Fischer, Lynch, Paterson 1985).
+    .answer = If messages may take any time and one node may crash, no algorithm without chance can
+        always decide (Fischer, Lynch, Paterson 1985).
     .see = See the coins decide

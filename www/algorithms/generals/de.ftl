@@ -482,14 +482,15 @@ about-om = { core-algorithms.om }
     .assumption-2 = Jede Nachricht kommt an. Der Empfänger weiß, wer sie gesendet hat. Der Empfänger
         bemerkt eine [silence:fehlende Nachricht].
     .step-order = Schritt 1. Der Befehlshaber sendet seinen Befehl an jeden anderen General.
-    .step-relay = Schritt 2. Jeder General gibt weiter, was er gehört hat, und zwar an alle, bei
-        denen diese Nachricht noch nicht war. Wer nichts gehört hat, gibt „Rückzug“ weiter.
+    .step-relay = Schritt 2. Jeder General gibt m Runden lang weiter, was er gehört hat, und zwar an
+        alle, bei denen diese Nachricht noch nicht war. Wer nichts gehört hat, gibt „Rückzug“
+        weiter.
     .step-fold = Schritt 3. Jeder General nimmt auf jeder Stufe die [majority:Mehrheit], von den
         längsten [path:Pfaden] zurück bis zum Befehl. Die letzte Mehrheit ist seine Entscheidung.
         Ein [tie:Gleichstand] bedeutet Rückzug. OM gibt jedem General eine Stimme, egal wie oft eine
         Nachricht weitergegeben wird.
-    .step-count = Die andere Regel ist, [flat:jede Nachricht als Stimme zu zählen]. Sie braucht viel
-        mehr Generäle, um mit gleich vielen Verrätern fertigzuwerden.
+    .step-count = Die andere Regel ist, [flat:jede Nachricht als Stimme zu zählen]. Mit ihr können
+        zwei Verräter die loyalen Generäle entzweien, egal wie viele es sind.
 
 about-sm = { core-algorithms.sm }
     .summary = Der [commander:Befehlshaber] signiert seinen Befehl, und jeder General, der ihn
@@ -514,9 +515,9 @@ about-sm = { core-algorithms.sm }
         Enthält V beide Befehle oder keinen, zieht er sich zurück.
 
 question-three-m = 3m Generäle sind zu wenige. Warum sind sie sich manchmal trotzdem einig?
-    .answer = Wenn die Verräter immer „Rückzug“ sagen, allen dasselbe, sind sich die
-        loyalen Generäle trotzdem einig. Wenn der Befehl aber „Angriff“ ist, gehorchen sie nicht.
-        Verräter, die Beliebiges sagen, können Übereinstimmung und Gültigkeit verletzen.
+    .answer = Wenn m Verräter immer „Rückzug“ sagen, ziehen sich alle loyalen Leutnants zurück und
+        sind sich also einig. Wenn der Befehl aber „Angriff“ ist, gehorchen sie nicht. Mit anderen
+        Lügen können zwei oder mehr Verräter auch die Übereinstimmung verletzen.
     .see = 3m Generäle scheitern sehen
 
 question-counting = Warum reicht es nicht, jede Nachricht als Stimme zu zählen?

@@ -484,13 +484,13 @@ about-om = { core-algorithms.om }
     .assumption-2 = Every message arrives. The receiver knows who sent it. The receiver notices
         a [silence:missing message].
     .step-order = Step 1. The commander sends its order to every other general.
-    .step-relay = Step 2. Each general passes on what it heard to everyone who has not handled that
-        message yet. A general that heard nothing passes on “retreat”.
+    .step-relay = Step 2. For m rounds, each general passes on what it heard to everyone who has not
+        handled that message yet. A general that heard nothing passes on “retreat”.
     .step-fold = Step 3. Each general takes the [majority] at each level, from the
         longest [path:paths] back to the order. The last majority is its decision. A [tie] means
         retreat. OM gives each general one vote, however often a message is passed on.
-    .step-count = The other rule is [flat:counting every message] as a vote. It needs far more
-        generals to tolerate the same number of traitors.
+    .step-count = The other rule is [flat:counting every message] as a vote. With it, two traitors
+        can split the loyal generals, however many there are.
 
 about-sm = { core-algorithms.sm }
     .summary = The [commander] signs its order, and each general that passes it on signs it too.
@@ -513,9 +513,9 @@ about-sm = { core-algorithms.sm }
         orders or none, it retreats.
 
 question-three-m = 3m generals are too few. Why do they sometimes agree all the same?
-    .answer = If the traitors always say “retreat”, the same to everyone, the loyal generals
-        still agree. But if the order is “attack”, they do not obey it. Traitors that say
-        anything can break both agreement and validity.
+    .answer = If m traitors always say “retreat”, all loyal lieutenants retreat, and so they agree.
+        But if the order is “attack”, they do not obey it. With other lies, two or more traitors can
+        break agreement, too.
     .see = See 3m generals fail
 
 question-counting = Why is it not enough to count every message as a vote?

@@ -243,11 +243,11 @@ param-payments = Höchstzahl der Zahlungen
 ## How it works. A word in brackets links to the glossary.
 
 about-gossip = { core-algorithms.gossip }
-    .summary = Jeder Knoten gibt neue Zahlungen an einige andere weiter, und diese tun dasselbe. Am
-        Ende hat fast jeder Knoten jede Zahlung. Wenn aber ein Client sein Geld doppelt ausgibt, haben
-        nicht alle dieselbe Version.
-    .guarantee-1 = Eine Zahlung erreicht nach etwa log n Hops fast alle Knoten, wenn jeder genug
-        andere informiert.
+    .summary = Jeder Knoten gibt neue Zahlungen an einige andere weiter, und diese tun dasselbe.
+        Wenn ein Client sein Geld doppelt ausgibt, können die Knoten am Ende verschiedene Versionen
+        haben.
+    .guarantee-1 = Auf einem vollständigen Graphen ohne Fehler bringt Push oder Pull nach dem
+        Lehrbuch eine Zahlung sehr wahrscheinlich in O(log n) Runden zu allen Knoten.
     .guarantee-2 = Gossip sichert keine [agreement:Übereinstimmung]. Wenn eine Zahlung
         zwei [version:Versionen] hat, behält jeder Knoten die, die zuerst ankam.
     .assumption-1 = Die Verbindungen verbinden alle Knoten, und die Knoten sind oft genug online.
@@ -267,8 +267,8 @@ about-gossip = { core-algorithms.gossip }
 
 question-versions = Eine Zahlung hat zwei gültige Versionen. Welche sollen die Knoten wählen?
     .answer = Irgendeine, wenn alle dieselbe wählen. Gossip allein kann das nicht. Eine Mehrheit,
-        mündliche Nachrichten, der Ben-Or-Algorithmus oder eine Blockchain können es. Sie brauchen
-        verschieden viele Nachrichten.
+        mündliche Nachrichten, der Ben-Or-Algorithmus oder eine Blockchain können es, jeweils unter
+        eigenen Annahmen.
     .see = Gossip sehen, dann eine Zahlung entscheiden
 
 question-order = Was ist, wenn die Reihenfolge der Zahlungen wichtig ist?

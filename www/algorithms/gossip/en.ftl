@@ -253,10 +253,10 @@ param-payments = Most payments
 ## How it works. A word in brackets links to the glossary.
 
 about-gossip = { core-algorithms.gossip }
-    .summary = Each node passes new payments on to a few others, who do the same. In the end almost
-        every node has every payment. But if a client spends twice, not all have the same version.
-    .guarantee-1 = A payment reaches almost all nodes after about log n hops, if each node tells
-        enough others.
+    .summary = Each node passes new payments on to a few others, who do the same. If a client spends
+        twice, the nodes can end with different versions.
+    .guarantee-1 = On a complete graph without faults, the textbook’s push or pull very likely
+        brings a payment to all nodes in O(log n) rounds.
     .guarantee-2 = Gossip does not give [agreement]. If a payment has two [version:versions], each
         node keeps the one that arrived first.
     .assumption-1 = The connections join all nodes, and the nodes are online often enough.
@@ -275,7 +275,7 @@ about-gossip = { core-algorithms.gossip }
 
 question-versions = A payment has two valid versions. Which one should the nodes choose?
     .answer = Any of them, if all choose the same. Gossip alone cannot do this. A majority, oral
-        messages, Ben-Or’s algorithm or a blockchain can. They need different numbers of messages.
+        messages, Ben-Or’s algorithm or a blockchain can, each under its own assumptions.
     .see = See gossip, then decide a payment
 
 question-order = What if the order of the payments matters?

@@ -413,8 +413,8 @@ about-lottery = { core-algorithms.lottery }
         nächsten [block:Block] an die Kette hängt, und jeder Knoten folgt der längsten Kette.
     .guarantee-1 = Mit jedem Block nach einer Zahlung wird es unwahrscheinlicher, dass sie
         rückgängig wird. Unmöglich ist es nie.
-    .guarantee-2 = Alle Zahlungen haben eine gemeinsame Reihenfolge. Darum gibt es von jeder Zahlung
-        nur eine [version:Version].
+    .guarantee-2 = Eine Kette bringt ihre Zahlungen in eine Reihenfolge und enthält von jeder nur
+        eine [version:Version].
     .assumption-1 = Die ehrlichen Knoten haben mehr als die Hälfte der Rechenleistung.
     .assumption-2 = Zwischen zwei Blöcken vergeht viel mehr Zeit, als ein Block zu allen Knoten
         braucht. Sonst gibt es viele [fork:Forks].
@@ -425,9 +425,9 @@ about-lottery = { core-algorithms.lottery }
         Block an das Ende seiner Kette.
     .step-spread = Die Knoten geben den Block weiter. Wem die Blöcke davor fehlen, der fragt den
         Absender danach. So holt ein Knoten nach einer Partition oder einem Absturz auf.
-    .step-choose = Jeder Knoten setzt die längste Kette fort, die er hat. Wenn zwei Knoten gleichzeitig
-        schürfen, gibt es einen [fork:Fork]. Wenn ein Knoten zu einer längeren Kette wechselt, ist das
-        eine Reorganisation.
+    .step-choose = Jeder Knoten setzt die längste Kette fort, die er hat. Wenn ein Knoten einen
+        Block schürft, bevor er vom letzten hört, gibt es einen [fork:Fork]. Wenn ein Knoten zu
+        einer längeren Kette wechselt, ist das eine Reorganisation.
     .step-pay = Wenn ein Client zahlt, verbreiten sich seine Zahlungen durch [gossip:Gossip].
     .step-confirm = Nach einigen [confirmation:Bestätigungen] gilt eine Zahlung als endgültig. Dann
         liefert der Händler die Ware, aber nur für Version A, denn Version B geht an jemand anderen.
@@ -439,8 +439,8 @@ about-lottery = { core-algorithms.lottery }
 question-confirmations = Wie viele Bestätigungen reichen?
     .answer = Das hängt vom Anteil des Angreifers an der Rechenleistung ab. Wenn er ein Zehntel hat,
         bleibt nach sechs Bestätigungen eine Chance von weniger als eins zu tausend. Wenn er die
-        Hälfte hat, reicht keine Zahl. Die Tabelle in Nakamotos Artikel ist eine Näherung und zu
-        niedrig: Bei 30 % der Leistung und 10 Bestätigungen steht dort 4,2 %. Genau sind es 6,5 %
-        (Rosenfeld). Wie in diesen Läufen hat der Angreifer bei Rosenfeld einen Block Vorsprung. Bei
-        Nakamoto hat er keinen, gewinnt aber schon, wenn er gleichzieht.
+        Hälfte hat, reicht keine Zahl. Die Tabelle in Nakamotos Artikel ist eine Näherung und kann
+        zu niedrig sein: Bei 30 % der Leistung und 10 Bestätigungen steht dort 4,2 %. Genau sind es
+        6,5 % (Rosenfeld). Wie in diesen Läufen hat der Angreifer bei Rosenfeld einen Block
+        Vorsprung. Bei Nakamoto hat er keinen, gewinnt aber schon, wenn er gleichzieht.
     .see = Einen Double Spend sehen

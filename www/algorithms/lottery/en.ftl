@@ -412,7 +412,7 @@ about-lottery = { core-algorithms.lottery }
         and every node follows the longest chain.
     .guarantee-1 = A payment is less likely to be reversed with every block after it. It is never
         impossible.
-    .guarantee-2 = All payments are in one order. So each payment has only one [version].
+    .guarantee-2 = A chain puts its payments in one order, and has only one [version] of each.
     .assumption-1 = The honest nodes have more than half of the computing power.
     .assumption-2 = There is much more time between two blocks than a block needs to reach all
         nodes. If not, there are many [fork:forks].
@@ -422,8 +422,9 @@ about-lottery = { core-algorithms.lottery }
         its chain.
     .step-spread = The nodes pass the block on. A node that lacks the blocks before it asks the
         sender for them. So it catches up after a partition or a crash.
-    .step-choose = Every node continues the longest chain that it has. If two nodes mine at the same
-        time, there is a [fork]. If a node changes to a longer chain, this is a reorganisation.
+    .step-choose = Every node continues the longest chain that it has. If a node mines a block
+        before it hears of the last one, there is a [fork]. If a node changes to a longer chain,
+        this is a reorganisation.
     .step-pay = If a client pays, its payments spread by [gossip].
     .step-confirm = A payment counts as final after some [confirmation:confirmations]. Then the
         merchant ships the goods, but only for version A, because version B pays somebody else. An
@@ -434,8 +435,8 @@ about-lottery = { core-algorithms.lottery }
 question-confirmations = How many confirmations are enough?
     .answer = It depends on the attacker’s share of the computing power. With a tenth of it, six
         confirmations leave a chance of less than one in a thousand. With half of it, no number is
-        enough. The table in Nakamoto’s paper is an approximation and too low: with 30 % of the
-        power and 10 confirmations it says 4.2 %. The exact result is 6.5 % (Rosenfeld). As in
+        enough. The table in Nakamoto’s paper is an approximation, and can be too low: with 30 % of
+        the power and 10 confirmations it says 4.2 %. The exact result is 6.5 % (Rosenfeld). As in
         these runs, Rosenfeld gives the attacker a head start of one block. Nakamoto gives it none,
         but counts catching up as a win.
     .see = See a double spend

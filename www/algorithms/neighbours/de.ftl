@@ -347,7 +347,6 @@ about-majority = { core-algorithms.majority }
     .guarantee-2 = Wenn ein fehlerhafter Knoten jedem etwas anderes sagt, ist nichts garantiert.
     .assumption-1 = Jeder Knoten kann an jeden anderen senden. Eine Runde dauert länger als jede
         Nachricht.
-    .assumption-2 = Die fehlerhaften Knoten sind zu wenige für eine [majority:Mehrheit].
     .step-tell = Jeder Knoten sendet den Wert, den er hält, an alle anderen.
     .step-choose = Jeder Knoten zählt die Werte, die er bekommen hat. Er nimmt den Wert mit genug
         Stimmen: mehr als die Hälfte, mehr als jeder andere oder zwei Drittel. Bei [tie:Gleichstand]
@@ -357,8 +356,7 @@ about-majority = { core-algorithms.majority }
         nicht geändert hat. Das kann zu früh sein.
 
 about-neighbours = { core-algorithms.neighbours }
-    .summary = Jeder Knoten hört nur seine Nachbarn. Trotzdem einigen sich oft alle Knoten auf einen
-        Wert.
+    .summary = Jeder Knoten hört nur seine Nachbarn und folgt ihren Stimmen.
     .guarantee-1 = Im Allgemeinen nichts. Das Ergebnis hängt von den Verbindungen ab und von
         der Reihenfolge der Stimmen.
     .guarantee-2 = Wenn alle gleichzeitig alle ihre Nachbarn zählen, mit zwei Werten und ohne
@@ -388,13 +386,14 @@ about-neighbours = { core-algorithms.neighbours }
         lang nichts geändert hat, aber das ist manchmal zu früh.
 
 question-rounds = Wie viele Runden dauert es?
-    .answer = Die Mehrheit aller Knoten braucht eine Runde, wenn die fehlerhaften Knoten allen
-        dasselbe sagen. Die Mehrheit aller Nachbarn braucht meist zwei oder drei, manchmal viele. Beim
-        Ben-Or-Algorithmus entscheidet der Zufall: Es kann eine Runde dauern oder sehr viele.
+    .answer = Die Mehrheit aller Knoten braucht eine Runde, wenn es keinen Gleichstand gibt und die
+        fehlerhaften Knoten allen dasselbe sagen. Unter Nachbarn hängt es vom Graphen ab: Sie können
+        sich in zwei Runden einigen oder nie. Beim Ben-Or-Algorithmus entscheidet der Zufall: Es
+        kann eine Runde dauern oder sehr viele.
     .see = Zwei Runden sehen
 
 question-stopping = Woher weiß ein Knoten, wann er aufhören kann?
-    .answer = Er kann es nicht wissen. Ein Beobachter sieht alle Knoten zugleich, ein Knoten aber nicht.
-        Ein Knoten kann aufhören, wenn sich einige Runden lang nichts geändert hat. Das kann falsch
-        sein, und die Seite zählt, wie oft.
+    .answer = Er kann es nicht wissen. Ein Beobachter sieht alle Knoten zugleich, ein Knoten aber
+        nicht. Ein Knoten kann aufhören, wenn sich einige Runden lang nichts geändert hat. Das kann
+        zu früh sein.
     .see = Jeden Knoten selbst aufhören lassen

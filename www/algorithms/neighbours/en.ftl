@@ -348,7 +348,6 @@ about-majority = { core-algorithms.majority }
         Only a [tie] can prevent this.
     .guarantee-2 = If a faulty node tells every node something else, nothing is guaranteed.
     .assumption-1 = Every node can send to every other node. A round takes longer than any message.
-    .assumption-2 = The faulty nodes are too few to be a [majority].
     .step-tell = Every node sends the value that it holds to all others.
     .step-choose = Each node counts the values that it received. It takes the value with enough
         votes: more than half, more than any other, or two thirds. A rule decides a [tie].
@@ -357,7 +356,7 @@ about-majority = { core-algorithms.majority }
         early.
 
 about-neighbours = { core-algorithms.neighbours }
-    .summary = Every node hears only its neighbours. All nodes still often agree on one value.
+    .summary = Every node hears only its neighbours, and follows their votes.
     .guarantee-1 = In general, nothing. The result depends on the connections and on the order of
         the votes.
     .guarantee-2 = If all count all their neighbours at the same time, with two values, no faults
@@ -383,13 +382,12 @@ about-neighbours = { core-algorithms.neighbours }
         that is sometimes too early.
 
 question-rounds = How many rounds does it take?
-    .answer = A majority of all nodes takes one round, if the faulty nodes say the same to all. A
-        majority of all neighbours usually takes two or three, sometimes many. With Ben-Or’s algorithm
-        chance decides: it may take one round or very many.
+    .answer = A majority of all nodes takes one round, if there is no tie and the faulty nodes say
+        the same to all. Among neighbours it depends on the graph: they may agree in two rounds, or
+        never. With Ben-Or’s algorithm chance decides: it may take one round or very many.
     .see = See two rounds
 
 question-stopping = How does a node know when to stop?
     .answer = It cannot know. An observer sees all nodes at once, but a node does not. A node can
-        stop when nothing has changed for some rounds. This can be wrong, and the page counts how
-        often.
+        stop when nothing has changed for some rounds. This can be too early.
     .see = Let every node stop on its own

@@ -8,8 +8,8 @@ about-abd = ABD-Quorum-Speicher
     .guarantee-2 = [termination:Terminierung]: Ein korrekter Knoten beantwortet jeden Befehl, der ihn
         erreicht.
     .assumption-1 = Weniger als die Hälfte der Knoten stürzt ab, und keiner ist byzantinisch.
-    .assumption-2 = Nachrichten dürfen sich verspäten. Clients wiederholen nichts: Ein put bei einem
-        zweiten Knoten würde zweimal wirken.
+    .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung. Clients wiederholen nichts:
+        Ein put bei einem zweiten Knoten würde zweimal wirken.
 
 example-abd-three-clients = ABD-Quorum-Speicher
     .text = Drei Clients schreiben und lesen Werte bei beliebigen Knoten. Jeder Befehl wartet zweimal

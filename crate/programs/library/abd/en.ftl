@@ -6,8 +6,8 @@ about-abd = ABD quorum store
         request and its answer.
     .guarantee-2 = [termination:Termination]: A correct node answers each command that reaches it.
     .assumption-1 = Fewer than half of the nodes crash, and none is Byzantine.
-    .assumption-2 = Messages may be late. Clients do not retry: a put at a second node would take
-        effect twice.
+    .assumption-2 = Every message arrives, after any delay. Clients do not retry: a put at a second
+        node would take effect twice.
 
 example-abd-three-clients = ABD quorum store
     .text = Three clients put and get values at any node. Each command waits twice for a majority.

@@ -3,10 +3,11 @@ about-consistency = Interaktive Konsistenz
         Für jeden anderen Knoten nimmt er den Wert, den mehr als die Hälfte der Berichte nennt, sonst
         „unknown“ (unbekannt). Diese Werte und seine Eingabe sind sein Vektor. Er entscheidet sich
         für den Plan: die Mehrheit des Vektors, nach derselben Regel.
-    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Knoten erhalten denselben Vektor und
+    .guarantee-1 = [agreement:Übereinstimmung]: Alle korrekten Knoten erhalten denselben Vektor und
         damit denselben Plan.
-    .guarantee-2 = Der Vektor enthält die Eingabe jedes ehrlichen Knotens.
-    .assumption-1 = Höchstens ein Knoten ist byzantinisch, und es gibt mindestens vier Knoten.
+    .guarantee-2 = Der Vektor enthält die Eingabe jedes korrekten Knotens.
+    .assumption-1 = Höchstens ein Knoten fällt aus oder ist byzantinisch, und es gibt mindestens
+        vier Knoten.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-consistency-vectors = Der Austausch von Vektoren

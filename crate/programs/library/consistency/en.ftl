@@ -3,9 +3,10 @@ about-consistency = Interactive consistency
         other node it takes the value that more than half of the reports name, or else “unknown”.
         These values and its own input are its vector. It decides the plan: the majority of the
         vector, by the same rule.
-    .guarantee-1 = [agreement:Agreement]: All honest nodes get the same vector, and so the same plan.
-    .guarantee-2 = The vector has the input of each honest node.
-    .assumption-1 = At most one node is Byzantine, and there are at least four nodes.
+    .guarantee-1 = [agreement:Agreement]: All correct nodes get the same vector, and so the same
+        plan.
+    .guarantee-2 = The vector has the input of each correct node.
+    .assumption-1 = At most one node crashes or is Byzantine, and there are at least four nodes.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
 example-consistency-vectors = The exchange of vectors

@@ -7,8 +7,8 @@ about-dolev-strong = Dolev-Strong
         Knoten für seine Eingabe.
     .guarantee-3 = [termination:Terminierung]: Alle korrekten Knoten entscheiden sich nach f + 1
         Runden.
-    .assumption-1 = Höchstens f Knoten sind byzantinisch. Niemand kann die Signatur eines ehrlichen
-        Knotens fälschen.
+    .assumption-1 = Höchstens f Knoten fallen aus oder sind byzantinisch. Niemand kann die Signatur
+        eines ehrlichen Knotens fälschen.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-dolev-strong-holds = Dolev-Strong

@@ -4,7 +4,8 @@ about-dolev-strong = Dolev-Strong
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: If node 0 is correct, the correct nodes decide its input.
     .guarantee-3 = [termination:Termination]: All correct nodes decide after f + 1 rounds.
-    .assumption-1 = At most f nodes are Byzantine. Nobody can forge the signature of an honest node.
+    .assumption-1 = At most f nodes crash or are Byzantine. Nobody can forge the signature of an
+        honest node.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
 example-dolev-strong-holds = Dolev-Strong

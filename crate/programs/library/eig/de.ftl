@@ -5,10 +5,10 @@ about-eig = Exponential Information Gathering (EIG)
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Haben alle ehrlichen Knoten dieselbe Eingabe, entscheiden
-        sie sich dafür.
+        sich die korrekten dafür.
     .guarantee-3 = [termination:Terminierung]: Alle korrekten Knoten entscheiden sich nach f + 1
         Runden.
-    .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f.
+    .assumption-1 = Höchstens f Knoten fallen aus oder sind byzantinisch, und es gilt n > 3f.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-eig-holds = Exponential Information Gathering

@@ -5,7 +5,8 @@ about-missing-line = Übung: Eine Zeile fehlt
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 korrekt, entscheiden sich die korrekten
         Knoten für seine Eingabe.
-    .assumption-1 = Bis du die Zeile schreibst, muss Knoten 0 ehrlich sein.
+    .assumption-1 = Die Zeile ist geschrieben, und von mindestens vier Knoten fällt höchstens einer
+        aus oder ist byzantinisch.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-missing-line-fails = Übung: Eine Zeile fehlt

@@ -3,7 +3,8 @@ about-missing-line = Exercise: one line is missing
         Byzantine node.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: If node 0 is correct, the correct nodes decide its input.
-    .assumption-1 = Until you write the line, node 0 must be honest.
+    .assumption-1 = The line is written, and at most one of at least four nodes crashes or is
+        Byzantine.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
 example-missing-line-fails = Exercise: one line is missing

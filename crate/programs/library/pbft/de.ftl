@@ -4,10 +4,10 @@ about-pbft = PBFT
         Primary.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
-    .guarantee-2 = [termination:Terminierung]: Die Knoten entscheiden sich in einer View mit
-        ehrlichem Primary, wenn ihre Nachrichten rechtzeitig ankommen.
-    .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f. Niemand kann die
-        Signatur eines ehrlichen Knotens fälschen.
+    .guarantee-2 = [termination:Terminierung]: Die korrekten Knoten entscheiden sich in einer View
+        mit korrektem Primary, wenn alle ihre Nachrichten rechtzeitig ankommen.
+    .assumption-1 = Höchstens f Knoten fallen aus oder sind byzantinisch, und es gilt n > 3f.
+        Niemand kann die Signatur eines ehrlichen Knotens fälschen.
     .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
 
 example-pbft-holds = PBFT

@@ -2,10 +2,10 @@ about-pbft = PBFT
     .summary = The primary proposes a value. A node decides after a quorum of prepare messages and
         one of commit messages. If this takes too long, a view change replaces the primary.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
-    .guarantee-2 = [termination:Termination]: The nodes decide in a view with an honest primary, if
-        its messages arrive in time.
-    .assumption-1 = At most f nodes are Byzantine, and n > 3f. Nobody can forge the signature of an
-        honest node.
+    .guarantee-2 = [termination:Termination]: The correct nodes decide in a view with a correct
+        primary, if all their messages arrive in time.
+    .assumption-1 = At most f nodes crash or are Byzantine, and n > 3f. Nobody can forge the
+        signature of an honest node.
     .assumption-2 = Every message arrives, after any delay.
 
 example-pbft-holds = PBFT

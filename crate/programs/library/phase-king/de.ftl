@@ -1,13 +1,13 @@
 about-phase-king = Phase King
     .summary = In jeder Phase tauschen alle Knoten ihre Werte aus. Ein Knoten ohne große Mehrheit
-        übernimmt den Wert des Königs dieser Phase. Einer der f + 1 Könige ist ehrlich.
+        übernimmt den Wert des Königs dieser Phase. Einer der f + 1 Könige ist korrekt.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Haben alle ehrlichen Knoten dieselbe Eingabe, entscheiden
-        sie sich dafür.
+        sich die korrekten dafür.
     .guarantee-3 = [termination:Terminierung]: Alle korrekten Knoten entscheiden sich nach 2(f + 1)
         Runden.
-    .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 4f.
+    .assumption-1 = Höchstens f Knoten fallen aus oder sind byzantinisch, und es gilt n > 4f.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-phase-king-holds = Phase King

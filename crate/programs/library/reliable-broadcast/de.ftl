@@ -1,12 +1,13 @@
 about-reliable-broadcast = Zuverlässiger Broadcast
-    .summary = Knoten 0 sendet einen Wert, und jeder Knoten sendet ein Echo. Nach genug Echos sendet
-        ein Knoten „ready“. Er nimmt den Wert an, wenn 2f + 1 Knoten bereit sind.
+    .summary = Knoten 0 sendet einen Wert, und jeder Knoten sendet ein Echo. Ein Knoten sendet
+        „ready“ nach genug Echos, oder wenn f + 1 Knoten bereit sind. Er nimmt den Wert an, wenn 2f
+        + 1 Knoten bereit sind.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 korrekt, entscheiden sich die korrekten
         Knoten für seine Eingabe.
-    .guarantee-3 = Totalität: Entscheidet sich ein ehrlicher Knoten, dann tun es alle ehrlichen.
-    .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f.
+    .guarantee-3 = Totalität: Entscheidet sich ein ehrlicher Knoten, dann tun es alle korrekten.
+    .assumption-1 = Höchstens f Knoten fallen aus oder sind byzantinisch, und es gilt n > 3f.
     .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
 
 example-reliable-broadcast-faulty-sender = Zuverlässiger Broadcast

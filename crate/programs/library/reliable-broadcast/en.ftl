@@ -1,10 +1,10 @@
 about-reliable-broadcast = Reliable broadcast
-    .summary = Node 0 sends a value, and every node echoes it. After enough echoes a node sends
-        “ready”. It accepts the value when 2f + 1 nodes are ready.
+    .summary = Node 0 sends a value, and every node echoes it. A node sends “ready” after enough
+        echoes, or when f + 1 nodes are ready. It accepts the value when 2f + 1 nodes are ready.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: If node 0 is correct, the correct nodes decide its input.
-    .guarantee-3 = Totality: If one honest node decides, all honest nodes do.
-    .assumption-1 = At most f nodes are Byzantine, and n > 3f.
+    .guarantee-3 = Totality: If one honest node decides, all correct nodes do.
+    .assumption-1 = At most f nodes crash or are Byzantine, and n > 3f.
     .assumption-2 = Every message arrives, after any delay.
 
 example-reliable-broadcast-faulty-sender = Reliable broadcast

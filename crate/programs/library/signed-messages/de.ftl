@@ -6,8 +6,8 @@ about-signed-messages = Signierte Nachrichten SM(m)
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 korrekt, entscheiden sich die korrekten
         Knoten für seine Eingabe.
-    .assumption-1 = Höchstens f Knoten sind byzantinisch. Niemand kann die Signatur eines ehrlichen
-        Knotens fälschen.
+    .assumption-1 = Höchstens f Knoten fallen aus oder sind byzantinisch. Niemand kann die Signatur
+        eines ehrlichen Knotens fälschen.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-signed-messages-holds = Signierte Nachrichten

@@ -3,7 +3,8 @@ about-signed-messages = Signed messages SM(m)
         different orders prove that node 0 is faulty. With no order or several, a node decides the first value.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: If node 0 is correct, the correct nodes decide its input.
-    .assumption-1 = At most f nodes are Byzantine. Nobody can forge the signature of an honest node.
+    .assumption-1 = At most f nodes crash or are Byzantine. Nobody can forge the signature of an
+        honest node.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
 example-signed-messages-holds = Signed messages

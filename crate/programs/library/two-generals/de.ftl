@@ -3,8 +3,9 @@ about-two-generals = Zwei Generäle
         Nachricht mit einer Quittung, eine in jeder [round:Runde]. Ein General zieht sich zurück,
         wenn eine Nachricht für ihn fehlt.
     .guarantee-1 = [agreement:Übereinstimmung]: Beide Generäle entscheiden gleich.
-    .assumption-1 = Keine Nachricht geht verloren. Geht die letzte verloren, greift ein General
-        allein an. Keine Zahl von Quittungen verhindert das.
+    .assumption-1 = Beide sind loyal, und jede Nachricht kommt innerhalb ihrer Runde an. Geht die
+        letzte verloren, kann ein General allein angreifen. Keine Zahl von Quittungen verhindert
+        das.
 
 example-two-generals-fails = Zwei Generäle
     .text = Beide sind loyal, aber die letzte Quittung geht verloren. Ihr Absender kann das nicht
