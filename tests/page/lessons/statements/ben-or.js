@@ -1,0 +1,199 @@
+// The general statements about Ben-Or's algorithm.
+
+import { range } from 'd3-array';
+import { eventKind } from '../../../../www/trace/decode.js';
+import { NO_PROPOSAL } from '../../../../www/trace/votes.js';
+import { strategiesOf } from '../../claims/strategies.js';
+import { run } from '../../support/core.js';
+import { load } from '../../support/store.js';
+import { about, crashes, delays, scheduled, seeded, SOME_TRIES, someOf } from './trials.js';
+
+/** @import { Pick } from '../../support/random.js' */
+/** @import { Entry, Trial } from './trials.js' */
+
+const BEN_OR = 'Ben-Or (1983)';
+
+/**
+ * A run with f faulty nodes and late messages. Under protocol B, some of the faulty nodes lie.
+ * @type {(pick: Pick, variant: string, n: number, f: number) => string}
+ */
+function faultyRun(pick, variant, n, f) {
+  const faulty = someOf(pick, f, n);
+  const liars = faulty.splice(0, variant === 'crash' ? 0 : pick(f, f - 1));
+  const lies =
+    liars.length > 0 ? `&faulty=${liars}&strategy=${pick(...strategiesOf('ben-or'))}` : '';
+  const schedule = scheduled([...crashes(pick, faulty, n), ...delays(pick, n)]);
+  return seeded(pick, `ben-or&n=${n}&f=${f}&variant=${variant}&rounds=300${lies}${schedule}`);
+}
+
+/**
+ * Whether all properties hold with `more` nodes above the bound, which is 2f or 5f.
+ * @type {(variant: string, ...more: number[]) => Trial}
+ */
+const toleratesWith =
+  (variant, ...more) =>
+  (pick) => {
+    const f = variant === 'crash' ? pick(1, 2) : 1;
+    const scenario = faultyRun(pick, variant, (variant === 'crash' ? 2 : 5) * f + pick(...more), f);
+    const { violations, verdict } = run(scenario).report;
+    return [scenario, violations.length === 0 && verdict.termination === 'held'];
+  };
+
+/**
+ * What a node has sent, counted and done in each round, until it decides. The trace omits its
+ * messages to itself, which arrive before any other that is still on its way.
+ * @param {import('../../../../www/trace/decode.js').Trace} trace
+ * @param {number} node
+ */
+function roundsOf(trace, node) {
+  const { events, messages } = trace;
+  const own = range(events.length).filter((event) => events.node[event] === node);
+  /** @type {(kind: string, round: number) => number[]} */
+  const eventsIn = (kind, round) =>
+    own.filter((event) => eventKind(trace, event) === kind && events.round[event] === round);
+  /** @type {(kind: string, round: number, phase: number) => number[]} */
+  const inPhase = (kind, round, phase) =>
+    eventsIn(kind, round).filter((event) => messages.phase[events.message[event]] === phase);
+  /** @param {number} event */
+  const valueOf = (event) => messages.value[events.message[event]];
+  /** @type {(round: number, phase: number) => number[]} */
+  function counted(round, phase) {
+    const [sending] = inPhase('send', round, phase);
+    const arrivals = inPhase('arrive', round, phase);
+    const early = arrivals.filter((event) => event < sending);
+    return (early.length >= 3 ? early : [sending, ...arrivals.slice(0, 2)]).map(valueOf);
+  }
+  const decision = own.find((event) => eventKind(trace, event) === 'decide');
+  return range(1, decision === undefined ? 1 : events.round[decision] + 1).map((round) => ({
+    values: counted(round, 1),
+    proposal: valueOf(inPhase('send', round, 2)[0]),
+    proposals: counted(round, 2).filter((value) => value !== NO_PROPOSAL),
+    hasTossed: eventsIn('toss', round).length > 0,
+    hasDecided: eventsIn('decide', round).length > 0,
+    nextValue: valueOf(inPhase('send', round + 1, 1)[0]),
+  }));
+}
+
+/**
+ * Whether five nodes follow a rule in every round.
+ * @type {(rule: (round: ReturnType<typeof roundsOf>[number]) => boolean) => Trial}
+ */
+const follow = (rule) => (pick) => {
+  const schedule = scheduled(crashes(pick, someOf(pick, pick(0, 1, 2), 5), 5));
+  const scenario = seeded(pick, `ben-or&n=5&f=2&variant=crash${schedule}`);
+  const { trace, report } = load(scenario);
+  const correct = report.nodes.filter((node) => node.correct);
+  const rounds = correct.flatMap(({ id }) => roundsOf(trace, id));
+  return [scenario, rounds.length >= correct.length && rounds.every(rule)];
+};
+
+/** @param {number[]} values */
+const thrice = (values) =>
+  values.find((value) => values.filter((other) => other === value).length >= 3);
+
+/** @type {Entry[]} */
+export const RANDOMISED = [
+  {
+    says: [
+      'Each round has two exchanges:',
+      'Whoever gets three equal ones proposes that value',
+      'Others send “?”',
+      'With three, a node decides',
+      'With fewer, it adopts their value',
+      'With none, it tosses a coin',
+    ],
+    source: `${BEN_OR}, protocol A`,
+    always: follow(
+      ({ values, proposal, proposals, hasTossed, hasDecided, nextValue }) =>
+        proposal === (thrice(values) ?? NO_PROPOSAL) &&
+        hasDecided === proposals.length >= 3 &&
+        hasTossed === (proposals.length === 0) &&
+        proposals.every((value) => value === nextValue),
+    ),
+    // Without the second exchange, a node would toss whenever its three values differ.
+    butNot: follow(({ values, hasTossed }) => hasTossed === (thrice(values) === undefined)),
+    tries: SOME_TRIES,
+  },
+  {
+    says: [
+      'Against f crashes, Ben-Or needs more than 2f nodes',
+      'Where fixed rules can go on for ever, chance leads to a decision',
+      'To prevent it, the coins would have to fall badly for ever',
+      ...about('about-ben-or', 'Protocol A tolerates f nodes that crash, if n > 2f'),
+    ],
+    source: `${BEN_OR}, theorem 1`,
+    always: toleratesWith('crash', 1, 2),
+    butNot: toleratesWith('crash', 0),
+    tries: SOME_TRIES,
+  },
+  {
+    says: [
+      'Six nodes tolerate one liar',
+      'Against f liars it needs more than 5f',
+      ...about(
+        'about-ben-or',
+        'Agreement: No two honest nodes decide differently',
+        'Termination: Every correct node decides',
+        'This happens with probability 1',
+        'Chance decides how many rounds it takes',
+        'Protocol B tolerates f nodes that lie or crash, if n > 5f',
+        'Every message arrives at some time',
+        'It may take as long as it likes',
+      ),
+      ...about(
+        'question-rounds',
+        'With Ben-Or’s algorithm chance decides: it may take one round or very many',
+      ),
+    ],
+    source: `${BEN_OR}, theorem 2`,
+    always: toleratesWith('byzantine', 1, 2),
+    butNot: toleratesWith('byzantine', 0),
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-ben-or',
+      'Validity: If all honest nodes start with the same value, the correct ones decide this value',
+      'This takes one round',
+    ),
+    always(pick) {
+      const [variant, n, f] = pick(['crash', 5, 2], ['byzantine', 6, 1], ['byzantine', 11, 2]);
+      const value = pick('a', 'b');
+      const scenario = `${faultyRun(pick, `${variant}`, +n, +f)}&inputs=${Array(n).fill(value)}`;
+      const { trace, report } = load(scenario);
+      const inFirstRound = range(trace.events.length)
+        .filter((event) => eventKind(trace, event) === 'decide' && trace.events.round[event] === 1)
+        .map((event) => trace.events.node[event]);
+      const correct = report.nodes.filter((node) => node.correct);
+      return [
+        scenario,
+        correct.every(({ id, decision }) => decision === value && inFirstRound.includes(id)),
+      ];
+    },
+    tries: SOME_TRIES,
+  },
+  {
+    says: ['An algorithm against crashes can fail completely against lies'],
+    examples: [
+      [
+        'ben-or&n=5&t=2&variant=crash&strategy=split&seed=17174819183172863288',
+        'agreement is violated',
+      ],
+    ],
+  },
+  { says: ['They need not wait until many coins fall the same way'], source: 'Rabin (1983)' },
+  {
+    says: [
+      'Fischer, Lynch and Paterson proved: if messages can take any time and one node may crash, no correct algorithm without chance is sure to end',
+      ...about(
+        'about-ben-or',
+        'If messages may take any time and one node may crash, no algorithm without chance can always decide (the FLP theorem)',
+      ),
+      ...about(
+        'question-coins',
+        'If messages may take any time and one node may crash, no algorithm without chance can always decide (Fischer, Lynch, Paterson 1985)',
+      ),
+    ],
+    source: 'Fischer, Lynch and Paterson (1985), theorem 1',
+  },
+];

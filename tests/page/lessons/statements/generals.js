@@ -1,0 +1,351 @@
+// The general statements about OM(m), SM(m) and the two generals.
+
+import { range } from 'd3-array';
+import { votesOf } from '../../../../www/algorithms/generals/votes.js';
+import { strategiesOf } from '../../claims/strategies.js';
+import { run } from '../../support/core.js';
+import { load } from '../../support/store.js';
+import {
+  about,
+  answer,
+  counterexample,
+  FEW_TRIES,
+  seeded,
+  SOME_TRIES,
+  someOf,
+  succeeds,
+  TRIES,
+} from './trials.js';
+
+/** @import { Pick } from '../../support/random.js' */
+/** @import { Entry, Trial } from './trials.js' */
+
+const LAMPORT = 'Lamport, Shostak and Pease (1982)';
+
+/**
+ * Generals with any order, strategy and messengers.
+ * @type {(pick: Pick, algorithm: string, n: number, m: number, traitors: number[]) => string}
+ */
+function army(pick, algorithm, n, m, traitors) {
+  const strategy = pick('equivocate', pick(...strategiesOf(algorithm)));
+  const messengers = algorithm === 'om' ? pick('own', 'each', 'lockstep') : 'lockstep';
+  const choices = `order=${pick('attack', 'retreat')}&strategy=${strategy}&messengers=${messengers}`;
+  return seeded(pick, `${algorithm}&n=${n}&m=${m}&faulty=${traitors}&${choices}`);
+}
+
+/** @type {(algorithm: string, n: number, m: number, keys?: string) => Trial} */
+const tolerates =
+  (algorithm, n, m, keys = '') =>
+  (pick) => {
+    const scenario = army(pick, algorithm, n, m, someOf(pick, m, n)) + keys;
+    return [scenario, succeeds(scenario)];
+  };
+
+/**
+ * Whether some lies of m traitors defeat these generals.
+ * @type {(algorithm: string, n: number, m: number) => Trial}
+ */
+const isDefeated = (algorithm, n, m) => (pick) => [
+  `v=2&alg=${algorithm}&n=${n}&t=${m}`,
+  counterexample(tolerates(algorithm, n, m), TRIES, pick) !== undefined,
+];
+
+/**
+ * The votes that each loyal lieutenant has counted in the end.
+ * @param {string} scenario
+ */
+function loyalVotes(scenario) {
+  const { trace } = load(scenario);
+  const { n, faulty, values } = trace.header;
+  const loyal = range(1, n).filter((node) => !faulty.includes(node));
+  return loyal.map((node) => {
+    // The commander's order stands for the lieutenant's own branch.
+    const votes = votesOf(trace).list(Infinity, node);
+    return range(1, n).map(
+      (id) => values[Number(votes.find(({ from }) => (from || node) === id)?.value)],
+    );
+  });
+}
+
+/** @type {(scenario: string) => ReturnType<Trial>} */
+const countSameVotes = (scenario) => [
+  scenario,
+  new Set(loyalVotes(scenario).map(String)).size === 1,
+];
+
+/**
+ * Whether at most m traitors do no harm, and the generals take m + 1 rounds.
+ * @type {(algorithm: string, n: number, m: number) => Trial}
+ */
+const keepsGuarantees = (algorithm, n, m) => (pick) => {
+  const scenario = army(pick, algorithm, n, m, someOf(pick, pick(1, m), n));
+  const { violations, rounds } = run(scenario).report;
+  return [scenario, violations.length === 0 && rounds === m + 1];
+};
+
+/**
+ * Whether some lies of m traitors split the loyal lieutenants.
+ * @type {(n: number, m: number, rule: string) => Trial}
+ */
+const canBeSplit = (n, m, rule) => (pick) => {
+  /** @type {Trial} */
+  function agrees() {
+    const traitors = pick([0, ...someOf(pick, m - 1, n, 1)], someOf(pick, m, n, 1));
+    const lies = `faulty=${traitors}&strategy=${pick('split', 'equivocate')}`;
+    const scenario = seeded(pick, `om&n=${n}&m=${m}&rule=${rule}&${lies}`);
+    return [scenario, answer('agreement', scenario) === 'held'];
+  }
+  return [
+    `v=2&alg=om&n=${n}&t=${m}&rule=${rule}`,
+    counterexample(agrees, TRIES, pick) !== undefined,
+  ];
+};
+
+/** @type {(keys: string) => Trial} */
+const twoGeneralsAgree = (keys) => (pick) => {
+  const scenario = seeded(
+    pick,
+    `two-generals&n=2&rounds=${pick(1, 2, 5)}&shares=${pick('0,1', '1,0')}${keys}`,
+  );
+  return [scenario, succeeds(scenario)];
+};
+
+/** @type {Entry[]} */
+export const GENERALS = [
+  {
+    says: [
+      'Without signatures, three generals cannot tolerate one traitor',
+      'Without signatures, two traitors are too many for four generals',
+      'Without signatures, three have no rule against one traitor, so six have none against two',
+      'Against m traitors, OM(m) needs 3m + 1 generals',
+      'Oral messages need at least 3m + 1 generals',
+      ...about('question-three-m', '3m generals are too few'),
+    ],
+    source: `${LAMPORT}, section 2, for all other rules`,
+    always: (pick) => pick(isDefeated('om', 3, 1), isDefeated('om', pick(4, 5, 6), 2))(pick),
+    butNot: isDefeated('sm', 3, 1),
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      'If messages arrive in time, four generals tolerate one traitor',
+      'Four can, by comparing their orders',
+      'If messages arrive in time, it tolerates m traitors among 3m + 1 generals',
+    ],
+    source: `${LAMPORT}, theorem 1`,
+    always: (pick) => pick(tolerates('om', 4, 1), tolerates('om', 7, 2))(pick),
+    butNot: tolerates('om', 4, 1, '&loss=0.2'),
+  },
+  {
+    says: ['Among four generals, OM(1) outvotes one traitor'],
+    always: tolerates('om', 4, 1),
+    butNot: tolerates('om', 3, 1),
+  },
+  {
+    says: [
+      'Count each general once, not each message',
+      ...about(
+        'question-counting',
+        'A lie is passed on again and again, and every copy counts as a new vote',
+        'OM gives each general one vote, however often a message is passed on',
+      ),
+    ],
+    always: tolerates('om', 7, 2),
+    butNot: tolerates('om', 7, 2, '&rule=flat'),
+  },
+  {
+    says: ['OM(1): if only the commander lies, all count the same votes'],
+    always: (pick) => countSameVotes(army(pick, 'om', pick(3, 4, 5, 8), 1, [0])),
+    butNot: (pick) => countSameVotes(army(pick, 'om', 7, 1, [0, 6])),
+  },
+  {
+    says: ['With two traitors among seven: if the commander is one, all count the same votes'],
+    always: (pick) => countSameVotes(army(pick, 'om', 7, 2, [0, pick(...range(1, 7))])),
+    butNot: (pick) => countSameVotes(army(pick, 'om', 7, 2, someOf(pick, 2, 7))),
+  },
+  {
+    says: ['If not, the loyal generals outvote the traitors'],
+    always(pick) {
+      const traitors = someOf(pick, 2, 7, 1);
+      const scenario = army(pick, 'om', 7, 2, traitors);
+      const order = scenario.includes('order=attack') ? 'a' : 'r';
+      const loyalBranches = loyalVotes(scenario).flatMap((row) =>
+        row.filter((_, i) => !traitors.includes(i + 1)),
+      );
+      return [scenario, loyalBranches.every((vote) => vote === order) && succeeds(scenario)];
+    },
+  },
+  {
+    says: ['Each further round multiplies the messages'],
+    always(pick) {
+      const [n, m] = [pick(5, 7, 10), pick(1, 2, 3)];
+      const scenario = `v=2&alg=om&n=${n}&m=${m}`;
+      const { round } = load(scenario).trace.messages;
+      const [before, last] = [m, m + 1].map((one) => round.filter((its) => its === one).length);
+      return [scenario, last === before * (n - m - 1)];
+    },
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      'A traitor cannot change the order of a loyal commander',
+      'A traitor cannot change what a loyal general has signed',
+      'Two signed orders expose the commander',
+      ...about(
+        'about-sm',
+        'A traitor can withhold the order of a loyal commander, but cannot change it',
+      ),
+    ],
+    source: `${LAMPORT}, assumption A4`,
+    // A second order in V would make a lieutenant retreat, against a loyal commander's attack.
+    always(pick) {
+      const n = pick(4, 5, 7);
+      const scenario = army(pick, 'sm', n, pick(0, 1, 2), someOf(pick, pick(1, n - 2), n, 1));
+      return [scenario, succeeds(scenario)];
+    },
+  },
+  {
+    says: [
+      'With signatures, three generals tolerate one traitor',
+      'With signatures, three generals are enough for one traitor',
+      'If messages arrive in time, SM(m) tolerates m traitors in m + 1 rounds, among any number of generals',
+      'Signed messages work with any number',
+    ],
+    source: `${LAMPORT}, theorem 2`,
+    always(pick) {
+      const m = pick(1, 2, 3);
+      return tolerates('sm', m + pick(2, 3, 5), m)(pick);
+    },
+    butNot: tolerates('sm', 3, 1, '&schedule=delay-0-to-1-by-20ms'),
+  },
+  {
+    says: ['Two traitors are too many for SM(1)'],
+    always(pick) {
+      const lie = 'strategy=honest&schedule=alter-3-to-1-round-2-says-r';
+      const scenario = seeded(pick, `sm&n=${pick(...range(4, 12))}&m=1&faulty=0,3&${lie}`);
+      return [scenario, !succeeds(scenario)];
+    },
+  },
+  { says: ['Both take m + 1 rounds'], source: `${LAMPORT}, sections 3 and 4` },
+  {
+    says: [
+      ...about(
+        'about-om',
+        'If enough are loyal, they outvote the lies',
+        'Agreement: All loyal generals decide the same',
+        'Validity: The loyal generals obey a loyal commander',
+        'Termination: Every loyal general decides',
+        'This takes m + 1 rounds',
+        'There are at most m traitors and at least 3m + 1 generals',
+        'Every message arrives',
+        'The receiver knows who sent it',
+        'The receiver notices a missing message',
+      ),
+      ...about(
+        'question-finished',
+        'They count rounds',
+        'After m + 1 rounds every message has arrived or will never come',
+        'A real system needs a time-out for this',
+        'In lockstep, each round has a fixed length',
+        'Otherwise a run on this page ends when no message is on its way',
+      ),
+    ],
+    source: `${LAMPORT}, assumptions A1 to A3, theorem 1 and section 6`,
+    always(pick) {
+      const m = pick(1, 2);
+      return keepsGuarantees('om', 3 * m + pick(1, 2), m)(pick);
+    },
+    butNot: keepsGuarantees('om', 6, 2),
+    tries: SOME_TRIES,
+  },
+  {
+    says: [
+      ...about(
+        'about-sm',
+        'Agreement: All loyal generals decide the same',
+        'Validity: The loyal generals obey a loyal commander',
+        'Termination: Every loyal general decides',
+        'This takes m + 1 rounds',
+        'There are at most m traitors, among any number of generals',
+        'Nobody can forge the signature of a loyal general, and everybody can check it',
+        'Traitors can sign for each other',
+        'This page keeps a record of who signed what; it computes no real signatures',
+        'Every message arrives within its round',
+      ),
+      'The two traitors cannot wait until round 3: the third signer would be loyal, and would already have told everybody',
+    ],
+    source: `${LAMPORT}, assumption A4 and theorem 2`,
+    always(pick) {
+      const m = pick(1, 2, 3);
+      return keepsGuarantees('sm', m + pick(2, 4), m)(pick);
+    },
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-om',
+      'With it, two traitors can split the loyal generals, however many there are',
+    ),
+    always: (pick) => canBeSplit(pick(...range(7, 16)), 2, 'flat')(pick),
+    butNot: canBeSplit(7, 2, 'recursive'),
+    tries: FEW_TRIES,
+  },
+  {
+    says: about(
+      'question-three-m',
+      'If m traitors always say “retreat”, all loyal lieutenants retreat, and so they agree',
+      'But if the order is “attack”, they do not obey it',
+    ),
+    always(pick) {
+      const m = pick(1, 2, 3);
+      const traitors = someOf(pick, m, 3 * m);
+      const keys = `n=${3 * m}&m=${m}&faulty=${traitors}&order=${pick('attack', 'retreat')}`;
+      const scenario = `v=2&alg=om&${keys}&strategy=retreat`;
+      const { decisions } = run(scenario).report;
+      return [
+        scenario,
+        range(1, 3 * m).every((id) => traitors.includes(id) || decisions[id] === 'r'),
+      ];
+    },
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'question-three-m',
+      'With other lies, two or more traitors can break agreement, too',
+    ),
+    always: (pick) => pick(canBeSplit(6, 2, 'recursive'), canBeSplit(9, 3, 'recursive'))(pick),
+    butNot: canBeSplit(3, 1, 'recursive'),
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      'If messages can be lost, no number of receipts makes two generals sure',
+      'But General 1 cannot know whether its receipt arrived',
+      'One message is always the last, and nobody confirms it',
+      ...about(
+        'about-two-generals',
+        'If the last one is lost, one general can attack alone',
+        'No number of receipts prevents that',
+      ),
+    ],
+    source: 'Gray (1978), section 5.8.3.3, for all other rules',
+    always(pick) {
+      const rounds = pick(...range(1, 12));
+      const last = `drop-${(rounds + 1) % 2}-to-${rounds % 2}-msg-${Math.ceil(rounds / 2)}`;
+      const scenario = `v=2&alg=two-generals&n=2&rounds=${rounds}&schedule=${last}`;
+      return [scenario, answer('agreement', scenario) === 'violated'];
+    },
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-two-generals',
+      'Agreement: Both generals decide the same',
+      'Both are loyal, and every message arrives within its round',
+    ),
+    always: twoGeneralsAgree(''),
+    butNot: twoGeneralsAgree('&loss=0.3'),
+    tries: SOME_TRIES,
+  },
+];

@@ -1,0 +1,309 @@
+// The general statements about majorities among neighbours and among all nodes.
+
+import { cross, range, sum } from 'd3-array';
+import { run, sample } from '../../support/core.js';
+import { about, answer, FEW_TRIES, mean, seeded, SOME_TRIES, someOf } from './trials.js';
+
+/** @import { Pick } from '../../support/random.js' */
+/** @import { Entry, Trial } from './trials.js' */
+
+/** @type {(n: number, holders: number[]) => string} */
+const inputs = (n, holders) =>
+  `n=${n}&inputs=${range(n).map((id) => (holders.includes(id) ? 'a' : 'b'))}`;
+
+/**
+ * A random tree, in which node 0 is often a hub, and perhaps one more edge.
+ * @type {(pick: Pick, n: number) => number[][]}
+ */
+const connectedGraph = (pick, n) => [
+  ...range(1, n).map((id) => [pick(0, pick(...range(Math.max(1, id - 1)))), id]),
+  ...pick([], [[n - 2, n - 1]]),
+];
+
+/**
+ * A ring, in which each node is linked to the next one or two.
+ * @type {typeof connectedGraph}
+ */
+const regularGraph = (pick, n) =>
+  pick([1], [1, 2]).flatMap((step) => range(n).map((id) => [id, (id + step) % n]));
+
+/**
+ * A graph with a triangle, which is therefore not bipartite.
+ * @type {typeof connectedGraph}
+ */
+const graphWithTriangle = (pick, n) => [
+  [0, 1],
+  [0, 2],
+  [1, 2],
+  ...range(3, n).map((id) => [pick(0, pick(...range(id))), id]),
+];
+
+/**
+ * Whether A's chance in the voter model is its share of the nodes or of the degrees, within four
+ * standard errors.
+ * @type {(graph: typeof connectedGraph, shareOf: 'nodes' | 'degrees', update?: string) => Trial}
+ */
+const winsWithShare =
+  (graph, shareOf, update = 'random') =>
+  (pick) => {
+    const n = pick(5, 6, 8);
+    const [edges, holders] = [graph(pick, n), someOf(pick, pick(1, 2, 3), n)];
+    const weights = shareOf === 'nodes' ? range(n) : edges.flat();
+    const share = (100 * sum(weights, (id) => Number(holders.includes(id)))) / weights.length;
+    const network = `${inputs(n, holders)}&edges=${edges.map((ends) => ends.join('-'))}`;
+    const scenario = seeded(pick, `neighbours&${network}&update=${update}&sample=1`);
+    return [scenario, Math.abs(percentWonByA(scenario, 400) - share) < 10];
+  };
+
+/** @type {(scenario: string, runs: number) => number} */
+const percentWonByA = (scenario, runs) =>
+  (100 * sum(sample(scenario, 'winner', runs).values, (winner) => Number(winner === 'a'))) / runs;
+
+/** @type {(graph: string) => Trial} */
+const amplifiesLead = (graph) => (pick) => {
+  const [n, share] = [pick(30, 50), pick(60, 70, 80)];
+  const start = inputs(n, someOf(pick, (n * share) / 100, n, 1));
+  const rule = `sample=3&tie=random&update=${pick('random', 'sync', 'in_place')}`;
+  const scenario = seeded(pick, `neighbours&${start}&graph=${graph}&${rule}&rounds=50`);
+  return [scenario, percentWonByA(scenario, 100) > share];
+};
+
+/**
+ * Whether some rows of a grid of 6 by 6 keep A, whatever the others start with.
+ * @type {(...widths: number[]) => Trial}
+ */
+const stripeStays =
+  (...widths) =>
+  (pick) => {
+    const top = pick(0, 1, 2, 3);
+    const stripe = range(6 * top, 6 * (top + pick(...widths)));
+    const start = inputs(36, [...stripe, ...someOf(pick, pick(0, 9), 36)]);
+    const scenario = seeded(
+      pick,
+      `neighbours&${start}&tie=random&rounds=10&update=${pick('in_place', 'sync', 'random')}`,
+    );
+    const { nodes } = run(scenario).report;
+    return [scenario, stripe.every((id) => nodes[id].holds === 'a')];
+  };
+
+/** @type {(keys: string) => Trial} */
+const hasShortPeriod = (keys) => (pick) => {
+  const graph = pick('ring', 'grid', 'star', 'complete', 'random&p=0.15', 'random&p=0.3');
+  const scenario = seeded(
+    pick,
+    `neighbours&n=${pick(5, 8, 13, 30)}&graph=${graph}&update=sync&${keys}`,
+  );
+  const hasAgreed = answer('convergence', scenario) === 'held';
+  return [scenario, hasAgreed || [1, 2].includes(run(scenario).report.measures.stuck_period)];
+};
+
+/**
+ * Whether one round is enough for a majority of all nodes. An odd number of votes for two values has no tie.
+ * @type {(sizes: number[], strategies: string[]) => Trial}
+ */
+const agreesAtOnce = (sizes, strategies) => (pick) => {
+  const faults = `t=${pick(0, 1, 2)}&strategy=${pick(...strategies)}`;
+  const rule = `rule=${pick('plurality', 'strict')}&tie=${pick('own', 'first', 'random')}`;
+  const scenario = seeded(pick, `majority&n=${pick(...sizes)}&${faults}&${rule}&rounds=3`);
+  const { verdict, rounds } = run(scenario).report;
+  return [scenario, verdict.convergence === 'held' && rounds <= 1];
+};
+const SAME_TO_ALL = ['honest', 'same', 'random', 'flip', 'stubborn'];
+const SAMPLED_RULES = ['sample=2&own_vote=on&tie=own', 'sample=3&tie=random'];
+
+/** @type {(graph: string) => Trial} */
+const clearMajorityWinsFast = (graph) => (pick) => {
+  const n = pick(40, 80);
+  const start = inputs(n, someOf(pick, n * pick(0.75, 0.9), n));
+  const rule = `${pick(...SAMPLED_RULES)}&update=sync&rounds=${2 * Math.ceil(Math.log2(n))}`;
+  const scenario = seeded(pick, `neighbours&${start}&graph=${graph}&${rule}`);
+  return [scenario, percentWonByA(scenario, 20) >= 90];
+};
+
+/** @type {Entry[]} */
+export const NEIGHBOURS = [
+  {
+    says: [
+      'Take a connected graph, random turns and no faults',
+      'A value’s chance is its nodes’ share of all degrees',
+      'The hub of a star has half of them',
+    ],
+    source: 'Sood and Redner (2005)',
+    always: winsWithShare(connectedGraph, 'degrees'),
+    tries: FEW_TRIES,
+  },
+  {
+    says: ['With equal degrees, that chance is the starting share'],
+    always: winsWithShare(regularGraph, 'nodes'),
+    butNot: winsWithShare(connectedGraph, 'nodes'),
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      'On a large complete graph, asking three amplifies a lead',
+      'They need no leader, and asking a few nodes can amplify a lead',
+    ],
+    source: 'Becchetti and others (2014)',
+    always: amplifiesLead('complete'),
+    butNot: amplifiesLead('star'),
+    tries: FEW_TRIES,
+  },
+  {
+    says: ['But a straight stripe from side to side, at least two nodes wide, stays for ever'],
+    always: stripeStays(2, 3),
+    butNot: stripeStays(1),
+  },
+  {
+    says: [
+      'With this rule, two values and no faults, every vote ends in a fixed point or a cycle of two rounds',
+      'With this rule, two values and no faults, every vote ends in a fixed point or a cycle of two rounds (Goles and Olivos, 1980)',
+    ],
+    source: 'Goles and Olivos (1980)',
+    always: hasShortPeriod('tie=own'),
+    butNot: hasShortPeriod('tie=own&t=2&strategy=equivocate'),
+  },
+  {
+    says: [
+      'Take complete graphs of 16, 64 and 256 nodes that vote at once',
+      'Copying one neighbour took 20, 79 and 346 rounds',
+      'Asking three took 5, 8 and 11 rounds',
+    ],
+    always() {
+      const scenario = 'v=2&alg=neighbours&graph=complete&update=sync&tie=random&rounds=5000';
+      const rounds = cross([1, 3], [16, 64, 256], (asked, n) =>
+        Math.round(mean('rounds', `${scenario}&n=${n}&sample=${asked}`, 100)),
+      );
+      return [`${scenario}: ${rounds}`, rounds.join() === '20,79,346,5,8,11'];
+    },
+    tries: 1,
+  },
+  {
+    says: [
+      'Following your neighbours is simple, but it guarantees nothing',
+      'A fixed point need not be an agreement',
+      ...about('about-neighbours', 'In general, nothing'),
+    ],
+    examples: [
+      ['neighbours&n=6&edges=0-1,0-2,1-2,2-3,3-4,3-5,4-5&inputs=a,a,a,b,b,b', 'stuck_period is 1'],
+    ],
+  },
+  {
+    says: [
+      'The result depends on the network, and a few liars can prevent agreement',
+      'But they can get stuck, and a few liars can prevent agreement',
+    ],
+    examples: [['neighbours&n=9&graph=star&faulty=0&strategy=split', 'convergence is violated']],
+  },
+  {
+    says: about(
+      'about-majority',
+      'If every node tells all others the same, all hold one value after one round',
+      'Only a tie can prevent this',
+      'Every node can send to every other node',
+      'A round takes longer than any message',
+    ),
+    always: agreesAtOnce([3, 5, 9], SAME_TO_ALL),
+    butNot: agreesAtOnce([5, 9], ['split']),
+  },
+  {
+    says: about(
+      'question-rounds',
+      'A majority of all nodes takes one round, if there is no tie and the faulty nodes say the same to all',
+    ),
+    always: agreesAtOnce([7, 11], SAME_TO_ALL),
+    butNot: agreesAtOnce([4, 6], SAME_TO_ALL),
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-majority',
+      'If a faulty node tells every node something else, nothing is guaranteed',
+    ),
+    examples: [
+      ['majority&n=5&t=1&inputs=a,b,a,b,a&strategy=split&rounds=20', 'convergence is violated'],
+    ],
+  },
+  {
+    says: [
+      ...about(
+        'question-rounds',
+        'Among neighbours it depends on the graph: they may agree in two rounds, or never',
+      ),
+      ...about(
+        'about-neighbours',
+        'The result depends on the connections and on the order of the votes',
+      ),
+    ],
+    examples: [
+      ['neighbours&n=25&t=5&values=4&graph=random', 'rounds is 2'],
+      ['neighbours&n=100', 'convergence is violated'],
+      ['neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b&update=sync', 'convergence is violated'],
+      ['neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b&update=in_place', 'convergence is held'],
+    ],
+  },
+  {
+    says: about(
+      'about-neighbours',
+      'If all count all their neighbours at the same time, with two values, no faults and no coins, the vote stops changing or alternates between two states',
+      'A round takes longer than any message',
+    ),
+    source: 'Goles and Olivos (1980)',
+    always(pick) {
+      const rule = `rule=${pick('plurality', 'strict', 'two_thirds')}&own_vote=${pick('on', 'off')}`;
+      return hasShortPeriod(`${rule}&tie=${pick('own', 'first', 'lowest')}`)(pick);
+    },
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-neighbours',
+      'In the voter model, if all vote at the same time on a connected graph without faults, a value’s chance to win is its nodes’ share of all degrees at the start (Hassin and Peleg)',
+    ),
+    source: 'Hassin and Peleg (2001)',
+    always: winsWithShare(graphWithTriangle, 'degrees', 'sync'),
+    butNot: winsWithShare((_, n) => range(1, n).map((id) => [0, id]), 'degrees', 'sync'),
+    tries: FEW_TRIES,
+  },
+  {
+    says: about(
+      'about-neighbours',
+      'The exception is a bipartite graph, such as a grid: its two sides can swap their values for ever',
+      'That can also happen with 2-choices and 3-majority',
+    ),
+    examples: ['sample=1', ...SAMPLED_RULES].map((rule) => [
+      `neighbours&n=9&inputs=a,b,a,b,a,b,a,b,a&update=sync&${rule}&rounds=20`,
+      'convergence is violated',
+    ]),
+  },
+  {
+    says: about(
+      'about-neighbours',
+      'On a large complete graph with two values and no faults, 2-choices (Cooper et al.) and 3-majority (Becchetti et al.) almost always let a clear majority win, in O(log n) rounds',
+    ),
+    source: 'Cooper, Elsässer and Radzik (2014); Becchetti and others (2014)',
+    always: clearMajorityWinsFast('complete'),
+    butNot: clearMajorityWinsFast('ring'),
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      ...about(
+        'question-stopping',
+        'It cannot know',
+        'An observer sees all nodes at once, but a node does not',
+        'A node can stop when nothing has changed for some rounds',
+        'This can be too early',
+      ),
+      ...about(
+        'about-neighbours',
+        'No node can see this, and liars might undo it later',
+        'A node can stop when nothing has changed for some time, but that is sometimes too early',
+      ),
+      ...about('about-majority', 'That can be too early'),
+    ],
+    examples: [
+      ['neighbours&n=25&stop=decided', 'agreement is violated'],
+      ['majority&n=5&t=1&inputs=a,b,a,b,a&strategy=split&stop=decided', 'agreement is violated'],
+    ],
+  },
+];

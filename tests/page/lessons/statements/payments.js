@@ -1,0 +1,392 @@
+// The general statements about gossip, the lottery and the attacks on it.
+
+import assert from 'node:assert/strict';
+import { range } from 'd3-array';
+import { LANGUAGES } from '../../../../www/i18n/catalogs.js';
+import { strategiesOf } from '../../claims/strategies.js';
+import { run } from '../../support/core.js';
+import { lessonText } from '../../support/lessons.js';
+import { load } from '../../support/store.js';
+import { about, answer, FEW_TRIES, mean, percent, seeded, SOME_TRIES } from './trials.js';
+
+/** @import { Pick } from '../../support/random.js' */
+/** @import { Entry, Trial } from './trials.js' */
+
+const NAKAMOTO = 'Nakamoto (2008)';
+const ROSENFELD = 'Rosenfeld (2014)';
+
+/** @type {(pick: Pick, strategy: string, power: number) => string} */
+const attack = (pick, strategy, power) =>
+  seeded(pick, `lottery&n=${pick(3, 4)}&t=${pick(1, 2)}&strategy=${strategy}&power=${power}`);
+
+/**
+ * Whether two more confirmations lower the risk. One more would need too many runs to show.
+ * @type {(...powers: number[]) => Trial}
+ */
+const waitingHelps =
+  (...powers) =>
+  (pick) => {
+    const scenario = attack(pick, 'private', pick(...powers));
+    const first = pick(1, 2);
+    const [before, after] = [first, first + 2].map((count) =>
+      percent('shipped_lost=1', `${scenario}&confirmations=${count}`, 100),
+    );
+    return [`${scenario}&confirmations=${first}`, after < before];
+  };
+
+/**
+ * A miner has more than its share of the chain exactly if it loses a smaller share of its blocks
+ * than the others do.
+ * @type {(...powers: number[]) => Trial}
+ */
+const selfishGains =
+  (...powers) =>
+  (pick) => {
+    const power = pick(...powers);
+    const scenario = `${attack(pick, 'selfish', power)}&gamma=${pick(0, 0.5, 1)}&blocks=1000`;
+    return [scenario, mean('faulty_blocks', scenario, 3) > 1000 * power];
+  };
+
+/** @type {(healing: string) => Trial} */
+const settlesOnOneVersion = (healing) => (pick) => {
+  const network = `n=${pick(3, 4, 6)}&delay=${pick(10, 100, 200)}ms&schedule=isolate-${pick('0', '1', '0-1')}-at-${pick(300, 600, 900)}ms${healing}`;
+  const scenario = seeded(pick, `lottery&client=conflicting&payments=1&${network}`);
+  return [scenario, answer('settled', scenario) === '1'];
+};
+
+/** @type {(...delays: string[]) => Trial} */
+const agreesOnOldBlocks =
+  (...delays) =>
+  (pick) => {
+    const miners = attack(pick, pick(...strategiesOf('lottery')), pick(0.1, 0.2, 0.3));
+    const scenario = `${miners}&delay=${pick(...delays)}&confirmations=30&blocks=60`;
+    return [scenario, percent('finality=violated', scenario, 20) <= 10];
+  };
+
+/**
+ * Whether an attacker gains k blocks as often as the formula says, within four standard errors. It
+ * has one block, and the others have just mined k.
+ * @type {(...powers: number[]) => Trial}
+ */
+const gainsByFormula =
+  (...powers) =>
+  (pick) => {
+    const [q, k] = [pick(...powers), pick(1, 2, 3)];
+    const wins = range(k).map((i) => `win-0-at-${50 + 30 * i}ms`);
+    const scenario = `${attack(pick, 'private', q)}&confirmations=${k}&block_time=60s&schedule=${wins}`;
+    const chance = (q / (1 - q)) ** k;
+    const error = Math.sqrt((chance * (1 - chance)) / 300);
+    return [
+      scenario,
+      Math.abs(percent('shipped_lost=1', scenario, 300) / 100 - chance) < 4 * error,
+    ];
+  };
+
+/**
+ * The chance, in percent, that an attacker ever gets ahead of a merchant who waits for some
+ * confirmations. Meanwhile it mines a negative binomial number of blocks, and must gain the rest later.
+ * @type {(q: number, confirmations: number, headStart: number) => number}
+ */
+function risk(q, confirmations, headStart) {
+  const p = 1 - q;
+  const needed = confirmations + 1 - headStart;
+  let [chanceOfMined, safe] = [p ** confirmations, 0];
+  for (let mined = 0; mined < needed; mined++) {
+    safe += chanceOfMined * (1 - (q / p) ** (needed - mined));
+    chanceOfMined *= (q * (confirmations + mined)) / (mined + 1);
+  }
+  return 100 * (1 - safe);
+}
+
+/**
+ * The same in Nakamoto's approximation, in which the attacker mines a Poisson number of blocks.
+ * @type {(q: number, confirmations: number) => number}
+ */
+function nakamotosRisk(q, confirmations) {
+  const odds = q / (1 - q);
+  let [chanceOfMined, safe] = [Math.exp(-confirmations * odds), 0];
+  for (let mined = 0; mined < confirmations; mined++) {
+    safe += chanceOfMined * (1 - odds ** (confirmations - mined));
+    chanceOfMined *= (confirmations * odds) / (mined + 1);
+  }
+  return 100 * (1 - safe);
+}
+
+/**
+ * A selfish miner's share of the chain, in percent (Eyal and Sirer 2014, equation 8).
+ * @type {(power: number, gamma: number) => number}
+ */
+const selfishShare = (a, gamma) =>
+  (100 * (a * (1 - a) ** 2 * (4 * a + gamma * (1 - 2 * a)) - a ** 3)) / (1 - a * (1 + (2 - a) * a));
+
+/**
+ * Whether a step of the lesson on attacks has a number in each language.
+ * @param {number} step from 1
+ * @param {(text: string) => number} expected computes it from the assumptions in the step's text
+ * @returns {Trial}
+ */
+const stepStates = (step, expected) => () => {
+  const texts = Object.keys(LANGUAGES).map((language) => {
+    const steps = lessonText('attacks', language).split(/^## /m);
+    return steps[step].replace(/^::.*$/gm, '');
+  });
+  const wrong = texts.find((text) => !text.match(/\d+/g)?.includes(expected(text).toFixed()));
+  return [wrong ? `${expected(wrong)} is not in: ${wrong}` : '', !wrong];
+};
+
+/** @param {string} text */
+const firstShareIn = (text) => Number(text.match(/(\d+)\s%/)?.[1]) / 100;
+/** @param {string} text */
+const headStartIn = (text) =>
+  Number(/one secret block ahead|einem geheimen Block Vorsprung/.test(text));
+
+/**
+ * The bound is that of Pittel (1987) for push, with a margin. Pull is faster.
+ * @type {(graph: string, ...sizes: number[]) => Trial}
+ */
+const spreadsFast =
+  (graph, ...sizes) =>
+  (pick) => {
+    const n = pick(...sizes);
+    const scenario = seeded(
+      pick,
+      `gossip&n=${n}&graph=${graph}&gossip=uniform_${pick('push', 'pull')}`,
+    );
+    const { verdict, rounds } = run(scenario).report;
+    return [scenario, verdict.delivery === 'held' && rounds <= Math.log2(n) + Math.log(n) + 9];
+  };
+
+/** @type {Entry[]} */
+export const PAYMENTS = [
+  {
+    says: [
+      'With less than half of the power, the chance ever to gain k blocks is $(q/p)^k$',
+      'The attacker has the share q of the power, and the others p = 1 − q',
+      'If q is below one half, its chance ever to gain k blocks is (q/p)<sup>k</sup>',
+    ],
+    source: `${NAKAMOTO}, section 11, also near one half, where a race outlasts a run`,
+    always: gainsByFormula(0.15, 0.25, 0.35),
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      'More miners on one computer get no more dice',
+      'Computing power, not a vote, decides who writes the next block',
+    ],
+    always(pick) {
+      const [names, power] = [pick(1, 3, 5), pick(0.1, 0.3, 0.6)];
+      const scenario = seeded(
+        pick,
+        `lottery&n=${names + 2}&t=${names}&strategy=honest&power=${power}&blocks=100`,
+      );
+      return [scenario, Math.abs(mean('faulty_blocks', scenario, 10) - 100 * power) < 7];
+    },
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      'Once the fork heals, all agree on one version',
+      ...about(
+        'about-lottery',
+        'A chain puts its payments in one order, and has only one version of each',
+        'So it catches up after a partition or a crash',
+      ),
+    ],
+    always: settlesOnOneVersion(',heal-at-5s'),
+    butNot: settlesOnOneVersion(''),
+  },
+  {
+    says: [
+      'If blocks come too fast, many are wasted',
+      ...about('about-lottery', 'If not, there are many forks'),
+    ],
+    always(pick) {
+      const network = `n=${pick(4, 8)}&graph=${pick('complete', 'ring', 'star')}&delay=100ms`;
+      const scenario = seeded(pick, `lottery&${network}&block_time=${pick(20, 50)}ms&blocks=40`);
+      return [scenario, mean('stale', scenario) > 10];
+    },
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      'Each confirmation makes that less likely, if the attacker has under half of the power',
+      'A payment then gets safer with each block, but is never quite final',
+      'The others mine faster, so it needs more luck',
+      ...about(
+        'about-lottery',
+        'A payment is less likely to be reversed with every block after it',
+        'The honest nodes have more than half of the computing power',
+        'There is much more time between two blocks than a block needs to reach all nodes',
+      ),
+    ],
+    source: `${ROSENFELD}, also near one half, where the effect is too small for a search`,
+    always: waitingHelps(0.1, 0.2, 0.3),
+    butNot: waitingHelps(0.8),
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      'But look at the stale ones: with 40 %, it loses a smaller share than the others, on average',
+      'Above a third, selfish mining beats its share in the long run',
+    ],
+    source: 'Eyal and Sirer (2014), observation 1, also just above a third',
+    always: selfishGains(0.4, 0.45, 0.6),
+    butNot: selfishGains(0.2),
+    tries: FEW_TRIES,
+  },
+  {
+    says: [
+      'Suppose that honest miners have most of the power, and blocks spread fast',
+      'Then strangers very likely agree on all but the newest blocks',
+    ],
+    source: 'Garay, Kiayias and Leonardos (2015), the common prefix property',
+    always: agreesOnOldBlocks('1ms', '50ms'),
+    butNot: agreesOnOldBlocks('100s'),
+    tries: FEW_TRIES,
+  },
+  {
+    says: ['A longer secret chain can undo a payment', 'An attacker can take a payment back'],
+    examples: [['lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2', 'shipped_lost is 1']],
+  },
+  {
+    says: [
+      'A client can promise the same coin to two merchants',
+      'Passing payments on is not enough',
+      'A signature proves who wrote a message, not that all got the same one',
+      ...about(
+        'about-gossip',
+        'If a client spends twice, the nodes can end with different versions',
+        'Gossip does not give agreement',
+      ),
+      ...about(
+        'question-versions',
+        'A payment has two valid versions',
+        'Any of them, if all choose the same',
+        'Gossip alone cannot do this',
+      ),
+    ],
+    examples: [['gossip&n=6&graph=ring&client=conflicting&payments=1', 'convergence is violated']],
+  },
+  {
+    says: [
+      'The deeper a block, the more work you must catch up',
+      'The deeper a block, the harder it is to replace',
+      'To change a block, one must mine it again, and all blocks after it',
+    ],
+    source: `${NAKAMOTO}, section 4`,
+  },
+  {
+    says: [
+      'A payment is never quite final',
+      'With more than half of the power, it would always win in the end',
+      'But its chance is never zero',
+      ...about('about-lottery', 'It is never impossible'),
+      ...about('question-confirmations', 'With half of it, no number is enough'),
+    ],
+    source: `${NAKAMOTO}, section 11`,
+  },
+  {
+    says: [
+      'So two confirmations have a risk of 21 %, not only (20/80)² = 1/16',
+      'It starts one secret block ahead, and also mines while the merchant waits',
+    ],
+    source: `${ROSENFELD}, table 1`,
+    always: stepStates(3, (text) => risk(firstShareIn(text), 2, headStartIn(text))),
+    butNot: stepStates(3, (text) => risk(firstShareIn(text), 2, 0)),
+    tries: 1,
+  },
+  {
+    says: ['It gets 48 on average, though it finds no more blocks than before'],
+    always: stepStates(5, (text) => {
+      const isAlone = /nobody helps it in a tie|bei Gleichstand niemand hilft/.test(text);
+      // Unless the step says otherwise, half of the others may follow either block of a tie.
+      return selfishShare(firstShareIn(text), isAlone ? 0 : 0.5);
+    }),
+    tries: 1,
+  },
+  {
+    says: about(
+      'question-confirmations',
+      'It depends on the attacker’s share of the computing power',
+      'With a tenth of it, six confirmations leave a chance of less than one in a thousand',
+      'The table in Nakamoto’s paper is an approximation, and can be too low: with 30 % of the power and 10 confirmations it says 4.2 %',
+      'The exact result is 6.5 % (Rosenfeld)',
+      'As in these runs, Rosenfeld gives the attacker a head start of one block',
+      'Nakamoto gives it none, but counts catching up as a win',
+    ),
+    source: `${NAKAMOTO}, section 11; ${ROSENFELD}, table 1`,
+    always() {
+      const risks = [risk(0.1, 6, 1), nakamotosRisk(0.3, 10), risk(0.3, 10, 1)];
+      return [
+        `${risks}`,
+        risks[0] < 0.1 && `${risks.slice(1).map((one) => one.toFixed(1))}` === '4.2,6.5',
+      ];
+    },
+    // The approximation is not always too low.
+    butNot: () => ['10 % of the power, one confirmation', nakamotosRisk(0.1, 1) < risk(0.1, 1, 1)],
+    tries: 1,
+  },
+  {
+    says: about(
+      'about-gossip',
+      'On a complete graph without faults, the textbook’s push or pull very likely brings a payment to all nodes in O(log n) rounds',
+      'The connections join all nodes, and the nodes are online often enough',
+    ),
+    source: 'Pittel (1987); Karp and others (2000)',
+    always: spreadsFast('complete', 16, 32, 64),
+    butNot: spreadsFast('ring', 32),
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-gossip',
+      'If a payment has two versions, each node keeps the one that arrived first',
+    ),
+    always(pick) {
+      const network = `n=${pick(5, 9)}&graph=${pick('ring', 'grid', 'complete')}`;
+      const scenario = seeded(
+        pick,
+        `gossip&${network}&gossip=${pick('flood', 'push')}&client=conflicting`,
+      );
+      const { trace, index, report } = load(scenario);
+      /** @param {number} node */
+      const firstVersion = (node) =>
+        trace.header.values[
+          trace.messages.value[trace.events.message[index.arrivals(Infinity, node)[0]]]
+        ];
+      const kept = report.payments?.[0].decisions ?? assert.fail('there is no payment');
+      return [scenario, kept.every((version, node) => !version || version === firstVersion(node))];
+    },
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-gossip',
+      'Payments are signed',
+      'Without signatures a faulty node can pass on a forged payment',
+    ),
+    examples: [
+      [
+        'gossip&n=8&t=3&gossip=push&signatures=off',
+        'greatest tampered_pm in 10 runs is at least 1',
+      ],
+      ['gossip&n=8&t=3&gossip=push&signatures=on', 'greatest tampered_pm in 10 runs is 0'],
+    ],
+  },
+  {
+    says: [
+      ...about(
+        'question-versions',
+        'A majority, oral messages, Ben-Or’s algorithm or a blockchain can, each under its own assumptions',
+      ),
+      ...about(
+        'question-order',
+        'Then it is not enough to agree on each payment',
+        'All nodes must agree on one list of payments',
+        'A blockchain is such a list',
+      ),
+      'A hash is a block’s fingerprint: any change gives a new, unpredictable one',
+    ],
+    source: `${NAKAMOTO}, sections 2 to 4; the entries of the other algorithms`,
+  },
+];

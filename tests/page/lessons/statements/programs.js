@@ -1,0 +1,386 @@
+// The general statements about the programs of the library. The checker searches each program in the
+// fault model of its first line (tests/core/checker/library.rs). These trials follow the words of its
+// assumptions instead, which also admit other sizes, and crashes together with lies.
+
+import { range } from 'd3-array';
+import { libraryAlgorithm } from '../../../../www/programs/library.js';
+import { strategiesOf } from '../../claims/strategies.js';
+import { run } from '../../support/core.js';
+import { IS_LONG } from '../../support/level.js';
+import { about, crashes, delays, scheduled, seeded, SOME_TRIES, someOf } from './trials.js';
+
+/** @import { RunReport } from '../../../../www/pkg/types.js' */
+/** @import { Pick } from '../../support/random.js' */
+/** @import { Entry, Trial } from './trials.js' */
+
+/**
+ * @typedef {object} Model the scenarios that some assumptions admit
+ * @property {number[][]} sizes pairs of n and f. Each run has f faulty nodes
+ * @property {boolean} [lies] whether faulty nodes may be Byzantine; they may always crash
+ * @property {boolean} [restarts] whether crashed nodes may come back
+ * @property {boolean} [isAsync] whether messages may be late
+ * @property {number} [firstFaulty] 1 if node 0 is never faulty
+ * @property {number} [extraCrashes] faults beyond f
+ * @property {string} [keys] further settings
+ */
+
+/** @type {(pick: Pick, algorithm: string, model: Model) => { scenario: string, n: number, f: number }} */
+function draw(pick, algorithm, model) {
+  const { sizes, lies, restarts, isAsync, firstFaulty = 0, extraCrashes = 0, keys = '' } = model;
+  const [n, f] = pick(...sizes);
+  const crashed = someOf(pick, f + extraCrashes, n, firstFaulty);
+  const liars = crashed.splice(0, lies ? pick(f, f, f - 1) : 0);
+  const strategy = pick('equivocate', 'split', pick(...strategiesOf('program')));
+  const schedule = scheduled([
+    ...crashes(pick, crashed, n),
+    ...(restarts ? crashed.slice(pick(0, 1)).map((node) => `restart-${node}-at-300ms`) : []),
+    ...(isAsync ? delays(pick, n) : []),
+  ]);
+  const faults = liars.length > 0 ? `&faulty=${liars}&strategy=${strategy}` : '';
+  return { scenario: seeded(pick, `${algorithm}&n=${n}&f=${f}${faults}${schedule}${keys}`), n, f };
+}
+
+/**
+ * Whether a program violates no property, and leaves none open.
+ * @param {string} algorithm
+ * @param {Model} model
+ * @param {(report: RunReport, size: { n: number, f: number }) => boolean} [also] a further guarantee
+ * @returns {Trial}
+ */
+const holds =
+  (algorithm, model, also = () => true) =>
+  (pick) => {
+    const { scenario, ...size } = draw(pick, algorithm, model);
+    const { report } = run(scenario);
+    const isKept = Object.values(report.verdict).every(
+      (one) => one === 'held' || one === 'vacuous',
+    );
+    return [scenario, isKept && also(report, size)];
+  };
+
+/**
+ * The trials of a program that tolerates f faults, but not a crash on top of them.
+ * @param {Parameters<typeof holds>} parameters
+ */
+function toleratesF(...[algorithm, model, also]) {
+  // A small run in which all start with B fails soonest, because programs fall back on A.
+  const { sizes, keys = '&shares=0,1' } = model;
+  const beyond = { ...model, sizes: sizes.slice(0, 1), keys, extraCrashes: 1 };
+  return {
+    always: holds(algorithm, model, also),
+    butNot: holds(algorithm, beyond),
+    tries: SOME_TRIES,
+  };
+}
+
+/** @type {(times: number) => (report: RunReport, size: { f: number }) => boolean} */
+const takesPhasesOf =
+  (times) =>
+  ({ rounds }, { f }) =>
+    rounds === times * (f + 1);
+
+// prettier-ignore
+const SIZES = {
+  above2F: [[3, 1], [4, 1], [5, 2]],
+  above3F: [[4, 1], [5, 1], IS_LONG ? [7, 2] : [6, 1]],
+  above4F: [[5, 1], [6, 1], [9, 2]],
+  oneFault: [[4, 1], [5, 1], [6, 1]],
+  allButOne: [[3, 2], [4, 1], [4, 3], [5, 2]],
+};
+
+/** @type {Model} */
+const REPLICAS = { sizes: SIZES.above2F, restarts: true, isAsync: true };
+const RAFT = { ...REPLICAS, keys: '&loss=0.1&requests=on&stop=decided&until=20s' };
+const PAXOS = { ...REPLICAS, keys: '&loss=0.1&until=20s' };
+const COMMIT = { sizes: SIZES.allButOne, keys: '&shares=9,1' };
+
+/** One Byzantine node is within f, but then a crash is not. A random search rarely finds this run. */
+const LIE_AND_CRASH =
+  'n=4&f=1&faulty=0&strategy=honest&inputs=b,b,b,b&schedule=drop-0-to-2,drop-0-to-3,crash-1-to-3-msg-1';
+
+const WITH_GAP = libraryAlgorithm('missing-line')?.program ?? '';
+/** @param {string} program */
+const asBroadcast = (program) => `program&py=${encodeURIComponent(program)}`;
+
+/** @type {Entry[]} */
+export const PROGRAMS = [
+  {
+    says: about(
+      'about-abd',
+      'Linearizability: Each operation seems to take effect at one moment between its request and its answer',
+      'Termination: A correct node answers each command that reaches it',
+      'Fewer than half of the nodes crash, and none is Byzantine',
+      'Every message arrives, after any delay',
+      'Clients do not retry: a put at a second node would take effect twice',
+    ),
+    source: 'Attiya, Bar-Noy and Dolev (1995)',
+    always: holds('abd', { sizes: SIZES.above2F, isAsync: true, keys: '&commands=2' }),
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-chang-roberts',
+      'Agreement: All nodes elect the node with the greatest identifier, and decide its input',
+      'Termination: The election takes between 2n − 1 and n(n + 1)/2 messages',
+      'The announcement takes n more',
+      'The nodes form a ring, and none is faulty',
+      'Identifiers are unique',
+      'Here the identifier of a node is its input, and its number breaks a tie',
+      'Every message arrives, after any delay',
+    ),
+    source: 'Chang and Roberts (1979)',
+    ...toleratesF(
+      'chang-roberts',
+      { sizes: range(3, 9).map((n) => [n, 0]), keys: '&jitter=0.9' },
+      ({ messages: { sent } }, { n }) => sent - n >= 2 * n - 1 && sent - n <= (n * (n + 1)) / 2,
+    ),
+  },
+  {
+    says: about(
+      'about-consistency',
+      'Agreement: All correct nodes get the same vector, and so the same plan',
+      'The vector has the input of each correct node',
+      'At most one node crashes or is Byzantine, and there are at least four nodes',
+      'The network is synchronous: every message arrives within its round',
+    ),
+    source: 'Pease, Shostak and Lamport (1980), section 2',
+    ...toleratesF('consistency', { sizes: SIZES.oneFault, lies: true }),
+  },
+  {
+    says: about(
+      'about-dolev-strong',
+      'Agreement: No two honest nodes decide differently',
+      'Validity: If node 0 is correct, the correct nodes decide its input',
+      'Termination: All correct nodes decide after f + 1 rounds',
+      'At most f nodes crash or are Byzantine',
+      'Nobody can forge the signature of an honest node',
+      'The network is synchronous: every message arrives within its round',
+    ),
+    source: 'Dolev and Strong (1983)',
+    always: holds('dolev-strong', { sizes: SIZES.allButOne, lies: true }, takesPhasesOf(1)),
+    examples: [[`dolev-strong&${LIE_AND_CRASH}`, 'agreement is violated']],
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-eig',
+      'Agreement: No two honest nodes decide differently',
+      'Validity: If all honest nodes have the same input, the correct ones decide it',
+      'Termination: All correct nodes decide after f + 1 rounds',
+      'At most f nodes crash or are Byzantine, and n > 3f',
+      'The network is synchronous: every message arrives within its round',
+    ),
+    source: 'Lynch (1996), section 6.3',
+    ...toleratesF('eig', { sizes: SIZES.above3F, lies: true }, takesPhasesOf(1)),
+  },
+  {
+    says: about(
+      'about-floodset',
+      'Agreement: No two honest nodes decide differently',
+      'Validity: The decision is the input of some node',
+      'Termination: All correct nodes decide after f + 1 rounds',
+      'At most f nodes crash, and none is Byzantine',
+      'The network is synchronous: every message arrives within its round',
+    ),
+    source: 'Lynch (1996), section 6.2',
+    always: holds('floodset', { sizes: SIZES.allButOne, keys: '&values=4' }, takesPhasesOf(1)),
+    butNot: holds('floodset', { sizes: SIZES.oneFault, lies: true, keys: '&shares=0,1' }),
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-leader',
+      'Agreement: No two honest nodes decide differently',
+      'Validity: If node 0 is correct, the correct nodes decide its input',
+      'Node 0 is honest',
+      'Every message arrives, after any delay',
+    ),
+    always: holds('leader', { sizes: SIZES.allButOne, lies: true, isAsync: true, firstFaulty: 1 }),
+    butNot: holds('leader', { sizes: SIZES.oneFault, lies: true }),
+    tries: SOME_TRIES,
+  },
+  {
+    says: [
+      ...about(
+        'about-missing-line',
+        'Agreement: No two honest nodes decide differently',
+        'Validity: If node 0 is correct, the correct nodes decide its input',
+        'The line is written, and at most one of at least four nodes crashes or is Byzantine',
+        'The network is synchronous: every message arrives within its round',
+      ),
+      'A node passes the order on',
+    ],
+    source: 'Lamport, Shostak and Pease (1982), OM(1)',
+    always: holds(asBroadcast(WITH_GAP.replace(/pass$/m, 'me.broadcast(message.value)')), {
+      sizes: SIZES.oneFault,
+      lies: true,
+    }),
+    // Without the line, even an honest node 0 is not enough.
+    butNot: holds('missing-line', { sizes: SIZES.oneFault, keys: '&shares=0,1' }),
+    tries: SOME_TRIES,
+  },
+  {
+    says: [
+      ...about(
+        'about-paxos',
+        'Agreement: No two honest nodes decide differently',
+        'Validity: The decision is a value that some node has proposed',
+        'Nodes may crash and restart, but none is Byzantine',
+        'What they have promised and accepted is on disk',
+        'Messages may be late, lost or duplicated',
+      ),
+      'Any two majorities share a node',
+      'Two proposers can delay the decision for ever, but never cause two different ones',
+      'So if a value is already chosen, a node that accepted it answers',
+      'Once a majority has promised, no lower ballot can get new votes from it',
+    ],
+    source: 'Lamport (2001), sections 2.2 and 2.4',
+    always: holds('paxos', PAXOS),
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-paxos',
+      'Termination: A proposer decides if a majority answers before its timer expires, and no other proposer disturbs it',
+    ),
+    always: holds('paxos', { sizes: SIZES.above2F, keys: '&delay=20ms' }),
+    butNot: holds('paxos', { sizes: SIZES.above2F, keys: '&delay=200ms' }),
+    tries: SOME_TRIES,
+  },
+  {
+    says: [
+      ...about(
+        'about-pbft',
+        'Agreement: No two honest nodes decide differently',
+        'Termination: The correct nodes decide in a view with a correct primary, if all their messages arrive in time',
+        'At most f nodes crash or are Byzantine, and n > 3f',
+        'Nobody can forge the signature of an honest node',
+        'Every message arrives, after any delay',
+      ),
+      'In PBFT, a node decides only when enough others know of the quorum, too',
+      'The second round of votes tells a node whether enough others are prepared, too',
+      'Any three view-changes include one of them',
+      'So the new primary gets the proof, and the others refuse any other value',
+      'The new primary may use any three view-changes',
+      'Without a proof among them, nobody has decided, so any value is safe',
+    ],
+    source: 'Castro and Liskov (1999), section 4.5',
+    ...toleratesF('pbft', { sizes: SIZES.oneFault, lies: true, isAsync: true }),
+  },
+  {
+    says: about(
+      'about-phase-king',
+      'One of the f + 1 kings is correct',
+      'Agreement: No two honest nodes decide differently',
+      'Validity: If all honest nodes have the same input, the correct ones decide it',
+      'Termination: All correct nodes decide after 2(f + 1) rounds',
+      'At most f nodes crash or are Byzantine, and n > 4f',
+      'The network is synchronous: every message arrives within its round',
+    ),
+    source: 'Berman, Garay and Perry (1989)',
+    ...toleratesF('phase-king', { sizes: SIZES.above4F, lies: true }, takesPhasesOf(2)),
+  },
+  {
+    says: [
+      ...about(
+        'about-raft',
+        'Election Safety: A term has at most one leader',
+        'Leader Completeness: A leader has all entries that were committed in earlier terms',
+        'State Machine Safety: No two nodes commit different entries at the same index',
+        'Termination: A command is committed if a leader gets it and reaches a majority for long enough',
+        'Nodes may crash and restart, but none is Byzantine',
+        'Term, vote and log are on disk',
+        'Messages may be late, lost or duplicated',
+      ),
+      'A leader needs more than half of the votes, so a term never has two',
+      'The leader commits an entry once it can never be lost',
+      'An entry that was never committed can be replaced',
+      'A majority of copies is enough only for an entry of the leader’s own term',
+    ],
+    source: 'Ongaro and Ousterhout (2014), figures 3 and 8',
+    always: holds('raft', RAFT),
+    tries: SOME_TRIES,
+  },
+  {
+    says: ['To tolerate f crashes, Raft needs 2f + 1 nodes'],
+    ...toleratesF('raft', {
+      sizes: [
+        [3, 1],
+        [5, 2],
+      ],
+      keys: '&requests=on&stop=decided',
+    }),
+  },
+  {
+    says: ['If messages are fast, random timers make it unlikely to repeat'],
+    source: 'Ongaro and Ousterhout (2014), sections 5.6 and 9.3',
+  },
+  {
+    says: about(
+      'about-reliable-broadcast',
+      'Agreement: No two honest nodes decide differently',
+      'Validity: If node 0 is correct, the correct nodes decide its input',
+      'Totality: If one honest node decides, all correct nodes do',
+      'At most f nodes crash or are Byzantine, and n > 3f',
+      'Every message arrives, after any delay',
+    ),
+    source: 'Bracha (1987)',
+    ...toleratesF('reliable-broadcast', { sizes: SIZES.above3F, lies: true, isAsync: true }),
+  },
+  {
+    says: about(
+      'about-signed-messages',
+      'Agreement: No two honest nodes decide differently',
+      'Validity: If node 0 is correct, the correct nodes decide its input',
+      'At most f nodes crash or are Byzantine',
+      'Nobody can forge the signature of an honest node',
+      'The network is synchronous: every message arrives within its round',
+      'Two different orders prove that node 0 is faulty',
+    ),
+    source: 'Lamport, Shostak and Pease (1982), theorem 2',
+    always: holds('signed-messages', { sizes: SIZES.allButOne, lies: true }),
+    examples: [[`signed-messages&${LIE_AND_CRASH}`, 'agreement is violated']],
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-three-phase-commit',
+      'Agreement: No two honest nodes decide differently',
+      'Validity: The nodes commit only if all have voted for it',
+      'Termination: All correct nodes decide, even if coordinators crash',
+      'Nodes may crash, but none is Byzantine',
+      'The network is synchronous: every message arrives within its round',
+    ),
+    source: 'Skeen (1981)',
+    always: holds('three-phase-commit', COMMIT),
+    examples: [
+      ['three-phase-commit&n=3&inputs=a,a,a&schedule=drop-0-to-1', 'agreement is violated'],
+    ],
+    tries: SOME_TRIES,
+  },
+  {
+    says: about(
+      'about-two-phase-commit',
+      'Agreement: No two honest nodes decide differently',
+      'Validity: The nodes commit only if all have voted for it',
+      'Termination: All correct nodes decide, unless the coordinator crashes',
+      'Nodes may crash, but none is Byzantine',
+      'The network is synchronous: every message arrives within its round',
+    ),
+    source: 'Gray (1978)',
+    always: holds('two-phase-commit', { ...COMMIT, firstFaulty: 1 }),
+    butNot: holds('two-phase-commit', COMMIT),
+    tries: SOME_TRIES,
+  },
+  {
+    says: [
+      'A check that finds nothing is no proof, however many runs it tries',
+      ...about(
+        'about-program',
+        'This page judges whether a run keeps these promises',
+        'It cannot prove that every run does',
+      ),
+    ],
+    source: 'Dijkstra (1970). runs.test.js has a program whose defect 100 tries miss',
+  },
+];
