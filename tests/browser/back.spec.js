@@ -37,6 +37,16 @@ test('Back and Forward go through the scenarios that were opened @main @firefox'
   await expect(heading(page)).toContainText('Four generals');
 });
 
+test('a parameter of the page works when it is appended to the address of an open run', async ({
+  page,
+}) => {
+  await open(page, SEVEN);
+  await page.evaluate(() => (location.hash += '&view=events'));
+  await expect(page.locator('.panel-events')).toBeVisible();
+  await expect(heading(page)).toHaveText('Seven generals');
+  await expect(page.locator('.notice')).toHaveCount(0);
+});
+
 test('a run that is too large to trace is there again after a reload', async ({ page }) => {
   await open(page, SEVEN);
   await openExample(page, 'fifteen-ten');

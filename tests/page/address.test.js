@@ -1,7 +1,9 @@
 // Links: how an address is read, and how it is written from the state.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { normalizeAddress } from '../../www/platform/browser.js';
 import {
   isLocalLink,
   LINK_LENGTH_MAX,
@@ -17,6 +19,7 @@ import {
   withParams,
 } from '../../www/trace/scenario.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
+import { readFile } from '../../www/ui/open-file.js';
 
 const TEXT = 'v=2&alg=om&n=7&faulty=5,6&title=Six%20%26%20one';
 const PAGE = 'https://host.example/a/path/?theme=dark';
@@ -45,6 +48,38 @@ test('in a query the scenario may be escaped or not, among words about the page'
   }
   assert.equal(readLink('https://host.example/?s=%E0%A4%A').text, '%E0%A4%A');
   assert.equal(readLink('https://host.example/?class=v=1').text, '');
+});
+
+test('each parameter of the page works wherever it stands in a link', () => {
+  const guide = readFileSync(new URL('../../docs/embedding.md', import.meta.url), 'utf8');
+  const table = guide.split('| parameter | values |')[1].split('\n\n')[0];
+  const documented = Array.from(table.matchAll(/^\| `(\w+)`/gm), ([, key]) => key);
+  assert.ok(documented.includes('node'));
+  for (const key of [...documented, 'layout', 'follow']) {
+    for (const [link, text] of [
+      [`#${key}=2&${TEXT}`, TEXT],
+      [`#${TEXT.replace('&n=', `&${key}=2&n=`)}`, TEXT],
+      [`#${TEXT}&${key}=2`, TEXT],
+      [`?${key}=1#${TEXT}&${key}=2`, TEXT],
+      [`?s=${TEXT}&${key}=2`, TEXT],
+      [`?s=${TEXT}#${key}=2`, TEXT],
+      [`#lesson=three-generals.2&${key}=2`, 'lesson=three-generals.2'],
+    ]) {
+      const address = normalizeAddress(`https://host.example/${link}`);
+      assert.equal(readLink(address).text, text, link);
+      assert.equal(new URL(address).searchParams.get(key), '2', link);
+    }
+  }
+});
+
+test('a key or an anchor that only resembles a parameter of the page stays in the fragment', () => {
+  for (const text of [`${TEXT}&nodes=2`, `${TEXT}&x_node=2`, 'title=a%26node=2', 'controls'])
+    assert.equal(normalizeAddress(`${PAGE}#${text}`), `${PAGE}#${text}`);
+});
+
+test('a file with a scenario may have parameters of the page', async () => {
+  const file = new File([`#view=events&${TEXT}&node=2`], 'run.bivouac');
+  assert.deepEqual(await readFile(file), { kind: 'scenario', text: TEXT });
 });
 
 test('a link longer than the limit is refused, one as long as it is read', () => {

@@ -17,7 +17,13 @@ import { loadFonts } from './fonts.js';
 import { applyFrameParameters, withoutFrameParameters } from './frame.js';
 import { checkBrowserSupport, createPage } from './page.js';
 import { scrollToPanel } from './panel.js';
-import { afterNextFrame, pageAddress as href, isFramed, setTimer } from '../platform/browser.js';
+import {
+  afterNextFrame,
+  pageAddress as href,
+  isFramed,
+  setTimer,
+  tryOrNull,
+} from '../platform/browser.js';
 import { DEFAULT_SCENARIO } from './header.js';
 import { initialTheme } from './theme.js';
 import { t } from '../i18n/index.js';
@@ -93,6 +99,8 @@ export function startSite(engine, query) {
         write: ({ href: next, text, isNew }) =>
           isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next),
       });
+  // Normalize the first history entry too, or going back to it would reload the page (see below).
+  if (writeAddress) tryOrNull(() => history.replaceState(history.state, '', href()));
   const firstRun = openCurrentAddress(commands, lessons);
   const loadAutomation = () =>
     firstRun
@@ -103,6 +111,8 @@ export function startSite(engine, query) {
   // Load the fonts after the first frame, so that they do not delay it.
   Promise.allSettled([firstRun, mount(firstRun)]).then(() => afterNextFrame(loadFonts));
   window.addEventListener('popstate', () => {
+    // The page reads its parameters only at the start, so it reloads if the fragment has new ones.
+    if (writeAddress && new URL(href()).search !== location.search) return location.replace(href());
     const { text } = readLink(href());
     store.dispatch({ type: 'dialog', dialog: null });
     // A fragment that is an element id is an ordinary anchor, so restore the scenario's URL.

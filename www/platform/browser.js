@@ -46,14 +46,15 @@ export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(
 /** Whether the page has a URL that links can point to. A `srcdoc` iframe has none. */
 export const hasAddress = () => location.protocol !== 'about:';
 
-/** Matches page parameters, such as `controls=basic&`, at the start of a URL's fragment. */
-const LEADING_PARAMETERS =
-  /^#((?:(?:controls|autoplay|slide|view|layout|follow|around|branch|node|theme|lang)=[^&]*(?:&|$))+)(.*)/s;
+/** The keys of a link that configure the page. They are not part of a scenario. */
+export const PAGE_PARAMETERS =
+  'controls autoplay slide view layout follow around branch node theme lang'.split(' ');
+const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);
 /** Matches the tracking parameters that mail and chat tools append to links. */
 const TRACKING_PARAMETERS = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
 
 /**
- * Normalizes a URL: moves page parameters from the start of the fragment to the query, and removes
+ * Normalizes a URL: moves page parameters from anywhere in the fragment to the query, and removes
  * tracking parameters. Embedding code puts these parameters in the fragment, so that iframes with
  * different parameters share one cached download.
  * @param {string} href
@@ -62,9 +63,12 @@ export function normalizeAddress(href) {
   const [start] = href.split(/#|(?=[?&]s=)/, 1);
   const withoutTracking = start + href.slice(start.length).replace(TRACKING_PARAMETERS, '');
   const [page] = withoutTracking.split('#', 1);
-  const [, parameters, text] = LEADING_PARAMETERS.exec(withoutTracking.slice(page.length)) ?? [];
+  const pairs = withoutTracking.slice(page.length + 1).split('&');
+  const parameters = pairs.filter((pair) => PAGE_PARAMETER.test(pair)).join('&');
   if (!parameters) return withoutTracking;
-  return `${page}${page.includes('?') ? '&' : '?'}${parameters.replace(/&$/, '')}#${text}`;
+  const text = pairs.filter((pair) => !PAGE_PARAMETER.test(pair)).join('&');
+  // The moved parameters come first, so they take precedence over those already in the query.
+  return `${page.replace(/\?|$/, (mark) => `?${parameters}${mark && '&'}`)}#${text}`;
 }
 
 /**

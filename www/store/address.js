@@ -4,6 +4,7 @@
 // - a step of a built-in lesson: `#lesson=three-generals.2`
 // - the compressed text of a custom lesson, and its step: `#lesson-text=7Vdt….2`
 
+import { PAGE_PARAMETERS } from '../platform/browser.js';
 import {
   withStartTick,
   decodeValue,
@@ -45,8 +46,6 @@ const VIEW_OPTIONS = /** @type {const} */ ([
   'branch',
   'node',
 ]);
-/** Keys of the query that do not belong to a scenario. */
-const PAGE_QUERY_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
 
 /**
  * Some tools remove the fragment of a link, so `?s=` can contain a scenario too: escaped as one
@@ -56,7 +55,7 @@ const PAGE_QUERY_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
 function scenarioInQuery(address) {
   const rest = /[?&]s=(.*)/s.exec(address)?.[1] ?? '';
   const [value] = rest.split('&', 1);
-  const text = withoutParams(rest, PAGE_QUERY_KEYS);
+  const text = withoutParams(rest, PAGE_PARAMETERS);
   return /%26/i.test(value) || text === value ? decodeValue(value) : text;
 }
 

@@ -2,7 +2,9 @@
 
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
+import { PAGE_PARAMETERS } from '../platform/browser.js';
 import { noticeAction } from '../store/state.js';
+import { withoutParams } from '../trace/scenario.js';
 /** @import { Commands, OpenedFile } from '../store/commands/index.js' */
 /** @import { Store } from '../store/store.js' */
 
@@ -42,7 +44,8 @@ export async function readFile(file) {
   const max = kind === 'edges' ? EDGE_LIST_BYTES_MAX : FILE_BYTES_MAX;
   if (file.size > max) throw new Error(t('file-too-long', { name, max }));
   if (!text.trim() || text.includes('\0')) throw new Error(t('file-unreadable', { name }));
-  return { kind, text: kind === 'scenario' ? text.trim().replace(/^#/, '') : text };
+  if (kind !== 'scenario') return { kind, text };
+  return { kind, text: withoutParams(text.trim().replace(/^#/, ''), PAGE_PARAMETERS) };
 }
 
 /**

@@ -349,18 +349,22 @@ fn names_moment(name: &str) -> bool {
 }
 
 /// Extracts the scenario from an argument or input line. In a link, it is the part after `#` or,
-/// for tools that strip that part, the value of `?s=`. The page's own keys are left out.
-fn extract_scenario(text: &str) -> Cow<'_, str> {
+/// for tools that strip that part, the value of `?s=`. The page's own keys are left out, also from
+/// a scenario without an address, which may have been copied from a link.
+fn extract_scenario(text: &str) -> String {
     let (address, fragment) = text.split_once('#').unwrap_or((text, ""));
+    let fragment = without_page_keys(fragment);
     if !fragment.is_empty() && (!address.contains('=') || address.contains("://")) {
-        return without_page_keys(fragment).into();
+        return fragment;
     }
     let query = address.split_once('?').filter(|(page, _)| page.contains("://"));
-    query.and_then(|(_, query)| scenario_from_query(query)).unwrap_or(text.into())
+    without_page_keys(
+        &query.and_then(|(_, query)| scenario_from_query(query)).unwrap_or(text.into()),
+    )
 }
 
 /// The keys of a link that configure the page and are not part of the scenario. The same list is
-/// `LEADING_PARAMETERS` in `www/platform/browser.js`.
+/// `PAGE_PARAMETERS` in `www/platform/browser.js`.
 const PAGE_KEYS: [&str; 11] = [
     "theme", "lang", "view", "layout", "follow", "around", "branch", "node", "controls",
     "autoplay", "slide",

@@ -399,11 +399,15 @@ fn a_replay_that_differs_from_its_digest_says_so() {
 fn a_link_may_name_a_moment_and_configure_the_page() {
     let whole = call(&["run", "v=2&alg=om&n=4&t=1"], "");
     let page_keys = "controls=none&autoplay=on&slide=hold&theme=dark&lang=de&view=details&node=1\
-                     &layout=network&follow=1&around=2a";
+                     &layout=network&follow=1&around=2a&branch=0-1";
     for arguments in [
         "https://example.org/#v=2&alg=om&n=4&t=1&at=first-lie",
         &format!("https://example.org/#{page_keys}&v=2&alg=om&n=4&t=1&at=first-lie"),
         &format!("https://example.org/?s=v=2&alg=om&n=4&t=1&at=first-lie&{page_keys}"),
+        &format!("https://example.org/#v=2&alg=om&{page_keys}&n=4&t=1&at=first-lie"),
+        &format!("v=2&alg=om&n=4&t=1&at=first-lie&{page_keys}"),
+        &format!("https://example.org/?s=v=2&alg=om&n=4&t=1#{page_keys}"),
+        &format!("{page_keys}&v=2&alg=om&n=4&t=1"),
         "embed.html#v=2&alg=om&n=4&t=1&at=first-lie",
         "om t=1 at=first-lie",
     ] {
@@ -411,6 +415,8 @@ fn a_link_may_name_a_moment_and_configure_the_page() {
         assert_eq!((named.code, &named.out), (0, &whole.out), "{arguments}: {}", named.err);
     }
     assert!(refused("v=2&alg=om&n=4&at=soon", 2).contains("at: “soon”"));
+    // An argument of its own was not copied from a link, so its author probably means `n`.
+    assert!(call(&["run", "om", "node=7"], "").err.contains("The most similar key is n."));
 }
 
 #[test]
