@@ -111,7 +111,7 @@ for (const [name, [address, word, choice]] of Object.entries(FIGURES)) {
 }
 
 test('no two files of a run have the same name, with or without answers', async ({ page }) => {
-  await open(page, 'v=2&alg=om&n=4&t=1');
+  await open(page, 'v=2&alg=om&n=4&t=1&at=9s');
   await openShare(page, 'export');
   const figures = page.locator('[data-export-figure]');
   const names = [];
@@ -145,7 +145,7 @@ test('an exported scenario file opens again, and another file is refused', async
   const digest = run(VOTES).report.digest;
   await openShare(page, 'export');
   const { name, bytes } = await take(page, 'bivouac');
-  await open(page, 'v=2&alg=om&n=4&t=1');
+  await open(page, 'v=2&alg=om&n=4&t=1&at=9s');
   await expect(page.locator('[data-digest]').first()).toHaveAttribute(
     'data-digest',
     run('v=2&alg=om&n=4&t=1').report.digest,

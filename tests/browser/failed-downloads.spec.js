@@ -38,17 +38,18 @@ const tryAgain = (indicator) =>
 /**
  * Cuts a page off from some files.
  * @param {Page} page
- * @param {Set<string>} broken loses each file that is repaired
+ * @param {Set<string>} missing loses each file that the page asks for again after its repair
  * @returns {Promise<See>} which repairs one file for each failure that the page reports meanwhile
  */
-async function breakFiles(page, broken) {
+async function breakFiles(page, missing) {
+  const broken = new Set(missing);
   /** @type {Set<string>} */
   const failed = new Set();
   await page.route('**/assets/*', (route) => {
     const file = basename(route.request().url());
-    if (!broken.has(file)) return route.continue();
-    failed.add(file);
-    return route.abort();
+    if (broken.has(file)) failed.add(file);
+    else missing.delete(file);
+    return broken.has(file) ? route.abort() : route.continue();
   });
   const message = page.locator('#loading[data-state=failed] [data-when=network]');
   return async (what) => {
@@ -131,7 +132,7 @@ async function visitViews(page, see) {
       buffer: Buffer.from('Ada,Bob\nBob,Cy\nCy,Ada\n'),
     });
   await see('[data-control=tie]');
-  await goTo(page, 'lesson=three-generals.6');
+  await goTo(page, 'lesson=three-generals.2');
   await see('.world-title');
   await goTo(page, `lesson-text=${pack(stepWith('$n > 3f$'))}.1`);
   await see('#lesson math');
@@ -141,7 +142,7 @@ test('the page reports each failed download, and recovers without a reload', asy
   context,
 }) => {
   const html = await (await context.request.get('index.html')).text();
-  const broken = new Set(
+  const missing = new Set(
     ASSETS.filter((file) => !html.includes(file) && !NOT_WAITED_FOR.test(file)),
   );
   for (const language of ['en', 'de']) {
@@ -150,7 +151,7 @@ test('the page reports each failed download, and recovers without a reload', asy
     const errors = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     await watchSaves(page);
-    const see = await breakFiles(page, broken);
+    const see = await breakFiles(page, missing);
     await page.goto(`./?lang=${language}#${FOUR}`);
     page.on('load', () => errors.push('The page was reloaded.'));
     await visitTexts(page, see);
@@ -158,7 +159,9 @@ test('the page reports each failed download, and recovers without a reload', asy
     expect(errors).toEqual([]);
     await page.close();
   }
-  expect([...broken], 'files that the tour does not load').toEqual([]);
+  expect([...missing], 'files that the tour does not need, or that were not tried again').toEqual(
+    [],
+  );
 });
 
 test('the page works without its fonts and pictures', async ({ page }) => {

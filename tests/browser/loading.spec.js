@@ -172,7 +172,7 @@ test('no tab says that there is no run while the first one is loading', async ({
   release();
   await shown(page).waitFor();
   await page.locator('#tab-story').click();
-  await page.evaluate(() => (location.hash = 'v=2&alg=om&n=0'));
+  await page.evaluate(() => (location.hash = 'v=2&alg=om&n=40&t=13'));
   await expect(page.locator('#panel')).toContainText('There is no run to show.');
 });
 

@@ -21,6 +21,7 @@ import {
 } from '../../trace/fields.js';
 import { hasRecordedStates, stateAt } from '../../trace/node-state.js';
 import { listNeighbours } from '../../trace/run.js';
+import { noRunNote } from '../placeholder.js';
 import { sentValue, valueName } from '../../trace/votes.js';
 import { MS } from '../../trace/time.js';
 import { clamp } from '../../trace/clamp.js';
