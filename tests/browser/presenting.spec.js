@@ -196,6 +196,8 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
   await expect(frame.locator('body')).not.toHaveAttribute('data-lesson', 'asking');
   await expect(page.locator('section.present iframe[data-address*=lesson]')).toBeVisible();
   await speaker.keyboard.press('PageUp');
+  await expect(frame.locator('body')).toHaveAttribute('data-lesson', 'asking');
+  await speaker.keyboard.press('PageUp');
   await expect(page.locator('section.present h2')).toHaveText('The problem');
 });
 

@@ -36,14 +36,15 @@ function stopAtFirstRemark(store) {
 
 /**
  * Handles Page Down or Page Up in a lesson. Page Down reveals the step's answer or solution, leads
- * through its remarks, and then goes to the next step.
+ * through its remarks, and then goes to the next step. On a slide, Page Up undoes that before it
+ * leaves the step.
  * @param {Store} store
  * @param {LessonController} control
  * @param {1 | -1} direction
- * @param {boolean} [isSingleStep] true on a slide that shows only the current step
+ * @param {string} [slide] `hold` on a slide with a whole lesson, `step` on one with a single step
  * @returns {boolean} false at either end of what is shown
  */
-export function handleClickerPress(store, control, direction, isSingleStep = false) {
+export function handleClickerPress(store, control, direction, slide) {
   const state = store.state();
   const steps = control.lesson()?.steps ?? [];
   if (!state.lesson || !steps[state.lesson.step]) return false;
@@ -51,8 +52,9 @@ export function handleClickerPress(store, control, direction, isSingleStep = fal
   const nextRemark = remarkStops(store).find((tick) => tick > state.now);
   const isInAttempt = steps[step].trial && phase === 'trying' && state.now < state.ticks;
   const pause = () => stopAtFirstRemark(store);
-  if (direction === -1 || (phase === 'done' && nextRemark === undefined)) {
-    if (isSingleStep || !steps[step + direction]) return false;
+  if (direction === -1 && slide && control.hasStepBegun()) control.go(step);
+  else if (direction === -1 || (phase === 'done' && nextRemark === undefined)) {
+    if (slide === 'step' || !steps[step + direction]) return false;
     control.go(step + direction).then(pause);
   } else if (phase === 'asking' && steps[step].question) control.answer(null).then(pause);
   else if (phase === 'playing' || phase === 'done' || isInAttempt)

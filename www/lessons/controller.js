@@ -111,6 +111,13 @@ const hasUserResponded = ({ lesson, opened }) =>
   lesson?.guess !== null || Object.keys(lesson.settings).length > 0 || opened?.from === 'faults';
 
 /**
+ * @param {Step} step
+ * @returns {LessonState['phase']}
+ */
+const firstPhase = ({ question, trial, goal }) =>
+  (question ?? trial) ? 'asking' : goal ? 'trying' : 'done';
+
+/**
  * Shows a step as the user left it.
  * @param {Store} store
  * @param {Commands} commands
@@ -141,6 +148,8 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
   let lesson = null;
   /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
   const lastStates = new Map();
+  /** The tick at which the current step opened. */
+  let firstTick = 0;
   store.subscribe((state) => {
     if (!state.lesson) lastStates.clear();
     else if (isStepRunReady(state))
@@ -179,7 +188,7 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
         puzzle: puzzleOf({ goal, scenario }),
         runs: [],
         attempts: [],
-        phase: (question ?? trial) ? 'asking' : goal ? 'trying' : 'done',
+        phase: firstPhase(lesson.steps[index]),
       },
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
@@ -193,6 +202,7 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
       store.dispatch({ type: 'lesson', change: { hasLieLabels: true } });
       store.dispatch({ type: 'seek', now: Infinity });
     }
+    if (isOpen) firstTick = store.state().now;
     if (!goal || show.parts.includes('winners')) return;
     // Playback pauses for the user wherever the author's solution has an entry in its schedule.
     const text = withSettings(scenario, parseParams(goal.solution));
@@ -263,7 +273,16 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
     await openParsed(text, 0, parseResult);
   }
 
-  return { open, openText, openFile, go, lesson: () => lesson };
+  /** Whether the current step has been answered, tried or played since it opened. */
+  function hasStepBegun() {
+    const state = store.state();
+    if (!lesson || !state.lesson) return false;
+    const hasPlayed = state.phase === 'ready' && (state.playing || state.now > firstTick);
+    const isInFirstPhase = state.lesson.phase === firstPhase(lesson.steps[state.lesson.step]);
+    return hasPlayed || !isInFirstPhase || hasUserResponded(state);
+  }
+
+  return { open, openText, openFile, go, hasStepBegun, lesson: () => lesson };
 }
 
 /** @typedef {ReturnType<typeof createLessonController>} LessonController */

@@ -81,6 +81,6 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
     openFile: control.openFile,
     /** @param {(name: string) => void} openAssignment */
     list: (openAssignment) => lessonList(progress, open, openAssignment),
-    advance: (/** @type {1 | -1} */ by) => handleClickerPress(store, control, by, slide === 'step'),
+    advance: (/** @type {1 | -1} */ by) => handleClickerPress(store, control, by, slide),
   };
 }
