@@ -7,7 +7,7 @@ import { inBrowser, newPage } from './support/browser.js';
 import { BIVOUAC } from './support/command.js';
 import { add, inTurns, median } from './support/rows.js';
 
-const README = 'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2&at=3s';
+const README = 'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2&seed=3&at=3s';
 const LONG_CHAIN = 'v=2&alg=lottery&n=1&blocks=200&at=9999s';
 const DIGESTS = 20_000;
 
