@@ -28,7 +28,7 @@ const engine = startEngine();
  */
 let slideEvent;
 window.addEventListener('message', (event) => {
-  if (['slide:start', 'slide:stop'].includes(event.data)) slideEvent = event;
+  if (['slide:start', 'slide:stop', 'slide:print'].includes(event.data)) slideEvent = event;
 });
 withRetry(loadPage).then((start) => {
   start();

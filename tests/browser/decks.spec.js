@@ -1,6 +1,7 @@
-// The three decks keep their last slides as they were left, from a server and from a disk.
+// The three decks keep their last slides as they were left, from a server and from a disk, and
+// print with their pictures.
 
-import { readOutlines } from '../../www/build/decks.js';
+import { deck, readOutlines } from '../../www/build/decks.js';
 import { IS_LONG } from '../page/support/level.js';
 import { expect, test } from './support/test.js';
 
@@ -46,4 +47,65 @@ for (const { title, file, slides, place, folder } of CASES)
     await expect(page).toHaveURL(new RegExp(`#/${index + 4}$`));
     await page.reload();
     await expect(page.locator('section.present h2')).toHaveText(slides[index + 3].title);
+  });
+
+/** In a frame: notes what it shows when it is printed. */
+function notePrintedState() {
+  addEventListener('beforeprint', () => {
+    const canvases = [...document.querySelectorAll('canvas')].filter((el) => el.checkVisibility());
+    const hasInk = (/** @type {HTMLCanvasElement} */ canvas) =>
+      canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
+    const other = document.querySelector('.graph svg path, .runs-figure circle, .block-card');
+    const track = document.querySelector('.track');
+    document.body.dataset.printed = JSON.stringify({
+      hasPicture: canvases.some(hasInk) || other !== null,
+      isAtEnd: track?.ariaValueNow === track?.ariaValueMax,
+      isComputing: document.querySelector('[data-sweep=running]') !== null,
+      phase: document.body.dataset.lesson ?? 'done',
+    });
+  });
+}
+
+/** A run, a question and a chart. The long tests print the real decks. */
+const SAMPLE = deck({
+  title: 'Sample',
+  file: '',
+  slides: [
+    'v=2&alg=om&n=4',
+    'lesson=neighbours.3',
+    'view=many-runs&v=2&alg=neighbours&n=5&graph=complete&update=random&sample=1',
+  ].map((fragment) => ({ title: 'A slide', content: '', note: '', fragment })),
+});
+
+for (const file of IS_LONG ? readOutlines().map((outline) => outline.file) : ['sample.html'])
+  test(`${file} prints the end of each run, or says why it does not`, async ({ page }) => {
+    await page.route('**/sample.html*', (route) =>
+      route.fulfill({ body: SAMPLE, contentType: 'text/html' }),
+    );
+    const notice = page.locator('.print-notice');
+    await page.goto(`./docs/${file}`);
+    await expect(page.getByText('has not started')).toBeHidden();
+    await expect(notice).toBeHidden();
+    await page.emulateMedia({ media: 'print' });
+    await expect(notice).toBeVisible();
+    await page.emulateMedia({ media: null });
+
+    // The frames are held back, as on a slow connection.
+    let release = () => {};
+    const released = new Promise((resolve) => (release = () => resolve(null)));
+    await page.route('**/embed.html', (route) => released.then(() => route.continue()));
+    await page.getByRole('link', { name: 'Print the slides' }).click();
+    await expect(page.getByText('still being drawn')).toBeInViewport();
+    release();
+    await notice.waitFor({ state: 'hidden' });
+
+    const frames = page.mainFrame().childFrames();
+    expect(frames.length).toBeGreaterThanOrEqual(3);
+    for (const frame of frames) await frame.evaluate(notePrintedState);
+    await page.pdf();
+    const expected = { hasPicture: true, isAtEnd: true, isComputing: false, phase: 'done' };
+    for (const frame of frames) {
+      const body = frame.locator('body');
+      await expect(body, frame.url()).toHaveAttribute('data-printed', JSON.stringify(expected));
+    }
   });

@@ -2,6 +2,7 @@
 // once the host is repaired. These are real servers, because Playwright's routes turn off the cache.
 
 import { readFileSync } from 'node:fs';
+import { readOutlines } from '../../www/build/decks.js';
 import { expect, test } from './support/test.js';
 import { FOUR, FOUR_DIGEST } from './support/embeds.js';
 import { serve } from './support/site.js';
@@ -90,6 +91,14 @@ test('the page works with the policy that the guide gives', async ({ page }) => 
   host.policy = POLICY;
   await page.goto(`${site.url}#${FOUR}`);
   await showsFour(page);
+});
+
+test('with that policy, a deck and embed.html name it as the cause', async ({ page }) => {
+  host.policy = POLICY;
+  for (const file of ['embed.html', ...readOutlines().map((outline) => `docs/${outline.file}`)]) {
+    await page.goto(site.url + file);
+    await expect(page.getByText('Its host forbids scripts')).toBeInViewport();
+  }
 });
 
 for (const [removed, remedy] of [

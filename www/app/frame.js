@@ -5,7 +5,7 @@
 import { LANGUAGES } from '../i18n/catalogs.js';
 import { t } from '../i18n/index.js';
 import { supportedLanguage } from '../i18n/preference.js';
-import { isFramed, prefersReducedMotion } from '../platform/browser.js';
+import { isFramed, prefersReducedMotion, sleep } from '../platform/browser.js';
 import { truncate } from '../trace/fields.js';
 import { VIEW_NAMES, VIEWS } from '../views/index.js';
 import { handleClickerKey } from './keyboard.js';
@@ -112,6 +112,30 @@ const DIRECTION_BY_CLICKER_KEY = new Map([
   ['PageUp', -1],
 ]);
 
+/** How often a frame that is to be printed checks whether its picture is complete. */
+const PRINT_POLL_MS = 200;
+
+/**
+ * Prepares a slide for printing: goes to the end of the run, and in a lesson to the answer of the
+ * step. Tells the deck once the picture is complete.
+ * @param {Store} store
+ * @param {Lessons} lessons
+ */
+async function drawForPrint(store, lessons) {
+  for (;;) {
+    await sleep(PRINT_POLL_MS);
+    // The document is asked, because it can be behind the store.
+    const hasRun = document.querySelector('[data-fonts] [data-digest]');
+    if (!hasRun || document.querySelector('[data-sweep=running]')) continue;
+    const { lesson, now, ticks } = store.state();
+    const phase = lesson?.phase ?? 'done';
+    if (phase === 'asking' || phase === 'trying') lessons.advance(1);
+    else if (now < ticks) store.dispatch({ type: 'seek', now: Infinity });
+    else if (phase === 'done') break;
+  }
+  requestAnimationFrame(() => window.parent.postMessage('slide:drawn', '*'));
+}
+
 /**
  * Connects the page to a surrounding reveal.js deck, which posts a message when the slide starts
  * and stops. Page Down and Page Up (a presenter's clicker) step through the run, and change the
@@ -139,6 +163,7 @@ function connectToSlideDeck(store, commands, lessons, waitsForClicker) {
   });
   window.addEventListener('message', ({ source, data }) => {
     if (source !== window.parent) return;
+    if (data === 'slide:print') return drawForPrint(store, lessons);
     const direction = DIRECTION_BY_CLICKER_KEY.get(data);
     if (!direction && data !== 'slide:start' && data !== 'slide:stop') return;
     document.documentElement.dataset.inDeck = '';

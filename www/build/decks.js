@@ -22,7 +22,8 @@ import { gfmTable } from 'micromark-extension-gfm-table';
 
 const GUIDE = new URL('../../docs/teaching.md', import.meta.url);
 const TITLE_SLIDE = {
-  content: 'Page Down plays on, or turns the slide.<br>S opens the speaker view.',
+  content:
+    'Page Down plays on, or turns the slide.<br>S opens the speaker view.<br>[Print the slides](?print-pdf)',
   note: 'Let the class guess before you reveal an answer with Page Down. The last three slides stay as you left them.',
 };
 
