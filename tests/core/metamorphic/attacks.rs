@@ -296,10 +296,10 @@ fn each_attacker_does_what_the_guide_says_about_its_strategy() {
 }
 
 #[test]
-fn the_double_spender_of_the_readme_publishes_after_the_shipment() {
+fn a_double_spender_that_leads_from_the_start_publishes_only_after_the_shipment() {
     for graph in ["complete", "ring"] {
-        let readme = "alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2";
-        let lottery = Lottery::new(format!("{readme}&graph={graph}"));
+        let keys = "alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2";
+        let lottery = Lottery::new(format!("{keys}&graph={graph}"));
         check_merchant(&lottery);
         assert_eq!(check_double_spender(&lottery), 1, "{graph}");
         assert_eq!(lottery.run.report().verdict["no_double_spend"], Verdict::Violated, "{graph}");

@@ -20,7 +20,7 @@ const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=100
 const SELFISH =
   `${ALL}&n=3&faulty=2&strategy=selfish&gamma=0.5&client=none&blocks=40&power=35,35,30` + '&seed=2';
 const PRIVATE = `${ALL}&n=3&faulty=2&strategy=private&client=honest&payments=1&blocks=30`;
-const DOUBLE_SPEND = scenarios().get('double-spend') ?? '';
+const DOUBLE_SPEND = scenarios().get('double-spend-without-race') ?? '';
 const RUNS = {
   'a selfish miner': SELFISH,
   'a double spend': DOUBLE_SPEND,

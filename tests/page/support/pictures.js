@@ -137,7 +137,7 @@ export const KEPT = [
   { name: 'chain', scenario: 'lottery-forks', view: stagePicture, size: [1000, 620], share: 0.5 },
   {
     name: 'chain-robbed',
-    scenario: 'double-spend',
+    scenario: 'double-spend-without-race',
     view: stagePicture,
     size: [1000, 620],
     share: 1,
