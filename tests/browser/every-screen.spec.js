@@ -11,7 +11,7 @@ import { PHONE } from './support/stage.js';
 import { expect, test } from './support/test.js';
 
 /** @import { Frame, Page } from '@playwright/test' */
-/** @import { Step } from '../../www/lessons/parse.js' */
+/** @import { NamedStep as Step } from '../page/support/lessons.js' */
 
 /** An inbox, three worlds, a tree, a puzzle, two charts, the execution graph and the blocks. */
 const SAMPLE =
@@ -109,7 +109,7 @@ async function auditStep(frame, step, label = '') {
       ? [SUBJECT_BY_VIEW.stage]
       : subjectOf(step, isPhone, 'start')),
     hasTask ? '.lesson-question' : '.lesson-text p',
-    ...(hasControl && !goal?.against ? [CONTROLS] : []),
+    ...(hasControl && !step.isLies ? [CONTROLS] : []),
   ]);
   const stageHeight = await frame.locator('#stage').evaluate((el) => el.clientHeight);
   expect.soft(stageHeight, label).toBeGreaterThanOrEqual(STAGE_HEIGHT_MIN);

@@ -1,26 +1,17 @@
-// Validates a lesson with the core: every run can be computed, every question's answer is among its
-// choices, and every task in which the user changes settings (a goal) is solved by the author's
-// solution but not already at the start.
+// Validates a lesson with the core: every run can be computed, and every task has the answer or the
+// solution that its author gives.
 
 import { t } from '../i18n/index.js';
 import { typesetFormulas } from '../markdown/parse.js';
-import { movesLeft } from '../store/lesson-state.js';
 import { isEditable, splitNamedMoment, parseParams, withParams } from '../trace/scenario.js';
-import { errorText, noticeText, requestErrorText } from '../i18n/core-texts.js';
+import { errorText, requestErrorText } from '../i18n/core-texts.js';
 import { LessonError, parseLesson } from './parse.js';
 import { worldScenario } from './show.js';
-import {
-  findCorrectAnswer,
-  canEnterSolution,
-  MISSING_LINE,
-  parseNumber,
-  puzzleOf,
-  withSettings,
-} from './tasks.js';
+import { fatalNoticeTexts } from './settings.js';
 
 /** @import { Preview, QuestionAnswer } from '../pkg/types.js' */
 /** @import { Problem } from '../store/lesson-state.js' */
-/** @import { Goal, Lesson, Question, Step } from './parse.js' */
+/** @import { Lesson, Step } from './parse.js' */
 
 /**
  * The functions of the core that validation needs.
@@ -31,7 +22,7 @@ import {
 
 /**
  * Records the problems of a line.
- * @typedef {(line: number, ...problems: string[]) => void} ReportProblem
+ * @typedef {(line: number, ...problems: string[]) => void} ReportLine
  */
 
 /**
@@ -39,19 +30,6 @@ import {
  * bands without asking the user for confirmation.
  */
 const UNCONFIRMED_BANDS = ['draw', 'run'];
-
-/**
- * The codes of the scenario parser's warnings that count as errors in a lesson, because the lesson
- * would show a different run than its author meant. In a link they are only warnings.
- */
-const FATAL_NOTICE_CODES = ['UNKNOWN', 'MISSPELT', 'E_CUT'];
-
-/** On a phone, more nodes would be too small to press. */
-const PUZZLE_NODES_MAX = 25;
-
-/** @param {Preview} preview */
-const fatalNoticeTexts = ({ notices }) =>
-  notices.filter(({ code }) => FATAL_NOTICE_CODES.includes(code)).map(noticeText);
 
 /**
  * @param {Preview} preview
@@ -81,33 +59,33 @@ export async function checkRuns({ steps }, { preview }) {
   const runs = new Map(steps.map(({ runLine, scenario }) => [runLine, scenario]));
   /** @type {Problem[]} */
   const problems = [];
-  /** @type {ReportProblem} */
+  /** @type {ReportLine} */
   const report = (line, ...texts) => problems.push(...texts.map((problem) => ({ line, problem })));
   for (const [line, scenario] of runs) {
     const result = await preview(splitNamedMoment(scenario).plain);
     const { errors, parsed } = result;
     report(line, ...errorTexts(result));
-    // A step in which the user chooses lies needs an even smaller run, because each message of a
-    // traitor becomes a button.
-    const hasLies = steps.some(({ runLine, goal }) => runLine === line && goal?.against);
-    const isLarge =
-      parsed !== null && !(hasLies ? ['draw'] : UNCONFIRMED_BANDS).includes(parsed.cost.band);
+    const isLarge = parsed !== null && !UNCONFIRMED_BANDS.includes(parsed.cost.band);
     if (errors.length === 0 && isLarge) report(line, t('lesson-problem-large-run'));
   }
   for (const step of steps) {
     const scenario = splitNamedMoment(await toPlainScenario(step.scenario, preview)).plain;
-    for (const check of [checkShow, checkRemarks, checkSettings, checkPuzzle])
+    for (const check of [checkShow, checkRemarks, checkTask])
       if (problems.length === 0) await check({ ...step, scenario }, preview, report);
   }
   return problems;
 }
+
+/** @type {typeof checkRemarks} */
+const checkTask = async (step, preview, report) =>
+  void (await step.task?.kind.checkScenario?.(step.task, step, preview, report));
 
 /**
  * Checks each comment that a lesson step makes on its run (`::remark`): the settings and the node
  * that the comment names must exist.
  * @param {Step} step
  * @param {Core['preview']} preview
- * @param {ReportProblem} report
+ * @param {ReportLine} report
  */
 async function checkRemarks({ scenario, remarks }, preview, report) {
   for (const { node, changes, line } of remarks) {
@@ -123,15 +101,15 @@ async function checkRemarks({ scenario, remarks }, preview, report) {
  * exist, and the side-by-side runs must be valid and small enough.
  * @param {Step} step
  * @param {Core['preview']} preview
- * @param {ReportProblem} report
+ * @param {ReportLine} report
  */
-async function checkShow({ scenario, show, trial }, preview, report) {
+async function checkShow({ scenario, show, task }, preview, report) {
   const { follow, worlds, line } = show;
   if (line === 0) return;
   const { parsed } = await preview(scenario);
   if (!parsed) return;
   if (follow !== null && follow >= parsed.n) report(line, unknownNode('follow', follow, parsed.n));
-  const choices = [{}, ...(trial?.choices.map(({ value }) => parseParams(value)) ?? [])];
+  const choices = [{}, ...(task?.kind.variants?.(task) ?? [])];
   for (const world of worlds) {
     const texts = choices.map((settings) => worldScenario(scenario, world, settings));
     const problems = (await Promise.all(texts.map((text) => preview(text)))).flatMap(
@@ -146,45 +124,6 @@ async function checkShow({ scenario, show, trial }, preview, report) {
     );
     report(world.line, ...new Set(problems));
   }
-}
-
-/**
- * Checks that the settings that a lesson's task (`:::goal`) lets the user change, and those in its
- * solution, are known scenario keys.
- * @param {Step} step
- * @param {Core['preview']} preview
- * @param {ReportProblem} report
- */
-async function checkSettings({ scenario, goal }, preview, report) {
-  if (!goal) return;
-  const keys = [...goal.settings.map(({ key }) => key), ...Object.keys(parseParams(goal.solution))];
-  // Any value will do here, because the core reports an unknown key regardless of its value.
-  const changes = Object.fromEntries(
-    keys.filter((key) => key !== MISSING_LINE).map((key) => [key, 0]),
-  );
-  const result = await preview(withParams(scenario, changes));
-  report(goal.line, ...fatalNoticeTexts(result));
-}
-
-/**
- * Checks that the stage has a puzzle's moves, and that its solution keeps to their kind and number.
- * @param {Step} step
- * @param {Core['preview']} preview
- * @param {ReportProblem} report
- */
-async function checkPuzzle({ scenario, goal }, preview, report) {
-  if (!goal?.change && !goal?.moves) return;
-  const puzzle = puzzleOf({ scenario, goal });
-  const { parsed } = await preview(scenario);
-  const isSmallVote = parsed?.algorithm === 'neighbours' && parsed.n <= PUZZLE_NODES_MAX;
-  if (!puzzle || !['inputs', 'edges', 'faulty'].includes(puzzle.key) || !isSmallVote)
-    return report(goal.line, t('lesson-problem-puzzle', { most: PUZZLE_NODES_MAX }));
-  const { key, moves } = puzzle;
-  if (
-    Object.keys(parseParams(goal.solution)).join() !== key ||
-    movesLeft(puzzle, goal.solution) < 0
-  )
-    report(goal.line, t('lesson-problem-moves', { key, moves }));
 }
 
 /** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} ParseResult */
@@ -225,40 +164,6 @@ export async function readLesson(text, core) {
 }
 
 /**
- * @param {Question} question
- * @param {string} scenario
- * @param {Core} core
- * @returns {Promise<string | null>}
- */
-async function checkQuestion(question, scenario, core) {
-  const choices = question.answers.map(({ value }) => value);
-  const { answer } = await findCorrectAnswer(question, scenario, core);
-  if (choices.length === 0)
-    return parseNumber(answer) === null
-      ? t('lesson-problem-number', { name: 'ask', got: answer })
-      : null;
-  if (choices.includes(answer)) return null;
-  return t('lesson-problem-answer-missing', { answer, choices: choices.join(', ') });
-}
-
-/**
- * @param {Goal} goal
- * @param {string} scenario
- * @param {Core} core
- * @returns {Promise<string | null>}
- */
-async function checkGoal(goal, scenario, core) {
-  const { want, solution, settings } = goal;
-  if (settings.length > 0 && !canEnterSolution(goal))
-    return t('lesson-problem-out-of-reach', { solution });
-  if ((await core.ask(want, scenario)).answer === 'yes') return t('lesson-problem-reached-before');
-  if (goal.tries) return null;
-  const solutionResult = await core.ask(want, withSettings(scenario, parseParams(solution)));
-  if (solutionResult.answer === 'yes') return null;
-  return t('lesson-problem-not-reached', { solution });
-}
-
-/**
  * Checks with the core that the answer to each of a lesson's questions is among its choices, and
  * that the author's solution of each task works.
  * @param {Lesson} lesson
@@ -268,14 +173,10 @@ async function checkGoal(goal, scenario, core) {
 export async function checkAnswers({ steps }, core) {
   /** @type {Problem[]} */
   const problems = [];
-  for (const { question, goal, scenario: text } of steps) {
-    const scenario = splitNamedMoment(text).plain;
-    const task = question ?? goal;
-    if (!task || question?.authorAnswer) continue;
-    const check =
-      'want' in task ? checkGoal(task, scenario, core) : checkQuestion(task, scenario, core);
-    const problem = await check.catch(requestErrorText);
-    if (problem) problems.push({ line: task.line, problem });
+  for (const { task, scenario } of steps) {
+    const checking = task?.kind.checkAnswer?.(task, splitNamedMoment(scenario).plain, core);
+    const problem = await checking?.catch(requestErrorText);
+    if (task && problem) problems.push({ line: task.line, problem });
   }
   return problems;
 }

@@ -34,6 +34,16 @@ function stopAtFirstRemark(store) {
     store.dispatch(stopAction({ ...state, playing: false }, { now }));
 }
 
+/** @param {Store} store */
+const nextRemark = (store) => remarkStops(store).find((tick) => tick > store.state().now);
+
+/**
+ * Plays to the next remark, or to the end. If the run is playing, jumps there.
+ * @param {Store} store
+ */
+export const playToNextRemark = (store) =>
+  store.dispatch(stopAction(store.state(), { now: nextRemark(store) ?? store.state().ticks }));
+
 /**
  * Handles Page Down or Page Up in a lesson. Page Down reveals the step's answer or solution, leads
  * through its remarks, and then goes to the next step. On a slide, Page Up undoes that before it
@@ -49,16 +59,12 @@ export function handleClickerPress(store, control, direction, slide) {
   const steps = control.lesson()?.steps ?? [];
   if (!state.lesson || !steps[state.lesson.step]) return false;
   const { step, phase } = state.lesson;
-  const nextRemark = remarkStops(store).find((tick) => tick > state.now);
-  const isInAttempt = steps[step].trial && phase === 'trying' && state.now < state.ticks;
   const pause = () => stopAtFirstRemark(store);
   if (direction === -1 && slide && control.hasStepBegun()) control.go(step);
-  else if (direction === -1 || (phase === 'done' && nextRemark === undefined)) {
+  else if (direction === -1 || (phase === 'done' && nextRemark(store) === undefined)) {
     if (slide === 'step' || !steps[step + direction]) return false;
     control.go(step + direction).then(pause);
-  } else if (phase === 'asking' && steps[step].question) control.answer(null).then(pause);
-  else if (phase === 'playing' || phase === 'done' || isInAttempt)
-    store.dispatch(stopAction(state, { now: nextRemark ?? state.ticks }));
-  else if (phase !== 'checking') control.showSolution().then(pause);
+  } else if (phase === 'playing' || phase === 'done') playToNextRemark(store);
+  else if (phase !== 'checking') control.reveal().then(pause);
   return true;
 }

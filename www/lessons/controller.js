@@ -1,49 +1,36 @@
-// The controller of lessons: opening one, going to a step, answering a question, changing a
-// setting. It opens the run of each step, and asks the core for the answers
-// (crate/core/src/questions.rs).
+// The controller of lessons: it opens one, goes from step to step, and shows the run of each. What
+// happens within a step is up to its task (tasks/), for which the controller has some services.
 //
-// A lesson is Markdown with directives, which parse.js turns into plain data. It has no code of its
-// own, and only chooses among the page's ordinary views (`Show` in store/lesson-state.js).
+// A lesson is Markdown with directives, which parse.js reads. It has no code of its own, and only
+// chooses among the page's ordinary views (`Show` in store/lesson-state.js).
 
 import { maxIndex } from 'd3-array';
-import {
-  splitList,
-  parseParams,
-  isSameRunScenario,
-  splitNamedMoment,
-  withParams,
-} from '../trace/scenario.js';
+import { isSameRunScenario, splitNamedMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { withRetry } from '../platform/loading.js';
 import { typesetFormulas } from '../markdown/parse.js';
-import { stepShowsPart } from '../store/lesson-state.js';
+import { rulesFor, stepShowsPart } from '../store/lesson-state.js';
+import { showsMove } from '../store/scenario-sources.js';
 import { fnv1a } from '../store/share-link.js';
 import { noticeAction } from '../store/state.js';
 import { loadSpacetimeRenderer } from '../views/stage/frame.js';
-import { firstViolatedProperty } from '../views/worlds.js';
 import { checkAnswers, readLesson } from './check.js';
-import { hasLabelForEachLie } from './lies.js';
 import { worldScenario } from './show.js';
-import { findCorrectAnswer, puzzleOf, startTick, withSettings } from './tasks.js';
-import { t } from '../i18n/index.js';
+import { startTick, withSettings } from './settings.js';
 import { requestErrorText } from '../i18n/core-texts.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { LessonState } from '../store/lesson-state.js' */
+/** @import { LessonState, Rules } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { ParseResult } from './check.js' */
-/** @import { Choice, Goal, Lesson, Step } from './parse.js' */
+/** @import { Lesson, Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
 /**
  * @typedef {{ commands: Commands, progress: Progress, mayAutoplay: () => boolean,
  *   loadLesson: (name: string) => Promise<Lesson> }} Services
  */
-/** @typedef {ReturnType<typeof createLessonOpener>} Opener */
-
-/** How long the end of a failed try at a puzzle stays on the stage. */
-const FAILED_TRY_MS = 4000;
 
 /**
  * Returns the comments of a lesson step (its remarks) that apply to the displayed runs. Each
@@ -107,15 +94,14 @@ function isStepRunReady({ lesson, phase, isOpening }) {
  * revealed does not count, so that the question can be asked again.
  * @param {State} state
  */
-const hasUserResponded = ({ lesson, opened }) =>
-  lesson?.guess !== null || Object.keys(lesson.settings).length > 0 || opened?.from === 'faults';
+const hasUserResponded = (state) =>
+  state.lesson?.guess !== null || Object.keys(state.lesson.settings).length > 0 || showsMove(state);
 
 /**
  * @param {Step} step
  * @returns {LessonState['phase']}
  */
-const firstPhase = ({ question, trial, goal }) =>
-  (question ?? trial) ? 'asking' : goal ? 'trying' : 'done';
+const firstPhase = ({ task }) => task?.kind.firstPhase ?? 'done';
 
 /**
  * Shows a step as the user left it.
@@ -124,13 +110,14 @@ const firstPhase = ({ question, trial, goal }) =>
  * @param {Step} step
  * @param {State} lastState
  */
-async function resumeStep(store, commands, step, { lesson, opened, now, playing }) {
+async function resumeStep(store, commands, step, lastState) {
+  const { lesson, opened, now, playing } = lastState;
   store.dispatch({
     type: 'lesson',
     change: { ...lesson, settings: { ...lesson?.settings }, runs: [] },
   });
   const { text = '', from } = opened ?? {};
-  const isOpen = await (from === 'faults'
+  const isOpen = await (showsMove(lastState)
     ? commands.openRun(text, { from, confirmed: true })
     : openStepRun(store, commands, step, text, false));
   if (!isOpen) return;
@@ -142,8 +129,9 @@ async function resumeStep(store, commands, step, { lesson, opened, now, playing 
  * Creates the functions that open a lesson and go to one of its steps.
  * @param {Store} store
  * @param {Services} services
+ * @param {() => unknown} onOpen is called when the run of a step that is not resumed is shown
  */
-export function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay }) {
+function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay }, onOpen) {
   /** @type {Lesson | null} the open lesson; null if its text has errors */
   let lesson = null;
   /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
@@ -165,7 +153,8 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
   async function go(at, change = {}) {
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
-    const { question, goal, trial, scenario, show } = lesson.steps[index];
+    const step = lesson.steps[index];
+    const { task, scenario, show } = step;
     const current = store.state().lesson;
     const key = `${change.name ?? current?.name} ${index}`;
     if (key === `${current?.name} ${current?.step}`) lastStates.delete(key);
@@ -183,36 +172,21 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
         settings: {},
         problem: '',
         show,
-        solutionTicks: [],
-        hasLieLabels: false,
-        puzzle: puzzleOf({ goal, scenario }),
+        rules: { ...rulesFor(show), ...task?.kind.rules?.(task, step) },
         runs: [],
         attempts: [],
-        phase: firstPhase(lesson.steps[index]),
+        phase: firstPhase(step),
       },
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
     store.dispatch({ type: 'stage', options: {} });
     const lastState = lastStates.get(key);
     if (lastState && hasUserResponded(lastState))
-      return resumeStep(store, commands, lesson.steps[index], lastState);
-    const shouldPlay = !(question ?? goal ?? trial) && mayAutoplay();
-    const isOpen = await openStepRun(store, commands, lesson.steps[index], scenario, shouldPlay);
-    if (isOpen && goal?.against && hasLabelForEachLie(store, goal)) {
-      store.dispatch({ type: 'lesson', change: { hasLieLabels: true } });
-      store.dispatch({ type: 'seek', now: Infinity });
-    }
-    if (isOpen) firstTick = store.state().now;
-    if (!goal || show.parts.includes('winners')) return;
-    // Playback pauses for the user wherever the author's solution has an entry in its schedule.
-    const text = withSettings(scenario, parseParams(goal.solution));
-    const solved = await commands
-      .queryOnce({ parse: { text, file: true } })
-      .catch(requestErrorText);
-    if (store.state().lesson?.show !== show) return;
-    if (typeof solved === 'string') return store.dispatch(noticeAction('E_LESSON', solved));
-    const solutionTicks = solved.parsed?.schedule.map(({ tick }) => tick) ?? [];
-    store.dispatch({ type: 'lesson', change: { solutionTicks } });
+      return resumeStep(store, commands, step, lastState);
+    if (!(await openStepRun(store, commands, step, scenario, !task && mayAutoplay()))) return;
+    const opening = onOpen();
+    firstTick = store.state().now;
+    await opening;
   }
 
   /**
@@ -308,233 +282,81 @@ const hasShownAnswer = ({ lesson, phase, now, ticks }) =>
   lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || now >= ticks);
 
 /**
- * Adds the lies that the user has just chosen to the list of attempts at a lesson's task, unless
- * the user has already tried the same lies.
- * @param {LessonState['attempts']} attempts
- * @param {Record<string, string>} settings
- */
-function withAttempt(attempts, { schedule }) {
-  const value = splitList(schedule).sort().join();
-  const isNew = value !== '' && attempts.every((attempt) => attempt.value !== value);
-  return isNew ? [...attempts, { value, failedByRun: [] }] : attempts;
-}
-
-/**
- * Creates the controller that the lesson panel calls to answer, try settings and navigate.
+ * Creates the controller of lessons.
  * @param {Store} store
- * @param {object} services
- * @param {Commands} services.commands
- * @param {Progress} services.progress
- * @param {Opener} services.opener
- * @param {readonly string[]} services.names the built-in lessons, in order
- * @param {string} services.firstRun the run to show if there is no lesson and no run
+ * @param {Services & { names: readonly string[], firstRun: string }} services `names` are the
+ *   built-in lessons in their order, and `firstRun` is shown if there is no lesson and no run
  */
-export function createLessonController(store, { commands, progress, opener, names, firstRun }) {
+export function createLessonController(store, services) {
+  const { commands, progress, names, firstRun } = services;
+  const opener = createLessonOpener(store, services, () => tellTask('onOpen'));
   const state = () => /** @type {LessonState} */ (store.state().lesson);
   const step = () => /** @type {Step} */ (opener.lesson()?.steps[state().step]);
   /** @param {Partial<LessonState>} change */
   const update = (change) => store.dispatch({ type: 'lesson', change });
+
   /**
-   * @param {string} scenario
-   * @param {boolean} play
+   * Calls a function of the current task's kind, if there is a task and the kind has that function.
+   * @param {'onOpen' | 'onMove' | 'onChange' | 'reveal'} name
+   * @returns {unknown}
    */
-  const showRun = (scenario, play) => openStepRun(store, commands, step(), scenario, play);
-  /**
-   * Whether the page jumps to the end of a run, because the answer comes from many runs and this
-   * one is only an example. A run on which the step has several remarks plays instead.
-   * @param {string} scenario
-   * @param {LessonState['runSets']} runSets
-   */
-  const isOnlyExample = (scenario, runSets) =>
-    runSets.length > 0 && remarksFor(step(), [scenario]).length <= 1;
-  const jumpToEnd = () => store.dispatch({ type: 'seek', now: Infinity });
-  /**
-   * Returns true if the user has gone to another lesson step or changed a setting since the lesson
-   * state `before`, so that a pending result is stale. Every such change creates a new `settings`
-   * object, so comparing identity is enough.
-   * @param {LessonState} before
-   */
-  const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
-  /**
-   * @type {Commands['ask']} Asks the core a question, and cancels the request if the user moves on.
-   */
-  function ask(question, text) {
-    const before = state();
-    const controller = new AbortController();
-    const unsubscribe = store.subscribe(() => hasMovedOn(before) && controller.abort());
-    return commands.ask(question, text, controller.signal).finally(unsubscribe);
+  function tellTask(name) {
+    const task = store.state().lesson && step()?.task;
+    return task?.kind[name]?.(task, control);
   }
 
   /**
-   * Records the user's guess for the current lesson question, and plays the step's run. The run
-   * starts at once, because the correct answer may have to wait for a download or a search. If
-   * that answer comes with another run, such as a counterexample, that one plays next.
-   * @param {string | null} guess null if the presenter reveals the answer without a guess
+   * Returns a function that says whether the user has since gone to another step or changed a
+   * setting, so that a pending result is stale. Every such change creates a new `settings` object.
    */
-  async function answer(guess) {
-    const { question } = step();
-    const scenario = splitNamedMoment(step().scenario).plain;
-    if (!question || state().phase !== 'asking') return;
-    update({ guess, phase: 'playing', problem: '' });
-    const stateBefore = state();
-    const finding = findCorrectAnswer(question, scenario, { ask }).catch(requestErrorText);
-    // If the user answered before the step's run was ready, it must be opened again.
-    const isComputed = state().runs.length === step().show.worlds.length;
-    if (store.state().phase === 'ready' && isComputed) replayFromStepStart(store, step());
-    else await showRun(scenario, true);
-    const result = await finding;
-    if (hasMovedOn(stateBefore)) return;
-    if (typeof result === 'string') return update({ phase: 'asking', problem: result });
-    // If the question is about many runs, keep showing the step's own run until the user clicks one
-    // of the others in the chart.
-    if (isOnlyExample(scenario, result.runs)) jumpToEnd();
-    else if (result.runs.length === 0 && result.scenario && result.scenario !== scenario)
-      await showRun(result.scenario, true);
-    if (hasMovedOn(stateBefore)) return;
-    update({ answer: result.answer, runSets: result.runs });
-    if (result.scenario === null) finishStep();
+  function watchForMovingOn() {
+    const { settings } = state();
+    return () => store.state().lesson?.settings !== settings;
   }
 
-  /**
-   * Applies the user's changes to the settings of a lesson's task, asks the core whether they solve
-   * the task, and shows the resulting run.
-   * @param {Record<string, string>} changes
-   */
-  async function change(changes) {
-    const { goal, scenario } = step();
-    if (!goal) return;
-    const settings = { ...state().settings, ...changes };
-    update({ settings, problem: '', phase: 'checking' });
-    const stateBefore = state();
-    const changedScenario = withSettings(splitNamedMoment(scenario).plain, settings);
-    const result = await ask(goal.want, changedScenario).catch(requestErrorText);
-    if (hasMovedOn(stateBefore)) return;
-    // The core can reject the change, for example if the user's line of code has an error.
-    if (typeof result === 'string')
-      return update({ phase: 'trying', problem: result, runSets: [] });
-    const shownScenario = result.scenario ?? changedScenario;
-    const skips = isOnlyExample(shownScenario, result.runs);
-    if ((await showRun(shownScenario, !skips)) && skips) jumpToEnd();
-    if (hasMovedOn(stateBefore)) return;
-    recordAttempt(goal, result.answer);
-    update({ runSets: result.runs });
-  }
-
-  /**
-   * Records whether the current settings reach the goal. The step ends if they do, or if the user
-   * has no tries left.
-   * @param {Goal} goal
-   * @param {string} answer
-   */
-  function recordAttempt({ tries }, answer) {
-    const attempts = withAttempt(state().attempts, state().settings);
-    const isOver = answer === 'yes' || attempts.length >= (tries || Infinity);
-    update({ answer, attempts, phase: isOver ? 'playing' : 'trying' });
-  }
-
-  /**
-   * Asks the core whether the user's actions on the stage, such as crashing a node, solve the
-   * lesson's task. The run keeps playing meanwhile.
-   * @param {string} scenario
-   */
-  async function judgeActions(scenario) {
-    const { goal } = step();
-    if (!goal) return;
-    // The list of lies continues from those that were chosen on the stage.
-    const { schedule = '' } = parseParams(scenario);
-    update({
-      settings: goal.against ? { schedule } : {},
-      problem: '',
-      answer: null,
-      phase: 'playing',
-    });
-    const stateBefore = state();
-    const result = await ask(goal.want, scenario).catch(requestErrorText);
-    if (hasMovedOn(stateBefore)) return;
-    if (typeof result === 'string') return update({ phase: 'trying', problem: result });
-    recordAttempt(goal, result.answer);
-  }
-
-  /**
-   * Plays the side-by-side runs with one choice of a trial (a task that compares several choices).
-   * The step is done once all choices have been tried.
-   * @param {Choice} choice
-   */
-  async function attempt({ value }) {
-    const { scenario, trial } = step();
-    const others = state().attempts.filter((earlier) => earlier.value !== value);
-    update({ settings: parseParams(value), guess: value, attempts: others });
-    if (state().phase === 'asking') update({ phase: 'trying' });
-    const stateBefore = state();
-    if (!(await showRun(scenario, true)) || hasMovedOn(stateBefore)) return;
-    const fails = state().runs.map((run) => firstViolatedProperty(run, Infinity) !== null);
-    const attempts = [...others, { value, failedByRun: fails }];
-    const isLast = state().phase === 'trying' && attempts.length === trial?.choices.length;
-    update(isLast ? { attempts, phase: 'playing', answer: 'yes' } : { attempts });
-  }
-
-  function finishStep() {
-    update({ phase: 'done' });
-    progress.save(state(), opener.lesson()?.steps.length ?? 0);
-  }
-
-  /**
-   * Reveals the solution of the current lesson step. In a task that compares several choices, it
-   * plays the next untried choice. Otherwise it applies the author's solution, or ends a task that
-   * is deliberately unsolvable.
-   */
-  async function showSolution() {
-    const triedValues = state().attempts.map(({ value }) => value);
-    const next = step().trial?.choices.find(({ value }) => !triedValues.includes(value));
-    if (next) return attempt(next);
-    if (!step().goal?.tries) return change(parseParams(step().goal?.solution ?? ''));
-    update({ answer: 'no' });
-    return finishStep();
-  }
-
-  /** After a failed try at a puzzle, shows its end for a moment, and then the arrangement again. */
-  function returnToArrangement() {
-    const { now, opened } = store.state();
-    update({ problem: t('lesson-puzzle.failed') });
-    setTimeout(() => {
-      const later = store.state();
-      if (later.lesson?.puzzle && later.opened === opened && later.now === now)
-        store.dispatch({ type: 'seek', now: later.lesson.puzzle.start });
-    }, FAILED_TRY_MS);
-  }
-
-  store.subscribe((after, before) => {
-    const hasPlayedOut = before.playing && after.now >= after.ticks && after.phase === 'ready';
-    if (hasPlayedOut && after.lesson?.puzzle && after.lesson.phase === 'trying')
-      returnToArrangement();
-    if (before.lesson && !after.lesson) progress.leave();
-    const hasActed =
-      after.lesson && after.opened?.from === 'faults' && after.preview !== before.preview;
-    if (hasActed) judgeActions(after.scenario);
-    if (hasShownAnswer(store.state())) finishStep();
-  });
-
-  return {
+  const control = {
     ...opener,
-    progress,
-    answer,
-    /** @param {string} guess a number that is not submitted yet */
-    typeGuess: (guess) => update({ guess }),
-    change,
-    /**
-     * Plays one of the many runs from which the answer to a lesson's question was computed.
-     * @param {string} scenario
-     */
-    watch: (scenario) => showRun(scenario, true),
-    /** Plays the step's run again, without the faults that the user has added. */
-    playAgain: () =>
-      stepShowsPart(store.state(), 'winners') || state().hasLieLabels || state().puzzle
-        ? opener.go(state().step)
-        : showRun(step().scenario, true),
-    play: () => replayFromStepStart(store, step()),
-    attempt,
-    showSolution,
+    store,
     commands,
+    progress,
+    state,
+    step,
+    update,
+    watchForMovingOn,
+    /** @param {Partial<Rules>} change */
+    allow: (change) => update({ rules: { ...state().rules, ...change } }),
+    /**
+     * Asks the core a question, and cancels the request if the user moves on.
+     * @type {Commands['ask']}
+     */
+    ask(question, text) {
+      const hasMovedOn = watchForMovingOn();
+      const controller = new AbortController();
+      const unsubscribe = store.subscribe(() => hasMovedOn() && controller.abort());
+      return commands.ask(question, text, controller.signal).finally(unsubscribe);
+    },
+    /** @type {(scenario: string, play: boolean) => Promise<boolean>} */
+    showRun: (scenario, play) => openStepRun(store, commands, step(), scenario, play),
+    /**
+     * Whether the page jumps to the end of a run, because the answer comes from many runs and this
+     * one is only an example. A run on which the step has several remarks plays instead.
+     * @param {string} scenario
+     * @param {LessonState['runSets']} runSets
+     */
+    isOnlyExample: (scenario, runSets) =>
+      runSets.length > 0 && remarksFor(step(), [scenario]).length <= 1,
+    play: () => replayFromStepStart(store, step()),
+    jumpToEnd: () => store.dispatch({ type: 'seek', now: Infinity }),
+    /** Plays the step's run again, without the user's moves. */
+    playAgain: () =>
+      state().rules.editTick === null
+        ? openStepRun(store, commands, step(), step().scenario, true)
+        : opener.go(state().step),
+    reveal: async () => void (await tellTask('reveal')),
+    finish() {
+      update({ phase: 'done' });
+      progress.save(state(), opener.lesson()?.steps.length ?? 0);
+    },
     /** The name of the lesson after the open one, or null. */
     next() {
       const index = names.indexOf(store.state().lesson?.name ?? '');
@@ -547,4 +369,12 @@ export function createLessonController(store, { commands, progress, opener, name
       if (!scenario && lesson?.problems.length) commands.openRun(firstRun);
     },
   };
+
+  store.subscribe((after, before) => {
+    if (before.lesson && !after.lesson) progress.leave();
+    if (showsMove(after) && after.preview !== before.preview) tellTask('onMove');
+    if (hasShownAnswer(store.state())) control.finish();
+    tellTask('onChange');
+  });
+  return control;
 }

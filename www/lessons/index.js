@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { byId, prefersReducedMotion } from '../platform/browser.js';
 import { unpack } from '../platform/packed-text.js';
 import { handleClickerPress } from './clicker.js';
-import { createLessonController, createLessonOpener } from './controller.js';
+import { createLessonController } from './controller.js';
 import { lessonList, LESSONS, loadLesson, REPLACEMENT_LESSONS } from './list.js';
 import * as panel from './panel.js';
 import { createProgress } from './progress.js';
@@ -33,16 +33,11 @@ const TEXT_BYTES_MAX = 1024 * 1024;
 export function startLessons(el, store, { commands, documents, firstRun }) {
   const progress = createProgress(documents);
   const { slide } = document.documentElement.dataset;
-  const opener = createLessonOpener(store, {
+  const control = createLessonController(store, {
     commands,
     progress,
     loadLesson,
     mayAutoplay: () => !slide && !prefersReducedMotion(),
-  });
-  const control = createLessonController(store, {
-    commands,
-    progress,
-    opener,
     names: LESSONS,
     firstRun,
   });

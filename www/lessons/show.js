@@ -7,8 +7,8 @@ import { sourceLine } from '../markdown/parse.js';
 import { DEFAULT_SHOW, STEP_PARTS } from '../store/lesson-state.js';
 import { parseParams, splitNamedMoment, withParams } from '../trace/scenario.js';
 import { VIEW_NAMES } from '../views/index.js';
-import { withSettings } from './tasks.js';
-import { parseTime } from '../trace/time.js';
+import { timeAttribute } from './directives.js';
+import { withSettings } from './settings.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { ReportProblem } from '../markdown/parse.js' */
@@ -59,22 +59,6 @@ function readAttributes(node, report) {
   for (const name of Object.keys(attributes))
     oneOf(`::${node.name}`, name, DIRECTIVE_ATTRIBUTES[node.name]);
   return { attributes, oneOf, number };
-}
-
-/**
- * Parses an attribute that holds a time.
- * @param {Directives} node
- * @param {string} name
- * @param {ReportProblem} report
- * @returns {number | null} a tick; null if the attribute is missing or invalid
- */
-export function timeAttribute(node, name, report) {
-  const got = node.attributes?.[name];
-  if (!got) return null;
-  const ticks = parseTime(got);
-  if (ticks === null)
-    report(node, t('lesson-problem-value', { name, got, allowed: '0ms, 1.5s, …' }));
-  return ticks;
 }
 
 /**

@@ -63,7 +63,7 @@ function pictureNames(state) {
  */
 function defaultPicture(store) {
   const { lesson, now } = store.state();
-  if (!lesson || lesson.phase === 'asking' || lesson.hasLieLabels) return 0;
+  if (!lesson || lesson.phase === 'asking' || lesson.rules.gestures.includes('lies')) return 0;
   if (lesson.runs.length > 0)
     return Math.max(
       0,
@@ -113,7 +113,7 @@ export const pictureSwitch = defineView(({ el, store, update }) => {
  * @param {Store} store
  * @param {import('./controller.js').LessonController} control
  */
-export function mount(el, store, { commands, change, lesson }) {
+export function mount(el, store, control) {
   const body = Object.assign(document.createElement('div'), { tabIndex: 0, role: 'group' });
   el.append(body);
   // Stop pointer events here, or the surrounding stage would treat them as hovering over its own
@@ -128,8 +128,10 @@ export function mount(el, store, { commands, change, lesson }) {
   }
   updateLabel();
   store.subscribe(updateLabel);
-  const settingKey = () =>
-    lesson()?.steps[store.state().lesson?.step ?? 0]?.goal?.settings[0]?.key ?? '';
-  const services = { commands, task: { settingKey, change } };
+  function lessonAxis() {
+    const task = store.state().lesson && control.step()?.task;
+    return task?.kind.chart?.(task, control) ?? {};
+  }
+  const services = { commands: control.commands, lessonAxis };
   stepContent(body, store, services);
 }

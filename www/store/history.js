@@ -1,6 +1,8 @@
 // The undo history: the scenarios that the user opened or edited, as an immutable list of steps.
 // Only the latest `STEPS_MAX` steps are kept.
 
+import { allowsMoves } from './lesson-state.js';
+import { showsMove } from './scenario-sources.js';
 import { baseAlgorithm, parseParams, withoutParams } from '../trace/scenario.js';
 
 /** @import { FaultEdit } from './fault-schedule.js' */
@@ -43,10 +45,11 @@ export const currentStepScenario = ({ history }) => currentStep(history)?.text ?
  * @param {1 | -1} direction
  * @returns {Step | null}
  */
-export function reachableStep({ history: { steps, currentIndex }, lesson, opened }, direction) {
+export function reachableStep(state, direction) {
+  const { steps, currentIndex } = state.history;
   const index = currentIndex + direction;
-  const isOwnMove = opened?.from === 'faults' && steps[Math.max(index, currentIndex)]?.edit;
-  return lesson && !isOwnMove ? null : (steps[index] ?? null);
+  const isOwnMove = showsMove(state) && steps[Math.max(index, currentIndex)]?.edit;
+  return state.lesson && !(isOwnMove && allowsMoves(state)) ? null : (steps[index] ?? null);
 }
 
 /**

@@ -67,6 +67,15 @@ export const STEP_PARTS = [
 ];
 
 /**
+ * The entries of `STEP_PARTS` with which a lesson step lets the user act on nodes: `actions` allows
+ * every action, `timeouts` only firing a node's timer early, and `winners` only a lottery's moves.
+ */
+export const NODE_ACTION_PARTS = ['actions', 'timeouts', 'winners'];
+
+/** @type {Record<string, Rules['gestures']>} */
+const GESTURES_BY_PART = { winners: ['winners'], actions: ['network', 'edges'] };
+
+/**
  * The default for a step that does not specify what to show. The user cannot edit the run, and the
  * program is hidden, because its comments could give away the answer.
  * @type {Show}
@@ -81,13 +90,45 @@ export const DEFAULT_SHOW = {
 };
 
 /**
- * A goal in which the user arranges the start of a vote with a limited number of moves.
- * @typedef {object} Puzzle
- * @property {'inputs' | 'edges' | 'faulty'} key the setting that a move changes
- * @property {number} moves how many are allowed
- * @property {string} scenario the step's run
- * @property {number} start the tick at which the arrangement is shown
+ * @typedef {object} MoveLimit
+ * @property {'inputs' | 'edges' | 'faulty'} key the only setting that a move may change
+ * @property {number} moves in how many places it may differ from `scenario`
+ * @property {string} scenario
  */
+
+/**
+ * What a lesson's step allows on the stage. The lesson player writes this record, and the rest of the
+ * page reads it instead of asking what the step's task is.
+ * @typedef {object} Rules
+ * @property {LessonState['phase'][]} phases in which the user may change the run
+ * @property {import('../views/stage/targets.js').GestureKind[]} gestures
+ * @property {MoveLimit | null} limit
+ * @property {number | null} editTick the tick at which the user changes the run, and at which the
+ *   changed run opens without playing; Infinity for its end. If null, a changed run plays from the
+ *   moment of the change
+ * @property {readonly (number | null)[]} pauses the tick at which playback waits for the user's first
+ *   fault, for the second, and so on
+ * @property {string[]} unusedKeys settings of which the page does not say that they change nothing
+ * @property {boolean} isViolationWanted true if a run that solves the task shows no failure in red
+ */
+
+/** @type {Rules['phases']} */
+export const ANSWERED_PHASES = ['checking', 'playing', 'trying', 'done'];
+
+/**
+ * The rules that follow from the parts that a step shows.
+ * @param {Show} show
+ * @returns {Rules}
+ */
+export const rulesFor = ({ parts }) => ({
+  phases: parts.some((part) => NODE_ACTION_PARTS.includes(part)) ? ANSWERED_PHASES : [],
+  gestures: parts.flatMap((part) => GESTURES_BY_PART[part] ?? []),
+  limit: null,
+  editTick: parts.includes('winners') ? Infinity : null,
+  pauses: [],
+  unusedKeys: [],
+  isViolationWanted: false,
+});
 
 /**
  * @typedef {object} LessonState
@@ -112,11 +153,7 @@ export const DEFAULT_SHOW = {
  *   otherwise empty
  * @property {Show} show what the current step displays
  * @property {readonly Remark[]} remarks the lesson's comments that apply to the displayed run
- * @property {readonly (number | null)[]} solutionTicks the tick of each schedule entry in the
- *   step's solution
- * @property {boolean} hasLieLabels true if the step lets the user choose lies, and each has a label
- *   on the stage
- * @property {Puzzle | null} puzzle
+ * @property {Rules} rules
  * @property {readonly Run[]} runs the step's side-by-side runs, once they are computed
  * @property {readonly Attempt[]} attempts the choices that the user has tried, the newest last
  */
@@ -141,9 +178,7 @@ const INITIAL_LESSON = Object.freeze({
   problem: '',
   show: DEFAULT_SHOW,
   remarks: [],
-  solutionTicks: [],
-  hasLieLabels: false,
-  puzzle: null,
+  rules: rulesFor(DEFAULT_SHOW),
   runs: [],
   attempts: [],
 });
@@ -158,23 +193,15 @@ export const stepShowsPart = ({ lesson }, part) =>
   (lesson?.show ?? DEFAULT_SHOW).parts.includes(part);
 
 /**
- * The entries of `STEP_PARTS` with which a lesson step lets the user act on nodes: `actions` allows
- * every action, `timeouts` only firing a node's timer early, and `winners` only a lottery's moves.
- */
-export const NODE_ACTION_PARTS = ['actions', 'timeouts', 'winners'];
-
-/**
- * Whether the lesson step currently lets the user act on nodes. Any question must be answered
- * first.
+ * Whether a lesson is open, and its step lets the user change the run now.
  * @param {Pick<State, 'lesson'>} state
  */
-export const allowsNodeActions = ({ lesson }) =>
-  lesson?.phase !== 'asking' && NODE_ACTION_PARTS.some((part) => stepShowsPart({ lesson }, part));
+export const allowsMoves = ({ lesson }) => lesson?.rules.phases.includes(lesson.phase) ?? false;
 
 /**
- * How many moves of a puzzle a scenario leaves; negative if it needs too many. Moves are differences
+ * How many moves a scenario leaves; negative if it needs too many. Moves are differences
  * from the step's run, so taking one back frees it.
- * @param {Puzzle} puzzle
+ * @param {MoveLimit} limit
  * @param {string} scenario
  */
 export function movesLeft({ key, moves, scenario: original }, scenario) {
@@ -193,8 +220,8 @@ export function movesLeft({ key, moves, scenario: original }, scenario) {
  * @returns {number} Infinity if none lies ahead
  */
 export function nextActionTick({ lesson, scenario, now }) {
-  if (!lesson || lesson.answer === 'yes' || !allowsNodeActions({ lesson })) return Infinity;
-  const tick = lesson.solutionTicks[splitList(parseParams(scenario).schedule).length] ?? Infinity;
+  if (!lesson || lesson.answer === 'yes') return Infinity;
+  const tick = lesson.rules.pauses[splitList(parseParams(scenario).schedule).length] ?? Infinity;
   return tick >= now ? tick : Infinity;
 }
 
@@ -224,7 +251,7 @@ export const remarkedNode = ({ lesson, now, ticks }) =>
 
 /**
  * The node whose point of view a lesson step shows: the selected node, or else the node that the
- * step names. Faulty nodes are skipped. Returns null if the step follows no node.
+ * step names. Faulty nodes are skipped, and so is the selection while a question is open. Returns null if the step follows no node.
  * @param {Partial<Pick<State, 'lesson' | 'selection'>>} state
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @returns {number | null}
@@ -232,7 +259,8 @@ export const remarkedNode = ({ lesson, now, ticks }) =>
 export function followedNode({ lesson, selection }, run) {
   const stepNode = lesson?.show.follow ?? null;
   if (stepNode === null) return null;
-  return defaultNode(run, selection?.kind === 'node' ? [selection.id, stepNode] : [stepNode]);
+  const isChosen = selection?.kind === 'node' && lesson?.phase !== 'asking';
+  return defaultNode(run, isChosen ? [selection.id, stepNode] : [stepNode]);
 }
 
 /** Up to this number of nodes, all messages are shown even when a lesson follows one node. */
@@ -255,11 +283,11 @@ export const showsOnlyFollowedNode = ({ followedNode: node, trace }) =>
 export const withLessonChange = (lesson, change) => ({ ...INITIAL_LESSON, ...lesson, ...change });
 
 /** The actions that could reveal the answer to a lesson's question. */
-const REVEALING_ACTIONS = ['play', 'seek', 'tick', 'select'];
+const REVEALING_ACTIONS = ['play', 'seek', 'tick'];
 
 /**
  * Whether the open lesson forbids an action. Lessons block the dialog "All settings", and block
- * playing, seeking and selecting until the user has answered the question.
+ * playing, seeking and selecting a message until the user has answered the question.
  * @param {Pick<State, 'lesson'>} state
  * @param {Action} action
  * @returns {boolean}
@@ -267,5 +295,6 @@ const REVEALING_ACTIONS = ['play', 'seek', 'tick', 'select'];
 export function isBlockedByLesson({ lesson }, action) {
   if (!lesson) return false;
   if (action.type === 'dialog') return action.dialog === 'settings';
-  return lesson.phase === 'asking' && REVEALING_ACTIONS.includes(action.type);
+  const selectsMessage = action.type === 'select' && action.target?.kind === 'message';
+  return lesson.phase === 'asking' && (selectsMessage || REVEALING_ACTIONS.includes(action.type));
 }

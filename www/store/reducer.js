@@ -12,7 +12,7 @@ import {
 } from './state.js';
 import {
   withLessonChange,
-  allowsNodeActions,
+  allowsMoves,
   isBlockedByLesson,
   nextActionTick,
   initialTimeline,
@@ -66,13 +66,12 @@ function hasSeenEnd(state) {
 }
 
 /**
- * Whether an edit shows the end of its run at once. In a lesson, only a flipped label does.
+ * Whether an edit shows the end of its run at once.
  * @param {State} state
  * @param {Extract<Action, { type: 'open' }>} request
  */
 function showsEndAtOnce(state, { from, skipsReplay = state.ui?.skipsReplay }) {
-  if (state.lesson) return from === 'faults' && state.lesson.hasLieLabels;
-  return skipsReplay && SOURCES[from].fastForwards && hasSeenEnd(state);
+  return !state.lesson && skipsReplay && SOURCES[from].fastForwards && hasSeenEnd(state);
 }
 
 /**
@@ -83,8 +82,7 @@ function showsEndAtOnce(state, { from, skipsReplay = state.ui?.skipsReplay }) {
 const REDUCERS = {
   open: (state, request) => {
     const { text, from, play = false, edit = null, step, compare, baseHistory } = request;
-    const isLessonEditable = allowsNodeActions(state) || state.lesson?.hasLieLabels;
-    const staysInLesson = from === 'lesson' || (from === 'faults' && isLessonEditable);
+    const staysInLesson = from === 'lesson' || (SOURCES[from].isMove && allowsMoves(state));
     const history = historyWithPlayhead(state);
     const keptComparison = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
     const start = showsEndAtOnce(state, request)
@@ -111,8 +109,7 @@ const REDUCERS = {
     comparison,
     preview,
     scenario,
-    // A puzzle may name a strategy for the liar that is yet to be chosen.
-    notices: state.lesson?.puzzle ? [] : notices,
+    notices: notices.filter(({ key }) => !state.lesson?.rules.unusedKeys.includes(key ?? '')),
     ...carriedOverSelection(state, preview),
     edit: currentStep(state.history)?.edit ?? null,
     stage: carriedOverStage(state),

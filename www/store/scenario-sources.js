@@ -2,8 +2,6 @@
 // page treats each. This also decides at which tick a run starts after an edit, and whether it
 // plays, unless the edit shows its new end at once (`showsEndAtOnce` in reducer.js).
 
-import { stepShowsPart } from './lesson-state.js';
-
 /** @import { OpenRequest, Opened, State, Target } from './state.js' */
 
 /**
@@ -12,6 +10,7 @@ import { stepShowsPart } from './lesson-state.js';
  *   checks the run against the scenario's digest and warns of differences
  * @property {boolean} [isEdit] true if the scenario is an edit of the displayed run. Consecutive
  *   edits share one browser history entry, and do not end a side-by-side comparison
+ * @property {boolean} [isMove] true if a lesson stays open, and its task judges the new run
  * @property {boolean} [isUserAuthored] true if the user made the scenario on this page, so that the
  *   button "Undo" is offered
  * @property {boolean} [keepsOldRun] true if the old run stays on the stage while the new one is
@@ -27,20 +26,20 @@ import { stepShowsPart } from './lesson-state.js';
 
 /**
  * @typedef {'link' | 'file' | 'example' | 'lesson' | 'payment' | 'checker' | 'controls' | 'settings'
- *   | 'faults' | 'comparison' | 'history' | 'network'} SourceName
+ *   | 'faults' | 'lesson-history' | 'comparison' | 'history' | 'network'} SourceName
  */
 
 /**
  * After any edit, the run plays from the moment at which the edit takes effect. If the user prefers
  * reduced motion, the run pauses there instead, except in a lesson, whose task waits for the
- * run's end. A step in which the user chooses the winners shows the result of each move at once.
- * In a puzzle, a move only rearranges the start.
- * @type {Source['start']}
+ * run's end. A lesson's step may instead have one tick at which all its edits are shown.
+ * @type {NonNullable<Source['start']>}
  */
-const startAtEdit = ({ edit, prefersReducedMotion }, { lesson }) => ({
-  at: stepShowsPart({ lesson }, 'winners') ? Infinity : (lesson?.puzzle?.start ?? edit?.tick ?? 0),
-  play: lesson ? !lesson.puzzle : !prefersReducedMotion,
-});
+function startAtEdit({ edit, prefersReducedMotion }, { lesson }) {
+  const at = lesson?.rules.editTick ?? null;
+  if (at !== null) return { at, play: false };
+  return { at: edit?.tick ?? 0, play: lesson !== null || !prefersReducedMotion };
+}
 
 /** @type {Source} */
 const USER_EDIT = {
@@ -49,6 +48,14 @@ const USER_EDIT = {
   fastForwards: true,
   keptSelectionKinds: ['node'],
   start: startAtEdit,
+};
+
+/** @type {Source} */
+const MOVE = {
+  ...USER_EDIT,
+  isMove: true,
+  keepsOldRun: true,
+  keptSelectionKinds: ['node', 'message'],
 };
 
 /**
@@ -65,7 +72,9 @@ export const SOURCES = {
   checker: { isEdit: true, isUserAuthored: true, keptSelectionKinds: ['node'] },
   controls: { ...USER_EDIT, keepsOldRun: true },
   settings: USER_EDIT,
-  faults: { ...USER_EDIT, keepsOldRun: true, keptSelectionKinds: ['node', 'message'] },
+  faults: MOVE,
+  // In a lesson, taking a move back is a move too: the run plays, and the task is judged again.
+  'lesson-history': MOVE,
   comparison: { ...USER_EDIT, keepsOldRun: true },
   history: {
     isEdit: true,
@@ -74,3 +83,9 @@ export const SOURCES = {
     start: ({ step = 0 }, { history }) => ({ at: history.steps[step].tick, play: false }),
   },
 };
+
+/**
+ * Whether the run on the page comes from a move on the stage, or from taking one back in a lesson.
+ * @param {Pick<State, 'opened'>} state
+ */
+export const showsMove = ({ opened }) => Boolean(opened && SOURCES[opened.from].isMove);

@@ -16,7 +16,7 @@ import {
   effectiveTick,
 } from '../store/fault-schedule.js';
 import { currentRunAtPlayhead, outdatedEditAction } from '../store/commands/edits.js';
-import { allowsNodeActions, stepShowsPart } from '../store/lesson-state.js';
+import { allowsMoves, stepShowsPart } from '../store/lesson-state.js';
 import { selectAction } from '../store/state.js';
 import { isClient, nonClientCount } from '../trace/client-commands.js';
 import { recordedOutcome } from '../trace/decode.js';
@@ -327,7 +327,7 @@ export function nodeFaultMenu(store, run, node, commands) {
 export const lessonButtons = defineView(({ store }, commands) => ({
   reads: ['lesson', 'now', store.run],
   render(state) {
-    const menu = allowsNodeActions(state) && createMenuContext(store, commands);
+    const menu = allowsMoves(state) && createMenuContext(store, commands);
     if (menu && stepShowsPart(state, 'winners')) return menu.run.ui.lesson?.winnerButtons?.(menu);
     return menu && stepShowsPart(state, 'timeouts') ? timeoutButtons(menu) : nothing;
   },

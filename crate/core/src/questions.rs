@@ -1,7 +1,7 @@
 //! Questions about a scenario, as the lessons ask them: one line of text in, a short answer out.
 //!
 //! ```text
-//! question = subject [" is " expected] [" with " changes]
+//! question = subject [" is " expected {" and " subject " is " expected}] [" with " changes]
 //! expected = answer | "at least " n | "at most " n      n may have decimals
 //!          | "less"                    than without the changes
 //! subject  = "decision of " node       what a node decides: a, r, …, or none
@@ -209,8 +209,16 @@ fn evaluate(
     {
         return answer_smallest(registry, checks, key, condition, &text);
     }
-    if let Some((subject, expected)) = subject.split_once(" is ") {
-        return answer_comparison(registry, checks, subject, expected, scenario, &text);
+    if subject.contains(" is ") {
+        let mut answers = Vec::new();
+        for part in subject.split(" and ") {
+            let (subject, expected) =
+                part.split_once(" is ").ok_or_else(|| invalid_question(part))?;
+            answers.push(answer_comparison(registry, checks, subject, expected, scenario, &text)?);
+        }
+        // The first part that fails explains the answer best.
+        let failed = answers.iter().position(|it| it.answer != yes_or_no(true));
+        return Ok(answers.swap_remove(failed.unwrap_or(0)));
     }
     if let Some(runs) = subject.strip_prefix("percent of ") {
         return facts::answer_percent(registry, runs, &text);
@@ -500,6 +508,18 @@ mod tests {
         assert_eq!(ask("breaks in 100 tries with faulty=0", THREE), "no");
         let shown = answer(&REGISTRY, "breaks in 100 tries", THREE).expect("generals").scenario;
         assert_eq!(ask("validity", &shown.expect("a run")), "violated");
+    }
+
+    /// On a path, each of the two groups keeps its value.
+    #[test]
+    fn conditions_that_are_joined_by_and_must_all_hold() {
+        let path = "v=2&alg=neighbours&n=5&edges=0-1,1-2,2-3,3-4&update=sync&tie=own";
+        let all_b = "convergence is held and winner is b";
+        for (inputs, expected) in [("a,a,b,b,b", "no"), ("b,b,b,b,b", "yes"), ("a,a,a,a,a", "no")] {
+            assert_eq!(ask(&format!("{all_b} with inputs={inputs}"), path), expected, "{inputs}");
+        }
+        assert_eq!(ask("winner is b with inputs=a,a,b,b,b", path), "yes");
+        assert!(answer(&REGISTRY, "winner is b and convergence", path).is_err());
     }
 
     /// OM(1) among four sends 3 + 3 · 2 messages.

@@ -6,13 +6,13 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
 import { checkAnswers, readLesson } from '../../../www/lessons/check.js';
-import { parseLesson } from '../../../www/lessons/parse.js';
-import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks.js';
+import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks/question.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors.js';
 import { pictureAddress, SVG_BOMB, svgAddress } from '../support/authors.js';
 import { ask, parse } from '../support/core.js';
 import { goal, lessonText, prose, question } from '../support/lesson-texts.js';
+import { lessonFrom } from '../support/lessons.js';
 import { requestErrorText } from '../../../www/i18n/core-texts.js';
 
 const core = { preview: parse, ask };
@@ -21,7 +21,7 @@ const core = { preview: parse, ask };
  * @param {string} text
  * @returns {any[]}
  */
-const nodesOf = (text) => parseLesson(stepWith(text)).steps[0].text;
+const nodesOf = (text) => lessonFrom(stepWith(text)).steps[0].text;
 
 /**
  * @param {string} text
@@ -35,7 +35,7 @@ const problemsOf = async (text) =>
 test('a colon stays in a heading, and fenced code keeps its lines', () => {
   const code = 'def start(me):\n    me.decide(1)';
   const text = stepWith(`## A vote of 3:1\n\n\`\`\`python\n${code}\n\`\`\``);
-  const [, step] = parseLesson(text).steps;
+  const [, step] = lessonFrom(text).steps;
   assert.equal(step.heading, 'A vote of 3:1');
   assert.deepEqual(
     step.text.map((node) => [node.type, toString(node)]),
@@ -118,7 +118,7 @@ test('mistakes of an author name the line, what was got and what is allowed', as
 });
 
 test('answers that the author gives are marked without the core', async () => {
-  const lesson = parseLesson(stepWith(CHOICES + NUMBER));
+  const lesson = lessonFrom(stepWith(CHOICES + NUMBER));
   const none = { preview: parse, ask: () => assert.fail('The core was asked.') };
   assert.deepEqual(await checkAnswers(lesson, none), []);
   /**
@@ -138,7 +138,7 @@ test('answers that the author gives are marked without the core', async () => {
 
 test('a question may have a list before its choices', () => {
   const text = CHOICES.replace('Which is true?', '1. One\n2. Two\n\nWhich is true?');
-  const { question: asked } = parseLesson(stepWith(text)).steps[1];
+  const { question: asked } = lessonFrom(stepWith(text)).steps[1];
   assert.deepEqual(
     [asked?.text.map(({ type }) => type), asked?.authorAnswer],
     [['list', 'paragraph'], '2'],

@@ -42,7 +42,7 @@ for (const address of [
 test('Page Down shows how a rule ends before it tries the next one', async () => {
   const { store, control } = lessonPage();
   await control.open('three-generals', 2);
-  await control.showSolution();
+  await control.reveal();
   const rule = () => store.state().lesson?.guess;
   const firstRule = rule();
   handleClickerPress(store, control, 1);
@@ -60,7 +60,7 @@ for (const name of MAIN_LESSONS) {
     if (!IS_LONG && !KINDS_OF_STEP.test(address)) return;
     test(`on a slide, Page Up undoes Page Down in ${address}, and then leaves`, async (t) => {
       const { store, control, watch, settle, phase } = lessonPage({ prefersReducedMotion: true });
-      const commands = /** @type {const} */ (['go', 'answer', 'showSolution']);
+      const commands = /** @type {const} */ (['go', 'reveal']);
       const spies = commands.map((command) => t.mock.method(control, command).mock);
       const results = () => spies.flatMap(({ calls }) => calls.map(({ result }) => result));
       /** @param {1 | -1} direction */

@@ -6,11 +6,11 @@ import { test } from 'node:test';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
-import { createLessonController, createLessonOpener } from '../../../www/lessons/controller.js';
+import { createLessonController } from '../../../www/lessons/controller.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { createProgress } from '../../../www/lessons/progress.js';
-import { lessonPage } from '../support/lesson-page.js';
+import { lessonPage, withButtons } from '../support/lesson-page.js';
 import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
 import { createDocuments } from '../../../www/platform/documents.js';
@@ -20,7 +20,7 @@ import { slowTest } from '../support/slow-test.js';
  * An open lesson, whose engine answers when the test says so.
  * @param {(notify: () => void) => void} [schedule]
  */
-function openLesson(schedule = () => {}) {
+async function openLesson(schedule = () => {}) {
   const store = createStore(reduce, INITIAL_STATE, schedule);
   /** @type {(found: { answer: string, scenario: string | null }) => void} */
   let reply = () => {};
@@ -43,26 +43,28 @@ function openLesson(schedule = () => {}) {
         settings: {},
       },
     });
-  const control = createLessonController(store, {
-    commands: /** @type {any} */ ({
-      ask: async () => ({ runs: [], ...(await answered) }),
-      openRun: async (/** @type {string} */ text) => opened.push(text) > 0,
+  const control = withButtons(
+    createLessonController(store, {
+      commands: /** @type {any} */ ({
+        ask: async () => ({ runs: [], ...(await answered) }),
+        openRun: async (/** @type {string} */ text) => opened.push(text) > 0,
+        closeRun() {},
+      }),
+      progress: createProgress(createDocuments(null)),
+      loadLesson: async () => lesson,
+      mayAutoplay: () => false,
+      names: ['a'],
+      firstRun: '',
     }),
-    progress: createProgress(createDocuments(null)),
-    opener: /** @type {any} */ ({
-      lesson: () => lesson,
-      go,
-      solution: () => answered.then(() => ({ n: '4' })),
-    }),
-    names: ['a'],
-    firstRun: '',
-  });
+  );
+  await control.open('a', 0);
+  opened.length = 0;
   go(0);
   return { store, control, go, opened, reply };
 }
 
 test('a lesson that was closed before the answer came stays closed', async () => {
-  const { store, control, opened, reply } = openLesson();
+  const { store, control, opened, reply } = await openLesson();
   store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
   const guessed = control.answer('attack');
   control.close();
@@ -73,7 +75,7 @@ test('a lesson that was closed before the answer came stays closed', async () =>
 });
 
 test('a late answer is not shown in the next step', async () => {
-  const { store, control, go, reply } = openLesson();
+  const { store, control, go, reply } = await openLesson();
   const guessed = control.answer('attack');
   go(1);
   reply({ answer: 'retreat', scenario: null });
@@ -82,7 +84,7 @@ test('a late answer is not shown in the next step', async () => {
 });
 
 test('a run that arrives after the reader’s answer is still played', async () => {
-  const { control, opened, reply } = openLesson();
+  const { control, opened, reply } = await openLesson();
   const guessed = control.answer('attack');
   const scenario = control.lesson()?.steps[0].scenario ?? '';
   reply({ answer: 'retreat', scenario });
@@ -91,7 +93,7 @@ test('a run that arrives after the reader’s answer is still played', async () 
 });
 
 test('the step of a goal is done when the run that shows it has ended', async () => {
-  const { store, control, go, reply } = openLesson((notify) => notify());
+  const { store, control, go, reply } = await openLesson((notify) => notify());
   go(3);
   store.dispatch({ type: 'ready', ticks: 9, n: 4, at: 0 });
   reply({ answer: 'yes', scenario: 'v=2&alg=om&n=4' });
@@ -102,9 +104,9 @@ test('the step of a goal is done when the run that shows it has ended', async ()
 });
 
 test('a late solution changes nothing after the lesson was closed', async () => {
-  const { control, go, opened, reply } = openLesson();
+  const { control, go, opened, reply } = await openLesson();
   go(3);
-  const shown = control.showSolution();
+  const shown = control.reveal();
   control.close();
   reply({ answer: 'yes', scenario: null });
   await shown;
@@ -112,7 +114,7 @@ test('a late solution changes nothing after the lesson was closed', async () => 
 });
 
 test('a reader who goes to the end before the answer came stays there', async () => {
-  const { store, control, reply } = openLesson((notify) => notify());
+  const { store, control, reply } = await openLesson((notify) => notify());
   store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
   const guessed = control.answer('attack');
   store.dispatch({ type: 'seek', now: 9 });
@@ -138,7 +140,7 @@ for (const name of sampleOf(lessonNames(), { quick: 4 })) {
 }
 
 test('an answer that comes with another run replaces the run that has started', async () => {
-  const { store, control, opened, reply } = openLesson();
+  const { store, control, opened, reply } = await openLesson();
   store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
   const guessed = control.answer('attack');
   reply({ answer: 'retreat', scenario: 'v=2&alg=om&n=4' });
@@ -155,13 +157,15 @@ test('only a step without a task plays by itself, and not if the reader wants le
   async function plays(step, prefersReducedMotion) {
     let isPlaying = false;
     const openRun = (/** @type {string} */ _, { play = false }) => (isPlaying = play);
-    await createLessonOpener(
+    await createLessonController(
       createStore(reduce, INITIAL_STATE, () => {}),
       {
         commands: /** @type {any} */ ({ openRun, closeRun() {}, queryOnce: async () => ({}) }),
         progress: createProgress(createDocuments(null)),
         loadLesson: async () => parseLesson(text),
         mayAutoplay: () => !prefersReducedMotion,
+        names: [],
+        firstRun: '',
       },
     ).open('lottery', step);
     return isPlaying;
@@ -195,7 +199,7 @@ test('the worlds of a trial do not play before the first choice', async () => {
   await control.open('three-generals', 2);
   store.dispatch({ type: 'play', on: true });
   assert.equal(store.state().playing, false);
-  await control.showSolution();
+  await control.reveal();
   assert.equal(store.state().playing, true);
 });
 
@@ -218,6 +222,7 @@ for (const { name, step, wrong, right } of [
     await control.open(name, step);
     /** @param {import('../../../www/trace/scenario.js').Changes} changes */
     async function phaseAfter(changes) {
+      store.dispatch({ type: 'seek', now: 0 });
       await act(changes);
       store.dispatch({ type: 'seek', now: Infinity });
       await settle();
@@ -244,7 +249,7 @@ for (const name of ['three-generals', 'oral-messages', 'lottery'])
         if (goal?.tries) await control.change({ schedule: '' });
         if (goal && show.parts.includes('actions')) await act(parseParams(goal.solution));
         for (let tries = 0; tries < 20 && phase() !== 'done'; tries++) {
-          if (phase() !== 'playing') await control.showSolution();
+          if (phase() !== 'playing') await control.reveal();
           store.dispatch({ type: 'seek', now: Infinity });
           await settle();
         }

@@ -10,15 +10,14 @@ import { withParams } from '../../../www/trace/scenario.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
-import { createLessonController, createLessonOpener } from '../../../www/lessons/controller.js';
+import { createLessonController } from '../../../www/lessons/controller.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { FILE_BYTES_MAX } from '../../../www/ui/open-file.js';
 import { ask, parse } from '../support/core.js';
+import { withButtons } from '../support/lesson-page.js';
 import { goal, lessonText, prose, question, THREE } from '../support/lesson-texts.js';
 import { slowTest } from '../support/slow-test.js';
-
-/** @import { LessonState } from '../../../www/store/lesson-state.js' */
 
 const TEXT = lessonText(question(), goal());
 const CORE = {
@@ -35,13 +34,11 @@ async function openTab({ text = TEXT, core = CORE } = {}) {
     commands: { ...core, openRun: async () => true, closeRun() {}, queryOnce: async () => ({}) },
     progress: createProgress(createDocuments(null)),
   };
-  const control = createLessonController(store, {
-    ...services,
-    opener: createLessonOpener(store, { ...services, mayAutoplay: () => false }),
-  });
+  const control = withButtons(
+    createLessonController(store, { ...services, mayAutoplay: () => false }),
+  );
   await control.openText(text, 0);
-  const state = () => /** @type {LessonState} */ (store.state().lesson);
-  return { ...control, store, state };
+  return control;
 }
 
 test('a file is checked for goals that its solution does not reach, and a link is not', async () => {

@@ -86,7 +86,7 @@ async function shownWords(name, index) {
     words.push(...whilePlaying());
   }
   if (goal?.solution && IS_LONG) {
-    await control.showSolution();
+    await control.reveal();
     words.push(...whilePlaying());
   }
   return words.join(' ').toLowerCase();

@@ -10,25 +10,26 @@ import { splitNamedMoment } from '../../../www/trace/scenario.js';
 import { normalizeAddress } from '../../../www/platform/browser.js';
 import { pack, unpack } from '../../../www/platform/packed-text.js';
 import { reduce } from '../../../www/store/reducer.js';
-import { DEFAULT_SHOW } from '../../../www/store/lesson-state.js';
+import { withLessonChange } from '../../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { parameterNotices } from '../../../www/app/frame.js';
 import { lessonAddress, parseLessonAddress } from '../../../www/store/address.js';
 import { checkAnswers, checkRuns } from '../../../www/lessons/check.js';
 import { typesetFormulas } from '../../../www/markdown/parse.js';
 import { preprocessSource } from '../../../www/markdown/source.js';
-import { LessonError, parseLesson } from '../../../www/lessons/parse.js';
-import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks.js';
+import { LessonError } from '../../../www/lessons/parse.js';
+import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks/question.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { lessonToResume } from '../../../www/app/lessons.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { ask, parse } from '../support/core.js';
-import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { lessonFrom, lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
 import { createStorage, tabWith } from '../support/storage.js';
 
-/** @import { Lesson, Step } from '../../../www/lessons/parse.js' */
+/** @import { NamedStep as Step } from '../support/lessons.js' */
+/** @typedef {ReturnType<typeof lessonOf>} Lesson */
 /** @import { Action } from '../../../www/store/state.js' */
 /** @import { LessonState } from '../../../www/store/lesson-state.js' */
 
@@ -41,8 +42,7 @@ const ALL = Object.keys(LANGUAGES).flatMap((language) =>
 );
 
 /** @param {Pick<Step, 'question' | 'goal' | 'trial'>} step */
-const endingOf = ({ question, goal, trial }) =>
-  question?.explanation ?? (goal ?? trial)?.successText ?? [];
+const endingOf = ({ question, goal, trial }) => (question ?? goal ?? trial)?.explanation ?? [];
 /** @param {{ type: string }} node */
 const isSummary = ({ type }) => type === 'blockquote';
 
@@ -145,7 +145,7 @@ test('every language has the same lessons with the same steps, runs and question
  */
 function wrongLines(text) {
   try {
-    parseLesson(text);
+    lessonFrom(text);
   } catch (error) {
     assert.ok(error instanceof LessonError);
     return [...new Set(error.problems.map(({ line }) => line))];
@@ -165,7 +165,7 @@ test('mistakes in a lesson are reported with their lines', () => {
     '- Yes',
     ':::',
   ].join('\n');
-  assert.deepEqual(wrongLines(wrong), [7, 12, 9, 5]);
+  assert.deepEqual(wrongLines(wrong), [7, 9, 12, 5]);
   assert.deepEqual(wrongLines('nothing'), [1]);
   assert.deepEqual(wrongLines([...begin, ':::question{ask="agreement"}', ''].join('\n')), [7]);
   assert.deepEqual(wrongLines(`# T\n${'x'.repeat(1e6)}`), [1]);
@@ -202,7 +202,7 @@ const SLOW = {
 
 for (const [name, [text, message]] of Object.entries(SLOW)) {
   test(`a lesson is refused before it is parsed if it has ${name}`, () => {
-    assert.throws(() => parseLesson(BEGIN + text), { message });
+    assert.throws(() => lessonFrom(BEGIN + text), { message });
   });
 }
 
@@ -237,14 +237,14 @@ test('a lesson may have 99 steps, and 750,000 characters with its pictures', () 
 });
 
 test('a part may have a space before its name', () => {
-  const [step] = parseLesson(
+  const [step] = lessonFrom(
     `${BEGIN}::: lies{against="agreement" solution="schedule=alter-0-to-1-round-1-says-r"}\nLie.\n:::`,
   ).steps;
-  assert.equal(step.goal?.against, 'agreement');
+  assert.equal(step.goal?.want, 'agreement is violated');
 });
 
 test('a refused run and an unreachable goal are reported with their lines', async () => {
-  const lesson = parseLesson(`# T
+  const lesson = lessonFrom(`# T
 
 ## One
 
@@ -291,7 +291,7 @@ What?
 test('a computed number may differ from a choice, or from what is typed, by the tolerance', async () => {
   // OM(1) with four generals sends 3 + 6 messages.
   const asked = (/** @type {number} */ tolerance, choices = '- `2` Two\n- `7` Seven\n- `10` Ten') =>
-    parseLesson(
+    lessonFrom(
       `${BEGIN}:::question{ask="greatest messages in 3 runs with m=1" tolerance="${tolerance}"}\n` +
         `How many?\n\n${choices}\n\n---\n\nNine.\n:::`,
     );
@@ -314,7 +314,7 @@ test('HTML in a lesson stays plain text', () => {
   const text = '<img src=x onerror=alert(1)> <script>alert(1)</script>';
   const {
     steps: [step],
-  } = parseLesson(BEGIN + text);
+  } = lessonFrom(BEGIN + text);
   assert.equal(toString(step.text), text);
   const [paragraph] = step.text;
   assert.ok(paragraph.type === 'paragraph');
@@ -330,26 +330,7 @@ test('HTML in a lesson stays plain text', () => {
  * @param {number} step
  * @returns {LessonState}
  */
-const lessonAt = (name, step) => ({
-  name,
-  title: '',
-  packed: '',
-  problems: [],
-  step,
-  phase: 'done',
-  guess: null,
-  answer: null,
-  runSets: [],
-  settings: {},
-  problem: '',
-  show: DEFAULT_SHOW,
-  remarks: [],
-  solutionTicks: [],
-  hasLieLabels: false,
-  puzzle: null,
-  runs: [],
-  attempts: [],
-});
+const lessonAt = (name, step) => withLessonChange(null, { name, step, phase: 'done' });
 
 test('before the reader has guessed, the page shows no more of the run', () => {
   const asking = reduce(
@@ -362,6 +343,7 @@ test('before the reader has guessed, the page shows no more of the run', () => {
   const telling = [
     { type: 'seek', now: 9 },
     { type: 'play', on: true },
+    { type: 'select', target: { kind: 'message', id: 0 } },
   ];
   for (const action of telling) {
     assert.equal(reduce(asking, action), asking, action.type);
@@ -442,7 +424,7 @@ const blocksOf = (language) =>
     .map((block) => block.slice(language.length + 1));
 
 test('the lesson and every question in the guide for lecturers work', async () => {
-  const lessons = blocksOf('markdown').map(parseLesson);
+  const lessons = blocksOf('markdown').map(lessonFrom);
   for (const one of lessons) {
     assert.deepEqual(await typesetFormulas(one), []);
     assert.deepEqual(await checkRuns(one, core), []);
@@ -454,7 +436,7 @@ test('the lesson and every question in the guide for lecturers work', async () =
     table.split('\n\n')[0].matchAll(/^\| `([^`]+)`/gm),
     ([, one]) => one,
   );
-  assert.equal(questions.length, 8);
+  assert.equal(questions.length, 9);
   for (const question of questions) assert.ok(ask(question, lesson.steps[0].scenario).answer);
 });
 

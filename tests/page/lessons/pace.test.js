@@ -4,10 +4,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { splitList, parseParams } from '../../../www/trace/scenario.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
-import { parseLesson } from '../../../www/lessons/parse.js';
 import { currentHeadline } from '../../../www/views/story/headline.js';
 import { lessonPage } from '../support/lesson-page.js';
-import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { lessonFrom, lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
 import { FRAME_MS } from '../support/player.js';
 
@@ -20,16 +19,19 @@ const READING_MS_PER_CHARACTER = 40;
 /**
  * Does what a step asks for in the shortest way, and watches each run until it stops.
  * @param {ReturnType<typeof lessonPage>} page
- * @param {import('../../../www/lessons/parse.js').Step} step
+ * @param {import('../support/lessons.js').NamedStep} step
  * @returns {Promise<number>} the seconds of watching
  */
-async function secondsOf({ store, control, act, watch }, { question, goal, trial, scenario }) {
+async function secondsOf(
+  { store, control, act, watch },
+  { question, goal, trial, isLies, scenario },
+) {
   /** @type {(() => unknown)[]} */
   const moves = [];
   if (question) moves.push(() => control.answer(null));
   else if (trial) moves.push(...trial.choices.map((choice) => () => control.attempt(choice)));
-  else if (goal?.tries) moves.push(() => control.change({}), control.showSolution);
-  else if (goal && (goal.against || goal.settings.length > 0)) moves.push(control.showSolution);
+  else if (goal?.tries) moves.push(() => control.change({}), control.reveal);
+  else if (goal && (isLies || goal.settings.length > 0)) moves.push(control.reveal);
   else if (goal) {
     // The run waits for each action at a node.
     const { schedule, ...others } = parseParams(goal.solution);
@@ -119,6 +121,6 @@ for (const name of sampleOf(lessonNames(), { quick: 14 })) {
 
 test('a run starts at once, and waits for a long opening remark before the next one', async () => {
   const text = lessonText('three-generals').replace('::remark[', `$&${'Read on. '.repeat(16)}`);
-  const lesson = parseLesson(text);
+  const lesson = lessonFrom(text);
   await checkAnswer(lessonPage({ load: () => lesson }), 'three-generals', 0);
 });

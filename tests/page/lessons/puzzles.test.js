@@ -57,6 +57,30 @@ test('five choices let the minority win, all with both hubs, and no three nodes 
   );
 });
 
+test('a majority for B does not solve the first puzzle unless all end with B', () => {
+  const stuck = {
+    n: 7,
+    edges: '0-1,1-2,2-3,3-4,4-5,5-6',
+    positions: null,
+    inputs: 'a,a,a,b,b,b,b',
+  };
+  assert.equal(ask('winner', withParams(steps[MINORITY].scenario, stuck)).answer, 'b');
+  assert.equal(solves(MINORITY, stuck), false);
+});
+
+test('a puzzle hides only the notice about its unused strategy', async () => {
+  const { store, commands, control, settle } = lessonPage();
+  await control.open('neighbours', LIAR);
+  assert.deepEqual(store.state().notices, []);
+  await control.go(GROUPS);
+  await commands.editRun((/** @type {any} */ moment) => toggleEdges(moment, [2, 3]));
+  await settle();
+  assert.deepEqual(
+    store.state().notices.map(({ code }) => code),
+    ['GROUPS'],
+  );
+});
+
 test('54 of 455 changes of three edges join the groups, and none of fewer', () => {
   const choices = subsetsOf(PAIRS, 3);
   const solutions = choices.filter((moves) => solves(GROUPS, { edges: edgesAfter(moves) }));
@@ -100,7 +124,7 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
       await settle();
       const { lesson, scenario, now, playing, notices } = store.state();
       assert.deepEqual([now, playing, notices], [15_000, false, []], scenario);
-      return lesson?.puzzle && movesLeft(lesson.puzzle, scenario);
+      return lesson?.rules.limit && movesLeft(lesson.rules.limit, scenario);
     }
     for (const node of others) await move(node);
     assert.equal(await move(index === MINORITY ? 3 : 2), 0);
@@ -126,12 +150,45 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
     assert.ok(displayedStory(store.state(), store.run()).every(({ failure }) => !failure));
   });
 
+  test(`${heading}: a jump to the end is judged too, and no press changes what is hidden`, async (context) => {
+    const { store, commands, control, settle, phase } = lessonPage();
+    await control.open('neighbours', index);
+    /** @param {number} node */
+    const press = (node) => commands.editRun(editOf(node)).then(settle);
+    async function jumpToEnd() {
+      store.dispatch({ type: 'seek', now: Infinity });
+      await settle();
+    }
+    const wrongMove = index === MINORITY ? 3 : 2;
+    await press(wrongMove);
+    const arrangement = store.state().scenario;
+    for (const waits of [true, false]) {
+      context.mock.timers.enable({ apis: ['setTimeout'] });
+      await jumpToEnd();
+      assert.deepEqual([phase(), store.state().lesson?.problem], ['trying', 'Not solved yet.']);
+      if (waits) context.mock.timers.runAll();
+      context.mock.timers.reset();
+      if (!waits) await press(last);
+      await settle();
+      assert.deepEqual([store.state().now, store.state().scenario], [15_000, arrangement]);
+    }
+
+    for (const node of [wrongMove, last, ...others]) await press(node);
+    await jumpToEnd();
+    const solved = store.state().scenario;
+    assert.deepEqual([phase(), allowedGestures(store.state())], ['done', []]);
+    store.dispatch({ type: 'seek', now: 15_000 });
+    await press(last);
+    await commands.undo();
+    assert.deepEqual([phase(), store.state().scenario], ['done', solved]);
+  });
+
   test(`${heading}: the stage has only one kind of move`, async () => {
     const { store, control } = lessonPage();
     await control.open('neighbours', index);
     const scene = sceneAt(load(steps[index].scenario), { selection: { kind: 'node', id: 0 } });
     const targets = targetsOf(draw({ ...scene, gestures: allowedGestures(store.state()) }));
-    assert.deepEqual([...new Set(targets.flatMap(({ gesture }) => gesture ?? []))], [goal?.change]);
+    assert.deepEqual([...new Set(targets.flatMap(({ gesture }) => gesture ?? []))], [goal?.key]);
   });
 }
 

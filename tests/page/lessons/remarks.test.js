@@ -15,7 +15,7 @@ import { lessonPage } from '../support/lesson-page.js';
 import { lessonNames, lessonOf } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
 
-/** @import { Step } from '../../../www/lessons/parse.js' */
+/** @import { NamedStep as Step } from '../support/lessons.js' */
 /** @import { Store } from '../../../www/store/store.js' */
 
 const PREDICATES = { ...GENERALS, ...VOTES, ...PAYMENTS, ...PROGRAMS };
@@ -57,15 +57,15 @@ function falseRemarks(store, predicates) {
  * @param {Step} step
  * @returns {(() => unknown)[]}
  */
-function otherRuns({ store, control, act }, { goal, show, scenario }) {
+function otherRuns({ store, control, act }, { goal, isLies, show, scenario }) {
   const samples = (store.state().lesson?.runSets ?? []).flatMap((runs) =>
     runs.seeds.map((seed) => withParams(runs.scenario, { seed })),
   );
   const sample = samples.find((text) => parseParams(text).seed !== parseParams(scenario).seed);
-  const hasControls = goal?.solution && (goal.against || goal.settings.length > 0);
+  const hasControls = goal?.solution && (isLies || goal.settings.length > 0);
   return [
-    sample && (() => control.watch(sample)),
-    hasControls && control.showSolution,
+    sample && (() => control.showRun(sample, true)),
+    hasControls && control.reveal,
     show.parts.includes('actions') && (() => act({ schedule: 'crash-1-at-1s' })),
   ].filter((move) => typeof move === 'function');
 }

@@ -265,7 +265,7 @@ test('one remark at a time is shown: from its time on, and only in its run', asy
     );
   await control.open('a', 0);
   assert.deepEqual(shown(), ['Gone', 'Early', 'Late']);
-  await control.watch(withParams(store.state().scenario, { n: 5 }));
+  await control.showRun(withParams(store.state().scenario, { n: 5 }), true);
   assert.deepEqual(shown(), ['Five']);
   await control.go(1);
   assert.deepEqual(shown(), []);

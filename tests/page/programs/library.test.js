@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { settingHelp } from '../../../www/i18n/core-texts.js';
 import { t } from '../../../www/i18n/index.js';
-import { withSettings } from '../../../www/lessons/tasks.js';
+import { withSettings } from '../../../www/lessons/settings.js';
 import { LIBRARY } from '../../../www/programs/library.js';
 import { scenarioOf } from '../support/library.js';
 import { howItWorks } from '../../../www/programs/editor/tools.js';

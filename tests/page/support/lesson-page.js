@@ -1,7 +1,10 @@
 // The page's lessons with the real store, commands, core and player, but without a document.
 
-import { createLessonController, createLessonOpener } from '../../../www/lessons/controller.js';
+import { createLessonController } from '../../../www/lessons/controller.js';
 import { createProgress } from '../../../www/lessons/progress.js';
+import { changeSettings } from '../../../www/lessons/tasks/goal.js';
+import { giveAnswer } from '../../../www/lessons/tasks/question.js';
+import { tryChoice } from '../../../www/lessons/tasks/trial.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
@@ -13,10 +16,25 @@ import { ask } from './core.js';
 import { lessonOf } from './lessons.js';
 import { FRAME_MS, startClock } from './player.js';
 
+/** @import { Choice } from '../../../www/lessons/directives.js' */
 /** @import { Lesson } from '../../../www/lessons/parse.js' */
 
 /** A run that is stuck fails its test after a simulated minute. */
 const FRAMES_MAX = 60_000 / FRAME_MS;
+
+/**
+ * Adds what the buttons of a question, a goal and a trial do.
+ * @param {import('../../../www/lessons/controller.js').LessonController} control
+ */
+export function withButtons(control) {
+  const task = () => /** @type {any} */ (control.step().task);
+  return {
+    ...control,
+    answer: (/** @type {string | null} */ guess) => giveAnswer(task(), control, guess),
+    change: (/** @type {Record<string, string>} */ to) => changeSettings(task(), control, to),
+    attempt: (/** @type {Choice} */ choice) => tryChoice(task(), control, choice),
+  };
+}
 
 /**
  * @param {{ prefersReducedMotion?: boolean, load?: (name: string) => Lesson }} [options] with
@@ -29,20 +47,16 @@ export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {
     ...emptyPage({ store }),
     ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
   });
-  const progress = createProgress(createDocuments(null));
-  const opener = createLessonOpener(store, {
-    commands,
-    progress,
-    loadLesson: async (name) => load(name),
-    mayAutoplay: () => !prefersReducedMotion,
-  });
-  const control = createLessonController(store, {
-    commands,
-    progress,
-    opener,
-    names: [],
-    firstRun: '',
-  });
+  const control = withButtons(
+    createLessonController(store, {
+      commands,
+      progress: createProgress(createDocuments(null)),
+      loadLesson: async (name) => load(name),
+      mayAutoplay: () => !prefersReducedMotion,
+      names: [],
+      firstRun: '',
+    }),
+  );
   const nextFrame = startClock(store);
 
   /** Calls the listeners of the store, and waits for the work that they start. */

@@ -18,8 +18,36 @@ export const lessonNames = (language = 'en') =>
 export const lessonText = (name, language = 'en') =>
   withPrograms(read(`${language}/${name}.md`), (file) => read(`programs/${file}`));
 
+/**
+ * A step with its task under the name of its kind. Lies, puzzles and chosen winners are goals.
+ * @typedef {import('../../../www/lessons/parse.js').Step & {
+ *   question: import('../../../www/lessons/tasks/question.js').Question | null,
+ *   trial: import('../../../www/lessons/tasks/trial.js').Trial | null,
+ *   goal: import('../../../www/lessons/tasks/goal.js').Goal
+ *     & { until?: number, tries?: number, key?: string, moves?: number } | null,
+ *   isLies: boolean }} NamedStep
+ */
+
+/**
+ * @param {import('../../../www/lessons/parse.js').Step} step
+ * @returns {NamedStep}
+ */
+export function withNamedTask(step) {
+  /** @type {(...directives: string[]) => any} */
+  const named = (...directives) =>
+    directives.includes(String(step.task?.kind.directive)) ? step.task : null;
+  const tasks = { question: named('question'), trial: named('try'), goal: named('goal', 'lies') };
+  return Object.assign(step, tasks, { isLies: named('lies') !== null });
+}
+
+/** @param {string} text */
+export function lessonFrom(text) {
+  const lesson = parseLesson(text);
+  return { ...lesson, steps: lesson.steps.map(withNamedTask) };
+}
+
 /** @param {string} name */
-export const lessonOf = (name, language = 'en') => parseLesson(lessonText(name, language));
+export const lessonOf = (name, language = 'en') => lessonFrom(lessonText(name, language));
 
 /** The lessons on the generals, the neighbours and the lottery. */
 export const MAIN_LESSONS = [

@@ -49,7 +49,7 @@ export function nextInput({ run, scenario }, node) {
 }
 
 /**
- * What pressing a node does in a puzzle, by the puzzle's key.
+ * What pressing a node does if a lesson allows only one kind of move, by the setting that it changes.
  * @type {Record<string, (moment: RunAtPlayhead, node: number) => EditedRun>}
  */
 export const NODE_MOVES = {
@@ -78,13 +78,13 @@ export function valueChoice({ trace }, label, selectedValue, choose) {
 }
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi['actions']} */
-export const actions = ({ run, editRun, pickButton, puzzleKey }, node) => {
+export const actions = ({ run, editRun, pickButton, onlyKey }, node) => {
   const { algorithm, inputs, values } = run.trace.header;
   if (algorithm !== 'neighbours') return null;
-  if (puzzleKey === 'edges') return pickButton(TOGGLE_EDGES_ACTION, node);
-  if (puzzleKey)
-    return button('move', t(`neighbours-move.${puzzleKey}`), () =>
-      editRun((moment) => NODE_MOVES[puzzleKey](moment, node)),
+  if (onlyKey === 'edges') return pickButton(TOGGLE_EDGES_ACTION, node);
+  if (onlyKey)
+    return button('move', t(`neighbours-move.${onlyKey}`), () =>
+      editRun((moment) => NODE_MOVES[onlyKey](moment, node)),
     );
   const choose = (/** @type {number} */ value) =>
     editRun((newest) =>

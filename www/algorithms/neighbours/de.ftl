@@ -290,6 +290,8 @@ votes-violation =
            *[other] { core-violation.not_most_common }
         }
 
+reason-neighbours = Nachbarn: { $who }.
+    .votes = Erhaltene Stimmen: { $votes }.
 reason-vote =
     Runde { $round }: { $count ->
         [0] Er hört niemanden

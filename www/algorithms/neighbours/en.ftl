@@ -297,6 +297,8 @@ votes-violation =
 
 ## Why a node holds its value
 
+reason-neighbours = Neighbours: { $who }.
+    .votes = Received votes: { $votes }.
 reason-vote =
     In round { $round }, { $count ->
         [0] it hears nobody

@@ -2,6 +2,7 @@
 // is the case in which everybody is a neighbour. Ben-Or's UI extends it.
 
 import { t } from '../../i18n/index.js';
+import { joinSentences } from '../../ui/events.js';
 import { plainText } from '../../ui/values.js';
 import { note } from '../../views/details/parts.js';
 import { describeValues } from '../../views/stage/frame.js';
@@ -16,7 +17,8 @@ import { fieldRenderer } from './field/renderer.js';
 import { isSmallVote, isDrawnAsNetwork, isDrawnAsField } from './stage-choice.js';
 import { manyRuns } from './many-runs.js';
 import { discRenderer, neighbourRenderer } from './stage/renderer.js';
-import { explainValue } from './reason.js';
+import { explainValue, surroundingsText } from './reason.js';
+import { hasRestingVotes } from './stage/resting-votes.js';
 import { changesWithSize } from './resize.js';
 import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
@@ -70,8 +72,13 @@ export default {
   },
   prepare: (run) => (isDrawnAsNetwork(run) ? layOutInSlices(run.trace.header) : []),
   timeText: turnText,
-  describeNode: (scene, node) =>
-    describeVoter(scene, node, isDrawnAsField(scene) ? neighbourStatesText : explainValue),
+  describeNode(scene, node) {
+    if (isDrawnAsField(scene)) return describeVoter(scene, node, neighbourStatesText);
+    const showsVotes = hasRestingVotes(scene) && isSmallVote(scene);
+    return describeVoter(scene, node, (...moment) =>
+      joinSentences(explainValue(...moment), showsVotes && surroundingsText(...moment)),
+    );
+  },
   story,
   speedAt,
   status,

@@ -4,11 +4,12 @@
 import { groups } from 'd3-array';
 import { formatList, t } from '../../i18n/index.js';
 import { listNeighbours } from '../../trace/run.js';
+import { runningHonestNodes } from '../../trace/votes.js';
 import { joinSentences } from '../../ui/events.js';
 import { nodesPhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { votesText } from '../../views/details/reason.js';
-import { lastTurn, turnNotes, countDraws } from './turns.js';
+import { lastTurn, turnNotes, countDraws, votesToCount } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Vote } from '../../views/details/reason.js' */
@@ -85,5 +86,27 @@ export function explainValue(run, tick, node) {
     outcome === 'winner' && t('reason-rule', { rule: header.settings.rule, value: is, count, all }),
     t(before === after ? 'reason-vote.keeps' : 'reason-vote.changes', { was, is }),
     decidedText,
+  );
+}
+
+/**
+ * Says for a screen reader what the stage shows around a node: its neighbours, and the votes that
+ * rest at it.
+ * @param {Run} run a vote without `sample`, whose trace has messages
+ * @param {number} tick
+ * @param {number} node
+ */
+export function surroundingsText(run, tick, node) {
+  const { header } = run.trace;
+  const neighbours = listNeighbours(header, node);
+  const ids = neighbours.map(votesToCount(run, tick, node).messageFrom).filter((id) => id >= 0);
+  const votes = ids.map((id) => messageAsVote(run, id));
+  const isVoter =
+    runningHonestNodes(run, tick).includes(node) && run.index.decision(tick, node) === null;
+  return joinSentences(
+    neighbours.length > 0 && t('reason-neighbours', { who: nodesPhrase(header, neighbours) }),
+    isVoter &&
+      votes.length > 0 &&
+      t('reason-neighbours.votes', { votes: votesText(header, votes) }),
   );
 }

@@ -103,11 +103,11 @@ export function inputTargets({ trace, selection, layout: { nodes, outline } }) {
 }
 
 /**
- * The nodes of a puzzle in which pressing one is a move.
+ * The nodes, if a lesson makes pressing one a move.
  * @param {Frame} frame
  * @returns {StageTarget[]}
  */
-export function puzzleTargets({ gestures: [gesture], layout: { nodes, outline } }) {
+export function moveTargets({ gestures: [gesture], layout: { nodes, outline } }) {
   const move = NODE_MOVES[gesture];
   if (!move) return [];
   return nodes.map((center, id) => ({

@@ -9,7 +9,7 @@ import {
 } from '../history.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { movesLeft } from '../lesson-state.js';
+import { allowsMoves, movesLeft } from '../lesson-state.js';
 import { sideEffectNotice } from '../side-effects.js';
 import { editTick, isScenarioError, noticeAction } from '../state.js';
 
@@ -49,8 +49,7 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const state = store.state();
       const text = reachableStep(state, direction)?.text;
       const step = state.history.currentIndex + direction;
-      // In a lesson, taking a move back is a move too: the run plays, and the task is judged again.
-      const from = state.lesson ? 'faults' : 'history';
+      const from = state.lesson ? 'lesson-history' : 'history';
       return text && open(text, { from, step, confirmed: true });
     });
 
@@ -70,7 +69,12 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const { text, edit, droppedCount = 0 } = edited;
       const { history, lesson } = store.state();
       const scenario = withoutStaleDigestAndTitle(history, text);
-      if (lesson?.puzzle && movesLeft(lesson.puzzle, text) < 0)
+      const { limit, editTick: tick = null } = lesson?.rules ?? {};
+      if (limit && !allowsMoves({ lesson })) return;
+      // The values that a limited move changes are hidden once the run has played on.
+      if (limit && tick !== null && store.state().now > tick)
+        return store.dispatch({ type: 'seek', now: tick });
+      if (limit && movesLeft(limit, text) < 0)
         return store.dispatch({ type: 'lesson', change: { problem: t('notice-no-move') } });
       // Ignore a broken worker here: opening the run will report the failure.
       const preview = await client.parse(scenario, true).catch(() => null);

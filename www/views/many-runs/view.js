@@ -138,28 +138,28 @@ function startSweep({ sweep }, commands, update) {
 }
 
 /**
- * The goal of a lesson step, whose setting is on the chart's axis.
- * @typedef {{ settingKey: () => string, change: (changes: Record<string, string>) => unknown }} Task
+ * The setting on the axis of a lesson's chart, if its step lets the user change one.
+ * @typedef {{ key?: string, change?: (changes: Record<string, string>) => unknown }} LessonAxis
  */
 
 /**
- * The chart as a lesson shows it. Choosing a point changes the setting of the step's goal.
- * @param {Task} task
+ * The chart as a lesson shows it. Choosing a point changes the setting of the step.
+ * @param {LessonAxis} axis
  * @param {ParsedScenario} parsed
  * @param {Plan} plan
  * @param {SweepJob} work
  */
-function lessonChart(task, parsed, plan, { cells }) {
+function lessonChart(axis, parsed, plan, { cells }) {
   const [key, values] = plan.sweep.axes[0].split('=');
-  if (key !== task.settingKey()) return chart(plan, cells, -1, null);
-  const pick = (/** @type {number} */ index) => task.change({ [key]: values.split(',')[index] });
+  if (key !== axis.key) return chart(plan, cells, -1, null);
+  const pick = (/** @type {number} */ index) => axis.change?.({ [key]: values.split(',')[index] });
   const selectedIndex = currentCell(plan.axes, parsed);
   return html`<p class="small">${cells[selectedIndex] && summaryTexts(cells[selectedIndex]).join(': ')}</p>
     ${chart(plan, cells, selectedIndex, pick)}`;
 }
 
-/** @type {Mount<{ commands: Commands, task?: Task }>} */
-export const mount = defineView(({ update, persistentState }, { commands, task }) => {
+/** @type {Mount<{ commands: Commands, lessonAxis?: () => LessonAxis }>} */
+export const mount = defineView(({ update, persistentState }, { commands, lessonAxis }) => {
   /**
    * The index of the chart point that the user selected, and the scenario that was displayed at
    * that time. The selection is ignored once the scenario changes.
@@ -209,8 +209,8 @@ export const mount = defineView(({ update, persistentState }, { commands, task }
       if (!parsed || !offer) return noRunNote(state);
       if (tabState.algorithm !== parsed.algorithm)
         Object.assign(tabState, { algorithm: parsed.algorithm, choice: null });
-      const requestedChoice = task
-        ? { ...offer.initialChoice, keys: [task.settingKey()] }
+      const requestedChoice = lessonAxis
+        ? { ...offer.initialChoice, keys: [lessonAxis().key ?? ''] }
         : tabState.choice;
       const choice = resolveChoice(offer, parsed, requestedChoice);
       const frozenPlan = state.opened?.text === tabState.opened && tabState.plan;
@@ -223,8 +223,8 @@ export const mount = defineView(({ update, persistentState }, { commands, task }
         work.controller.abort();
         update();
       };
-      if (task)
-        return html`${lessonChart(task, parsed, plan, work)}
+      if (lessonAxis)
+        return html`${lessonChart(lessonAxis(), parsed, plan, work)}
           ${work.phase === 'done' ? nothing : status(plan, work, toggle)}`;
       return html`<div class="many-runs">${chartSelectors(offer, parsed, choice, choose)}
         ${status(plan, work, toggle)}${results(state, parsed, plan, work)}</div>`;

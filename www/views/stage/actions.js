@@ -14,7 +14,7 @@ import {
   toggleCrashed,
   toggleRole,
 } from '../../store/fault-schedule.js';
-import { allowsNodeActions, stepShowsPart } from '../../store/lesson-state.js';
+import { allowsMoves, stepShowsPart } from '../../store/lesson-state.js';
 import { editTick, selectAction } from '../../store/state.js';
 import { isClient } from '../../trace/client-commands.js';
 import { sentValue } from '../../trace/votes.js';
@@ -51,8 +51,8 @@ import { defineView } from '../../ui/view.js';
  */
 /**
  * @typedef {Menu & { pickButton: (action: GroupAction, node: number, note?: string) => unknown,
- *   puzzleKey?: string }} ActionMenu `note` says when the action applies, by default from the start.
- *   `puzzleKey` is the only setting that a puzzle lets the user change
+ *   onlyKey?: string }} ActionMenu `note` says when the action applies, by default from the start.
+ *   `onlyKey` is the only setting that a lesson's step lets the user change
  */
 
 /** The maximum number of buttons for changing a message's value. */
@@ -196,14 +196,14 @@ export const mount = defineView(({ el, store }, { commands }) => {
     reads: ['selection', 'picked', editTick, 'lesson', 'preview', store.run],
     render(state) {
       const { selection, picked, lesson } = state;
-      const mayAct = !lesson || (allowsNodeActions(state) && stepShowsPart(state, 'actions'));
+      const mayAct = !lesson || (allowsMoves(state) && stepShowsPart(state, 'actions'));
       const menu = mayAct && createMenuContext(store, commands);
       if (!menu) return nothing;
       const row = picked
         ? pickingRow(store, menu, pendingAction, picked)
         : selection &&
           selectionRow(
-            { ...menu, pickButton, puzzleKey: lesson?.puzzle?.key },
+            { ...menu, pickButton, onlyKey: lesson?.rules.limit?.key },
             selection,
             lesson !== null,
           );

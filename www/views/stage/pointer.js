@@ -1,7 +1,7 @@
 // Handles the mouse and touch on the stage: hovering, clicks and drags on the targets of targets.js.
 
 import { distanceBetween } from '../../draw/points.js';
-import { SOURCES } from '../../store/scenario-sources.js';
+import { showsMove, SOURCES } from '../../store/scenario-sources.js';
 import { editTick } from '../../store/state.js';
 import { watchDrag } from '../../ui/drag.js';
 import { pointerPosition, trackHover } from '../../ui/view.js';
@@ -61,7 +61,7 @@ export async function clickStage({ store, editRun, currentFrame }, at) {
   const isLeavingRun = isOpening && opened && !SOURCES[opened.from].isEdit;
   if (isLeavingRun && !findEditOrSelect()) return;
   // A click on the empty stage counts only while the run of an earlier gesture is being computed.
-  if (phase === 'ready' || (phase === 'running' && opened?.from === 'faults'))
+  if (phase === 'ready' || (phase === 'running' && showsMove({ opened })))
     await editRun((moment) => findEditOrSelect()?.(moment) ?? null);
 }
 

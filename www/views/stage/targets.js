@@ -5,7 +5,7 @@
 import { addRoundedRect, drawCenteredText } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
 import { boxAround, boxCenter, boxesBeside, placeLabel } from '../../draw/text-layout.js';
-import { allowsNodeActions, stepShowsPart } from '../../store/lesson-state.js';
+import { allowsMoves } from '../../store/lesson-state.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
@@ -16,7 +16,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 /**
  * What a gesture changes: what a faulty node says, who is faulty and what the commander orders, the
  * moves of miners, the network and its inputs, or a vote's edges. A lesson allows only some of these.
- * With `inputs` and `faulty`, which only puzzles allow, a press on a node is a move.
+ * With `inputs` and `faulty`, which only some lessons allow, a press on a node is a move.
  * @typedef {'lies' | 'roles' | 'winners' | 'network' | 'edges' | 'inputs' | 'faulty'} GestureKind
  */
 /**
@@ -57,15 +57,7 @@ export function allowedGestures(state, hasControls = true) {
   const { lesson, picked, comparison } = state;
   if (picked || comparison) return [];
   if (!lesson) return hasControls ? ['lies', 'roles', 'winners', 'network', 'edges'] : [];
-  if (lesson.puzzle) return [lesson.puzzle.key];
-  if (lesson.hasLieLabels) return ['lies'];
-  const allows = (/** @type {string} */ part) =>
-    allowsNodeActions(state) && stepShowsPart(state, part);
-  return /** @type {GestureKind[]} */ (
-    [allows('winners') && 'winners', allows('actions') && ['network', 'edges']]
-      .flat()
-      .filter(Boolean)
-  );
+  return allowsMoves(state) ? lesson.rules.gestures : [];
 }
 
 /** @type {(frame: Frame) => StageTarget[]} the targets of a frame; cached per frame */

@@ -50,10 +50,12 @@ export function displayedStory(state, run) {
     followed,
     state.ticks,
   );
-  return lesson?.puzzle && lesson.answer === 'yes' ? withoutFailures(story) : story;
+  return lesson?.rules.isViolationWanted && lesson.answer === 'yes'
+    ? withoutFailures(story)
+    : story;
 }
 
-/** A solved puzzle shows no red verdict, even if its goal was to violate a property. */
+/** The Story without its red verdicts. */
 const withoutFailures = memoizeLast((/** @type {Entry[]} */ story) =>
   story.map((entry) => ({ ...entry, failure: '', earlierFailure: '' })),
 );

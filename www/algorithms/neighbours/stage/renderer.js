@@ -23,7 +23,7 @@ import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
 import { highlightStyle, isByzantine } from '../../../views/stage/scene.js';
 import { isSmallVote } from '../stage-choice.js';
 import { drawTable, layOutTable, marksSkippedNodes, nodeInTable } from '../table.js';
-import { edgeTargets, inputTargets, puzzleTargets } from '../targets.js';
+import { edgeTargets, inputTargets, moveTargets } from '../targets.js';
 import { borderStyle, hasBorders } from './borders.js';
 import { drawVote } from './glyphs.js';
 import { drawRestingVotes, hasRestingVotes, layOutVotes, VOTE_RADIUS } from './resting-votes.js';
@@ -112,7 +112,7 @@ export const neighbourRenderer = {
         return id === null ? null : { kind: 'node', id };
       },
     };
-    return [columns, ...inputTargets(frame), ...edgeTargets(frame), ...puzzleTargets(frame)];
+    return [columns, ...inputTargets(frame), ...edgeTargets(frame), ...moveTargets(frame)];
   },
 };
 

@@ -1,13 +1,24 @@
 // The votes that rest at their receivers, the borders of regions, the votes that travel in a sampled
 // vote, and the names of moments.
 
-import { colourOf, fact, labels, sentence, take } from '../oracle.js';
+import { sum } from 'd3-array';
+import { areNodes, colourOf, fact, labels, sentence, take } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
 import { isFalse } from '../shared/stage.js';
 import { isField } from './field.js';
-import { countsOwnVote, decisionAt, momentOf, runningAt, valueAt, votesAt } from './vote.js';
+import {
+  countsOwnVote,
+  decisionAt,
+  momentOf,
+  neighboursOf,
+  runningAt,
+  valueAt,
+  votesAt,
+} from './vote.js';
 
 /** @import { Moment } from '../../observe.js' */
+
+const SAID = String.raw`(?:\d+ nodes|nodes? \d+(?:(?:,| and) \d+)*) says? [a-h]`;
 
 /** @param {Moment} moment */
 const hasBorders = ({ passages }) => passages.some(({ text }) => text === 'disagree');
@@ -80,6 +91,20 @@ const sampled = fact(
 
 export const oracles = [
   resting,
+  sentence('Neighbours: {nodes}[.|,|]', ({ run, node = -1 }, nodes) =>
+    areNodes(nodes, neighboursOf(run, node)),
+  ),
+  sentence(`Received votes: {${SAID}(?:; ${SAID})*}[.|,|]`, ({ run, tick, node = -1 }, list) => {
+    const { votes } = votesAt(run, tick, node);
+    const parts = Array.from(list.matchAll(/([^;]*) says? (.)/g), ([, who, letter]) => {
+      const ids = (who.match(/\d+/g) ?? []).map(Number);
+      const senders = votes
+        .filter(({ value }) => value === letter.toLowerCase())
+        .map(({ from }) => from);
+      return areNodes(who.endsWith('s') ? { length: ids[0] } : ids, senders) ? senders.length : NaN;
+    });
+    return sum(parts, Number) === votes.length && !parts.includes(NaN);
+  }),
   borders,
   sampled,
   ...labels('disagree'),

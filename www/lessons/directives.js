@@ -1,0 +1,120 @@
+// Reads the attributes and the content of a lesson's directives.
+
+import { t } from '../i18n/index.js';
+import { parseTime } from '../trace/time.js';
+
+/** @import { Directives } from 'mdast-util-directive' */
+/** @import { List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
+/** @import { ReportProblem } from '../markdown/parse.js' */
+
+/** @typedef {{ value: string, label: PhrasingContent[], explanation: RootContent[] }} Choice */
+
+/**
+ * The pattern for a number with a decimal point or comma. It also serves as the `pattern` of the
+ * input field.
+ */
+export const NUMBER_PATTERN = String.raw`\s*[\-−]?(?:\d{1,15}(?:[.,]\d{1,15})?|[.,]\d{1,15})\s*`;
+
+/**
+ * Parses a typed number with a decimal point or comma; null if it is not a number.
+ * @param {string} text
+ * @returns {number | null}
+ */
+export const parseNumber = (text) =>
+  new RegExp(`^${NUMBER_PATTERN}$`).test(text)
+    ? Number(text.replace(',', '.').replace('−', '-'))
+    : null;
+
+/**
+ * @param {Directives} node
+ * @param {string} name
+ * @param {ReportProblem} report
+ */
+export function requiredAttribute(node, name, report) {
+  const value = node.attributes?.[name];
+  if (!value) report(node, t('lesson-problem-attribute', { part: node.name, name }));
+  return value ?? '';
+}
+
+/**
+ * @param {Directives} node
+ * @param {string} name
+ * @param {ReportProblem} report
+ * @returns {number} 0 if the attribute is missing
+ */
+export function numberAttribute(node, name, report) {
+  const got = node.attributes?.[name] ?? '0';
+  const number = parseNumber(got);
+  if (number === null) report(node, t('lesson-problem-number', { name, got }));
+  return number ?? 0;
+}
+
+/**
+ * Parses an attribute that holds a time.
+ * @param {Directives} node
+ * @param {string} name
+ * @param {ReportProblem} report
+ * @returns {number | null} a tick; null if the attribute is missing or invalid
+ */
+export function timeAttribute(node, name, report) {
+  const got = node.attributes?.[name];
+  if (!got) return null;
+  const ticks = parseTime(got);
+  if (ticks === null)
+    report(node, t('lesson-problem-value', { name, got, allowed: '0ms, 1.5s, …' }));
+  return ticks;
+}
+
+/**
+ * Splits a task's content at `---` into the task's text and the text shown at its end.
+ * @param {Directives} node
+ * @returns {{ text: RootContent[], explanation: RootContent[] }}
+ */
+export function splitAtRule({ children }) {
+  const end = children.findIndex(({ type }) => type === 'thematicBreak');
+  return end < 0
+    ? { text: children, explanation: [] }
+    : { text: children.slice(0, end), explanation: children.slice(end + 1) };
+}
+
+/**
+ * The list that holds a task's choices: the last list before the line `---`.
+ * @param {Directives} node
+ * @returns {List | undefined}
+ */
+export const choiceList = (node) =>
+  splitAtRule(node).text.findLast((child) => child.type === 'list');
+
+/**
+ * @param {Directives} node
+ * @returns {RootContent[]}
+ */
+export function textBeforeList(node) {
+  const { text } = splitAtRule(node);
+  const list = choiceList(node);
+  return list ? text.slice(0, text.indexOf(list)) : text;
+}
+
+/**
+ * Parses a task's choices. Each list item begins with its value in backticks.
+ * @param {Directives} node
+ * @param {ReportProblem} report
+ * @returns {Choice[]}
+ */
+export const parseChoices = (node, report) =>
+  (choiceList(node)?.children ?? []).flatMap((item) => parseChoice(item, report));
+
+/**
+ * @param {ListItem} item
+ * @param {ReportProblem} report
+ * @returns {Choice[]}
+ */
+function parseChoice(item, report) {
+  const [first, ...explanation] = item.children;
+  const [code, ...label] = /** @type {Paragraph | undefined} */ (first)?.children ?? [];
+  if (code?.type !== 'inlineCode') {
+    report(item, t('lesson-problem-backticks'));
+    return [];
+  }
+  return [{ value: code.value, label, explanation }];
+}

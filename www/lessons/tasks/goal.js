@@ -1,0 +1,319 @@
+// A goal: the user changes settings, writes a line of a program, or acts on the nodes, until the core
+// answers a question about the run with yes. Lies, puzzles and chosen winners build on it.
+
+import { html, nothing } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { errorText, requestErrorText } from '../../i18n/core-texts.js';
+import { t } from '../../i18n/index.js';
+import { renderMarkdown } from '../../markdown/render.js';
+import { programIn } from '../../programs/library.js';
+import { allowsMoves, nextActionTick, NODE_ACTION_PARTS } from '../../store/lesson-state.js';
+import { noticeAction } from '../../store/state.js';
+import {
+  decodeValue,
+  parseAmount,
+  parseParams,
+  splitNamedMoment,
+  withParams,
+} from '../../trace/scenario.js';
+import * as icons from '../../ui/icons.js';
+import { withInputValue, withSubmittedValue } from '../../ui/view.js';
+import { parseChoices, requiredAttribute, splitAtRule, textBeforeList } from '../directives.js';
+import {
+  expandRange,
+  fatalNoticeTexts,
+  MISSING_LINE,
+  splitAtMissingLine,
+  withSettings,
+} from '../settings.js';
+import {
+  answerButton,
+  checkingProgress,
+  codeBlock,
+  hasEndedMove,
+  taskFeedback,
+  taskText,
+  watchPart,
+} from './templates.js';
+
+/** @import { PhrasingContent } from 'mdast' */
+/** @import { State } from '../../store/state.js' */
+/** @import { LessonController } from '../controller.js' */
+/** @import { Choice } from '../directives.js' */
+/** @import { Task, TaskKind } from './kind.js' */
+
+/**
+ * @typedef {object} GoalFields
+ * @property {string} want a yes-or-no question about the run, in the syntax of docs/lessons.md
+ * @property {string} solution settings that reach the goal, to check it and to reveal it
+ * @property {Setting[]} settings
+ */
+/** @typedef {Task & GoalFields} Goal */
+/**
+ * A setting that the user can change: a number in a range, one of several choices, or a line of code
+ * that is missing from the run's program. For the line of code, `range` is null and `choices` is
+ * empty.
+ * @typedef {object} Setting
+ * @property {string} key
+ * @property {string[] | null} range the values that the user can choose, if the setting is a number
+ * @property {PhrasingContent[]} label the label that is shown if the setting is a number
+ * @property {Choice[]} choices
+ */
+
+/** @satisfies {TaskKind<GoalFields>} */
+export const goal = {
+  directive: 'goal',
+  parse(node, { show }, report) {
+    const settings = parseSettings(parseChoices(node, report));
+    if (settings.length === 0 && !show.parts.some((part) => NODE_ACTION_PARTS.includes(part)))
+      report(node, t('lesson-problem-settings'));
+    if (splitAtRule(node).text.length === node.children.length)
+      report(node, t('lesson-problem-reached'));
+    return {
+      want: requiredAttribute(node, 'want', report),
+      solution: requiredAttribute(node, 'solution', report),
+      text: textBeforeList(node),
+      settings,
+    };
+  },
+  async checkScenario({ settings, solution, line }, { scenario }, preview, report) {
+    const keys = [...settings.map(({ key }) => key), ...Object.keys(parseParams(solution))];
+    // Any value will do here, because the core reports an unknown key regardless of its value.
+    const changes = keys.filter((key) => key !== MISSING_LINE).map((key) => [key, 0]);
+    const result = await preview(withParams(scenario, Object.fromEntries(changes)));
+    report(line, ...fatalNoticeTexts(result));
+  },
+  async checkAnswer(task, scenario, core) {
+    const { want, solution, settings } = task;
+    const isReached = async (/** @type {string} */ text) =>
+      (await core.ask(want, text)).answer === 'yes';
+    if (settings.length > 0 && !canEnterSolution(task))
+      return t('lesson-problem-out-of-reach', { solution });
+    if (await isReached(scenario)) return t('lesson-problem-reached-before');
+    // A goal that cannot be reached on purpose has no solution.
+    if (!solution || (await isReached(withSettings(scenario, parseParams(solution))))) return null;
+    return t('lesson-problem-not-reached', { solution });
+  },
+  firstPhase: 'trying',
+  onOpen: pauseForSolution,
+  onMove: (task, control) => judgeMove(task, control),
+  render(task, control, tools) {
+    const hasLine = task.settings.some(({ key }) => key === MISSING_LINE);
+    return html`${taskText(task)}${hasLine ? missingLineForm(task, control) : tools}
+      ${settingControls(task, control)}
+      ${control.state().phase === 'playing' ? watchPart(control.store) : nothing}`;
+  },
+  status: (_, control) => goalStatus(control),
+  outcome({ explanation }, { state }) {
+    const title = t(state().answer === 'no' ? 'lesson-unreached' : 'lesson-reached');
+    return taskFeedback(true, title, renderMarkdown(explanation));
+  },
+  reveal: (task, control) => changeSettings(task, control, parseParams(task.solution)),
+  chart: (task, control) => ({
+    key: task.settings[0]?.key,
+    change: (changes) => changeSettings(task, control, changes),
+  }),
+};
+
+/**
+ * Converts the list items of a `:::goal` directive to the settings that the user can change:
+ * `n=3..7` is a number in a range, `rule=flat` is one choice for that key, and `line` is a line of
+ * code to write.
+ * @param {Choice[]} items
+ * @returns {Setting[]}
+ */
+function parseSettings(items) {
+  /** @type {Map<string, Setting>} */
+  const settings = new Map();
+  for (const item of items) {
+    const [key, value] = item.value.split(/=(.*)/s);
+    const range = expandRange(value ?? '');
+    const setting = settings.get(key) ?? { key, range: null, label: item.label, choices: [] };
+    if (range) setting.range = range;
+    else if (value !== undefined) setting.choices.push({ ...item, value });
+    settings.set(key, setting);
+  }
+  return [...settings.values()];
+}
+
+/**
+ * Returns true if the user can enter the author's solution of a lesson task with the controls that
+ * the task offers.
+ * @param {Pick<Goal, 'solution' | 'settings'>} goal
+ */
+export function canEnterSolution({ solution, settings }) {
+  return Object.entries(parseParams(solution)).every(([key, value]) => {
+    const setting = settings.find((candidate) => candidate.key === key);
+    if (!setting) return false;
+    const { range, choices } = setting;
+    return (
+      key === MISSING_LINE ||
+      choices.some((choice) => choice.value === value) ||
+      range?.some((step) => parseAmount(step) === parseAmount(value))
+    );
+  });
+}
+
+/**
+ * Makes playback wait for the user wherever the author's solution has an entry in its schedule.
+ * @param {Goal} task
+ * @param {LessonController} control
+ */
+async function pauseForSolution(task, { store, commands, step, allow }) {
+  const current = step();
+  if (!allowsMoves(store.state())) return;
+  const text = withSettings(current.scenario, parseParams(task.solution));
+  const solved = await commands.queryOnce({ parse: { text, file: true } }).catch(requestErrorText);
+  if (!store.state().lesson || step() !== current) return;
+  if (typeof solved === 'string') return store.dispatch(noticeAction('E_LESSON', solved));
+  allow({ pauses: solved.parsed?.schedule.map(({ tick }) => tick) ?? [] });
+}
+
+/**
+ * The progress of a goal after the core's answer.
+ * @callback Judge
+ * @param {string} answer `yes` if the goal is reached
+ * @returns {Partial<import('../../store/lesson-state.js').LessonState>}
+ */
+
+/** @type {Judge} */
+const untilReached = (answer) => ({ answer, phase: answer === 'yes' ? 'playing' : 'trying' });
+
+/**
+ * Applies the user's changes to the settings, asks the core whether they reach the goal, and shows
+ * the resulting run.
+ * @param {Goal} task
+ * @param {LessonController} control
+ * @param {Record<string, string>} changes
+ * @param {Judge} [judge]
+ */
+export async function changeSettings({ want }, control, changes, judge = untilReached) {
+  const { state, step, update } = control;
+  const settings = { ...state().settings, ...changes };
+  update({ settings, problem: '', phase: 'checking' });
+  const hasMovedOn = control.watchForMovingOn();
+  const changedScenario = withSettings(splitNamedMoment(step().scenario).plain, settings);
+  const result = await control.ask(want, changedScenario).catch(requestErrorText);
+  if (hasMovedOn()) return;
+  // The core can reject the change, for example if the user's line of code has an error.
+  if (typeof result === 'string') return update({ phase: 'trying', problem: result, runSets: [] });
+  const shownScenario = result.scenario ?? changedScenario;
+  const skips = control.isOnlyExample(shownScenario, result.runs);
+  if ((await control.showRun(shownScenario, !skips)) && skips) control.jumpToEnd();
+  if (!hasMovedOn()) update({ ...judge(result.answer), runSets: result.runs });
+}
+
+/**
+ * Asks the core whether the user's moves on the stage, such as crashing a node, reach the goal. The
+ * run keeps playing meanwhile.
+ * @param {Goal} task
+ * @param {LessonController} control
+ * @param {Record<string, string>} [settings] the moves, if controls continue from them
+ * @param {Judge} [judge]
+ */
+export async function judgeMove({ want }, control, settings = {}, judge = untilReached) {
+  control.update({ settings, problem: '', answer: null, phase: 'playing' });
+  const hasMovedOn = control.watchForMovingOn();
+  const result = await control.ask(want, control.store.state().scenario).catch(requestErrorText);
+  if (hasMovedOn()) return;
+  control.update(
+    typeof result === 'string' ? { phase: 'trying', problem: result } : judge(result.answer),
+  );
+}
+
+/**
+ * @param {Goal} task
+ * @param {LessonController} control
+ */
+function missingLineForm(task, control) {
+  const { name, step, settings } = control.state();
+  const [before, indent, after] = splitAtMissingLine(programIn(control.step().scenario));
+  const line = settings[MISSING_LINE] ?? control.progress.read(name).lines[step] ?? '';
+  const onTyped = withInputValue((text) => control.progress.saveLine(name, step, text));
+  const submit = withSubmittedValue(MISSING_LINE, (text) =>
+    changeSettings(task, control, { [MISSING_LINE]: text }),
+  );
+  return keyed(
+    `${name} ${step}`,
+    html`<form class="lesson-program" @submit=${submit}>${codeBlock(before)}
+    <div class="missing-line"><pre>${indent}</pre><input class="field" name=${MISSING_LINE} required
+      aria-label=${t('lesson-missing-line')} placeholder=${t('lesson-missing-line')}
+      autocomplete="off" autocapitalize="off" spellcheck="false"
+      .value=${line} @input=${onTyped}></div>
+    ${codeBlock(after)}
+    <button class="primary" data-action="try-line">${t('lesson-try-line')}</button></form>`,
+  );
+}
+
+/**
+ * @param {Setting} setting
+ * @param {string} current
+ * @param {(value: string) => unknown} choose
+ */
+function stepper({ key, range, label }, current, choose) {
+  const steps = range ?? [];
+  const amount = parseAmount(current);
+  const lowerValue = steps.findLast((step) => parseAmount(step) < amount);
+  const higherValue = steps.find((step) => !(parseAmount(step) <= amount));
+  const value = steps.find((step) => parseAmount(step) === amount) ?? current;
+  /** @type {(way: string, icon: unknown, to?: string) => unknown} */
+  const stepButton = (
+    direction,
+    icon,
+    to,
+  ) => html`<button class="tool" data-step="${key}-${direction}"
+    aria-label=${t(`lesson-${direction}`)} ?disabled=${!to}
+    @click=${() => to && choose(to)}>${icon}</button>`;
+  return html`<div class="stepper" role="group" aria-labelledby="setting-${key}">
+    <span id="setting-${key}" dir="auto">${renderMarkdown(label)}</span>
+    ${stepButton('less', icons.minus, lowerValue)}
+    <output class="stepper-value">${value}</output>
+    ${stepButton('more', icons.plus, higherValue)}</div>`;
+}
+
+/**
+ * @param {Setting} setting
+ * @param {string} current
+ * @param {(value: string) => unknown} choose
+ */
+const choices = ({ key, choices: all }, current, choose) =>
+  html`<ul class="answers">${all.map(({ value, label }) =>
+    answerButton(label, { value: `${key}=${value}`, isChosen: value === current }, () =>
+      choose(value),
+    ),
+  )}</ul>`;
+
+/**
+ * @param {Goal} task
+ * @param {LessonController} control
+ */
+const settingControls = (task, control) =>
+  task.settings
+    .filter(({ range, choices: all }) => range || all.length > 0)
+    .map((setting) => {
+      const { key } = setting;
+      const inRun = control.store.state().preview?.parsed?.values[key] ?? '';
+      const current = control.state().settings[key] ?? decodeValue(inRun);
+      const choose = (/** @type {string} */ value) =>
+        changeSettings(task, control, { [key]: value });
+      return (setting.range ? stepper : choices)(setting, current, choose);
+    });
+
+/** @param {State} state */
+export const isWaiting = (state) => state.phase === 'ready' && nextActionTick(state) === state.now;
+
+/**
+ * Renders what the user should do next.
+ * @param {LessonController} control
+ * @param {string} [advice] after a try that has failed
+ */
+export function goalStatus({ store, state }, advice = t('lesson-not-yet')) {
+  const { phase, problem, settings } = state();
+  if (isWaiting(store.state()))
+    return html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
+  if (phase === 'checking') return checkingProgress();
+  const hasTried = Object.keys(settings).length > 0 || hasEndedMove(store.state());
+  if (phase !== 'trying' || !hasTried) return nothing;
+  const failure = store.run()?.report.output?.error;
+  return html`<p class="outcome">${problem || (failure ? errorText(failure.error) : advice)}</p>`;
+}

@@ -1,0 +1,59 @@
+// The interface between the lesson player and a kind of task.
+
+/** @import { Directives } from 'mdast-util-directive' */
+/** @import { RootContent } from 'mdast' */
+/** @import { ReportProblem } from '../../markdown/parse.js' */
+/** @import { LessonState, Rules } from '../../store/lesson-state.js' */
+/** @import { Core, ReportLine } from '../check.js' */
+/** @import { LessonController } from '../controller.js' */
+/** @import { Step } from '../parse.js' */
+
+/**
+ * What all tasks have. Each kind adds what its `parse` returns.
+ * @typedef {object} Task
+ * @property {TaskKind<any>} kind
+ * @property {number} line
+ * @property {RootContent[]} text what the user is asked
+ * @property {RootContent[]} explanation what is shown when the task is done
+ */
+
+/**
+ * A task keeps its progress in the store's `LessonState`, so that a step can be resumed. It sets the
+ * phase to `playing` and gives `answer` a value, and the step is done once the run has ended.
+ * @template T the fields of a task of this kind
+ * @typedef {object} TaskKind
+ * @property {string} directive the name after `:::`
+ * @property {(node: Directives, step: Step) => boolean} [accepts] needed if several kinds share
+ *   the directive
+ * @property {(node: Directives, step: Step, report: ReportProblem) => T} parse may replace `text`,
+ *   which otherwise ends at the line `---`
+ * @property {(task: Task & T, step: Step, preview: Core['preview'], report: ReportLine) =>
+ *   Promise<unknown>} [checkScenario] finds the mistakes that need no run, whenever a custom lesson is
+ *   opened
+ * @property {(task: Task & T) => Record<string, string>[]} [variants] the settings with which the
+ *   step's side-by-side runs must be valid too
+ * @property {(task: Task & T, scenario: string, core: Core) => Promise<string | null>} [checkAnswer]
+ *   finds a mistake in the author's answer, when a lesson is opened from a file
+ * @property {LessonState['phase']} firstPhase `asking` hides everything that tells the answer
+ * @property {(task: Task & T, step: Step) => Partial<Rules>} [rules] what the step allows, where that
+ *   differs from what its `::show` implies
+ * @property {(task: Task & T, control: LessonController) => unknown} [onOpen] runs when the step's
+ *   run has first been shown
+ * @property {(task: Task & T, control: LessonController) => unknown} [onMove] runs when the user has
+ *   changed the run on the stage
+ * @property {(task: Task & T, control: LessonController) => unknown} [onChange] runs after each change
+ *   of the state
+ * @property {(task: Task & T, control: LessonController, tools: unknown) => unknown} render the task's
+ *   text and controls. `tools` are the step's program, or its buttons for faults
+ * @property {(task: Task & T, control: LessonController) => unknown} [status] renders what a screen
+ *   reader announces until the task is done
+ * @property {(task: Task & T, control: LessonController) => unknown} outcome takes the place of `status`
+ *   when the task is done
+ * @property {(task: Task & T, control: LessonController) => Promise<unknown>} reveal gives the answer
+ *   or the next part of it, for a presenter
+ * @property {(task: Task & T, control: LessonController) =>
+ *   import('../../views/many-runs/view.js').LessonAxis} [chart] lets a step's chart change a
+ *   setting
+ */
+
+export {};

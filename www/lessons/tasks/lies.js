@@ -1,0 +1,159 @@
+// The task "Be the traitor": a goal in which the user chooses the traitors' lies. Each button toggles
+// one message between a lie and the truth, whereas the tab "Details" offers more choices.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { lieEntry, faultyMessageGroups } from '../../store/fault-schedule.js';
+import { ANSWERED_PHASES } from '../../store/lesson-state.js';
+import { parseParams, splitList } from '../../trace/scenario.js';
+import { scheduleValueCode } from '../../trace/votes.js';
+import { lieToggles, roundHeading, groupSubject } from '../../ui/lies.js';
+import { nodeHeading } from '../../ui/names.js';
+import { FIGURE_SIZE } from '../../ui/picture.js';
+import { buildFrame, layOut } from '../../views/stage/frame.js';
+import { buildScene } from '../../views/stage/scene.js';
+import { targetsOf } from '../../views/stage/targets.js';
+import { numberAttribute, requiredAttribute, timeAttribute } from '../directives.js';
+import { changeSettings, goal, goalStatus, judgeMove } from './goal.js';
+
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { MessageGroup, FaultyMessage } from '../../store/fault-schedule.js' */
+/** @import { LessonController } from '../controller.js' */
+
+/**
+ * @typedef {import('./goal.js').GoalFields & { until: number, tries: number }} LiesFields the user
+ *   can turn only those messages into lies that are sent up to the tick `until`. If no lie can work,
+ *   the step ends after `tries` attempts; otherwise that is 0
+ */
+/** @typedef {import('./kind.js').Task & LiesFields} Lies */
+
+/** @type {import('./kind.js').TaskKind<LiesFields>} */
+export const lies = {
+  ...goal,
+  directive: 'lies',
+  parse(node, _, report) {
+    const tries = numberAttribute(node, 'tries', report);
+    return {
+      want: `${requiredAttribute(node, 'against', report)} is violated`,
+      solution: tries > 0 ? '' : requiredAttribute(node, 'solution', report),
+      settings: [],
+      until: timeAttribute(node, 'until', report) ?? Infinity,
+      tries,
+    };
+  },
+  async checkScenario(task, step, preview, report) {
+    // Each message of a traitor becomes a button, so the run must be smaller than others.
+    const { parsed } = await preview(step.scenario);
+    if (parsed?.cost.band !== 'draw') report(step.runLine, t('lesson-problem-large-run'));
+    await goal.checkScenario(task, step, preview, report);
+  },
+  onOpen(task, { store, allow, jumpToEnd }) {
+    if (!hasLabelForEachLie(store, task)) return;
+    allow({ phases: ANSWERED_PHASES, gestures: ['lies'], editTick: Infinity });
+    jumpToEnd();
+  },
+  onMove(task, control) {
+    const { schedule = '' } = parseParams(control.store.state().scenario);
+    return judgeMove(task, control, { schedule }, countingTries(task, control));
+  },
+  render: (task, control) => goal.render(task, control, lieButtons(task, control)),
+  status({ tries }, control) {
+    const count = tries - control.state().attempts.length;
+    return goalStatus(control, tries ? t('lesson-tries', { count }) : undefined);
+  },
+  async reveal(task, control) {
+    if (!task.tries) return goal.reveal(task, control);
+    control.update({ answer: 'no' });
+    return control.finish();
+  },
+};
+
+/**
+ * Counts each new set of lies as a try. The step ends if they work, or if no try is left.
+ * @param {Lies} task
+ * @param {LessonController} control
+ * @returns {import('./goal.js').Judge}
+ */
+const countingTries =
+  ({ tries }, { state }) =>
+  (answer) => {
+    const earlier = state().attempts;
+    const value = splitList(state().settings.schedule).sort().join();
+    const isNew = value !== '' && earlier.every((attempt) => attempt.value !== value);
+    const attempts = isNew ? [...earlier, { value, failedByRun: [] }] : earlier;
+    const isOver = answer === 'yes' || attempts.length >= (tries || Infinity);
+    return { answer, attempts, phase: isOver ? 'playing' : 'trying' };
+  };
+
+/**
+ * The messages that a task lets the user turn into lies.
+ * @param {Run} run
+ * @param {Lies} task
+ */
+const choosableGroups = (run, { until }) =>
+  run.trace.header.faulty
+    .flatMap((node) => faultyMessageGroups(run, node))
+    .filter(({ tick }) => tick <= until);
+
+/**
+ * Whether the labels at the end of a step's run can flip exactly the messages that its task allows.
+ * @param {Store} store
+ * @param {Lies} task
+ */
+function hasLabelForEachLie(store, task) {
+  const run = store.run();
+  const state = store.state();
+  if (!run || state.lesson?.show.view !== 'stage' || state.lesson.runs.length > 0) return false;
+  const scene = buildScene(run, { ...state, now: state.ticks });
+  const frame = buildFrame({ ...scene, gestures: ['lies'] }, layOut(scene, FIGURE_SIZE));
+  const labels = targetsOf(frame).filter(({ edit }) => edit);
+  return labels.length === choosableGroups(run, task).flatMap(({ messages }) => messages).length;
+}
+
+/**
+ * Toggles a lie. The current lies are read from the lesson's settings, because the run may not
+ * include the latest ones yet.
+ * @param {Lies} task
+ * @param {LessonController} control
+ * @param {Run} run
+ * @param {FaultyMessage} message
+ */
+function toggleLie(task, control, { trace: { header } }, { target, says, isChosen }) {
+  const chosen = splitList(control.state().settings.schedule);
+  const possible = [says, 'x', ...header.values].map((value) =>
+    lieEntry(target, scheduleValueCode(header, value)),
+  );
+  const others = chosen.filter((lie) => !possible.includes(lie));
+  const falseValue = isChosen ? says : (header.values.find((value) => value !== says) ?? says);
+  const next = others.length < chosen.length ? others : [...others, lieEntry(target, falseValue)];
+  changeSettings(task, control, { schedule: next.join(',') }, countingTries(task, control));
+}
+
+/**
+ * The last finished run of each task, so that the buttons stay while the next one is computed.
+ * @type {WeakMap<Lies, Run>}
+ */
+const lastRuns = new WeakMap();
+
+/**
+ * Renders a toggle button for each message, and the number of lies.
+ * @param {Lies} task
+ * @param {LessonController} control
+ */
+function lieButtons(task, control) {
+  const state = control.store.state();
+  const run = (state.phase === 'ready' && control.store.run()) || lastRuns.get(task);
+  if (!run) return nothing;
+  lastRuns.set(task, run);
+  const { settings, rules } = control.state();
+  const messages = (/** @type {MessageGroup} */ group) => {
+    const sender = nodeHeading(state, group.path[group.path.length - 1]);
+    const legend = `${sender} · ${groupSubject(run, group) || roundHeading(run, group)}`;
+    return lieToggles(run, legend, group, ([line]) => toggleLie(task, control, run, line));
+  };
+  const list = html`<div class="lies">${choosableGroups(run, task).map(messages)}</div>`;
+  const foldedList = html`<details class="more-faults"><summary>${t('lesson-lies-list')}</summary>${list}</details>`;
+  return html`${rules.gestures.includes('lies') ? foldedList : list}
+    <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: splitList(settings.schedule).length })}</p>`;
+}

@@ -1,0 +1,92 @@
+// A puzzle: a goal in which the user arranges the start of a vote with a limited number of moves, and
+// then plays it.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { movesLeft } from '../../store/lesson-state.js';
+import { parseParams } from '../../trace/scenario.js';
+import { button, linkButton } from '../../ui/buttons.js';
+import { numberAttribute } from '../directives.js';
+import { startTick } from '../settings.js';
+import { goal } from './goal.js';
+import { hasEnded, taskText } from './templates.js';
+
+/** @import { MoveLimit } from '../../store/lesson-state.js' */
+/** @import { LessonController } from '../controller.js' */
+
+/**
+ * @typedef {import('./goal.js').GoalFields & Omit<MoveLimit, 'scenario'>} PuzzleFields
+ */
+
+/** On a phone, more nodes would be too small to press. */
+const NODES_MAX = 25;
+
+/** How long the end of a failed try at a puzzle stays on the stage. */
+const FAILED_TRY_MS = 4000;
+
+/**
+ * Whether the end of an arrangement that misses the goal is on the stage, however it got there.
+ * @param {LessonController} control
+ */
+const showsFailedTry = ({ store, state }) => state().phase === 'trying' && hasEnded(store.state());
+
+/** The timer that brings the arrangement back, while a failed try is shown. */
+let returnTimer = /** @type {ReturnType<typeof setTimeout> | null} */ (null);
+
+/** @type {import('./kind.js').TaskKind<PuzzleFields>} */
+export const puzzle = {
+  ...goal,
+  accepts: ({ attributes }) => Boolean(attributes?.change ?? attributes?.moves),
+  parse: (node, step, report) => ({
+    ...goal.parse(node, step, report),
+    key: /** @type {MoveLimit['key']} */ (node.attributes?.change),
+    moves: numberAttribute(node, 'moves', report),
+  }),
+  async checkScenario(task, { scenario }, preview, report) {
+    const { key, moves, solution, line } = task;
+    const { parsed } = await preview(scenario);
+    const isSmallVote = parsed?.algorithm === 'neighbours' && parsed.n <= NODES_MAX;
+    const setsOnlyKey = Object.keys(parseParams(solution)).join() === key;
+    if (!['inputs', 'edges', 'faulty'].includes(key) || !isSmallVote)
+      report(line, t('lesson-problem-puzzle', { most: NODES_MAX }));
+    else if (!setsOnlyKey || movesLeft({ key, moves, scenario }, solution) < 0)
+      report(line, t('lesson-problem-moves', { key, moves }));
+  },
+  rules: ({ key, moves }, { scenario }) => ({
+    phases: ['trying', 'playing'],
+    gestures: [key],
+    limit: { key, moves, scenario },
+    editTick: startTick(scenario),
+    // The run may name a strategy for the liar that is yet to be chosen.
+    unusedKeys: ['strategy'],
+    isViolationWanted: true,
+  }),
+  onOpen: undefined,
+  /** Shows the end of a failed try for a moment, and then the arrangement again. */
+  onChange(_, control) {
+    if (!showsFailedTry(control)) {
+      clearTimeout(returnTimer ?? undefined);
+      returnTimer = null;
+    } else if (returnTimer === null) {
+      const { store, step, update } = control;
+      const current = step();
+      returnTimer = setTimeout(() => {
+        returnTimer = null;
+        if (store.state().lesson && step() === current)
+          store.dispatch({ type: 'seek', now: startTick(current.scenario) });
+      }, FAILED_TRY_MS);
+      update({ problem: t('lesson-puzzle.failed') });
+    }
+  },
+  render(task, control) {
+    const { phase, problem } = control.state();
+    const { scenario } = control.step();
+    const count = movesLeft({ ...task, scenario }, control.store.state().scenario || scenario);
+    const row = html`<p class="lesson-row puzzle">
+      ${button('try-moves', t('lesson-puzzle.play'), control.play, 'primary')}
+      <span role="status">${t('lesson-puzzle', { count })}. ${problem}</span>
+      ${linkButton('solution', t('lesson-puzzle.solution'), control.reveal)}</p>`;
+    return html`${taskText(task)}${phase === 'done' ? nothing : row}`;
+  },
+  status: undefined,
+};

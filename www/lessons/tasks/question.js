@@ -1,0 +1,290 @@
+// A question: the user picks an answer or types a number, and then the run shows what is right.
+
+import { least } from 'd3-array';
+import { html, nothing } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { toString } from 'mdast-util-to-string';
+import { formatNumber, t } from '../../i18n/index.js';
+import { renderMarkdown } from '../../markdown/render.js';
+import { truncateForQuote } from '../../markdown/source.js';
+import { requestErrorText } from '../../i18n/core-texts.js';
+import { splitNamedMoment } from '../../trace/scenario.js';
+import { withInputValue, withSubmittedValue } from '../../ui/view.js';
+import {
+  choiceList,
+  NUMBER_PATTERN,
+  numberAttribute,
+  parseChoices,
+  parseNumber,
+  requiredAttribute,
+  splitAtRule,
+  textBeforeList,
+} from '../directives.js';
+import { answerButton, taskFeedback, taskText, watchPart } from './templates.js';
+
+/** @import { Directives } from 'mdast-util-directive' */
+/** @import { ReportProblem } from '../../markdown/parse.js' */
+/** @import { QuestionAnswer } from '../../pkg/types.js' */
+/** @import { LessonState } from '../../store/lesson-state.js' */
+/** @import { Core } from '../check.js' */
+/** @import { LessonController } from '../controller.js' */
+/** @import { Choice } from '../directives.js' */
+/** @import { Task, TaskKind } from './kind.js' */
+
+/**
+ * @typedef {object} QuestionFields
+ * @property {string} ask the question for the core, in the syntax of docs/lessons.md; empty if the
+ *   author gives the answer
+ * @property {string} authorAnswer the author's answer: a number, or the index of a choice, counted
+ *   from 1
+ * @property {number} tolerance by how much a typed number may differ from the correct answer and
+ *   still count as right
+ * @property {Choice[]} answers the choices; empty if the user types a number
+ */
+/** @typedef {Task & QuestionFields} Question */
+
+/** @type {TaskKind<QuestionFields>} */
+export const question = {
+  directive: 'question',
+  parse,
+  checkAnswer,
+  firstPhase: 'asking',
+  render,
+  status: (_, { state }) => state().problem,
+  outcome: (task, { state }) => answerFeedback(task, state()),
+  reveal: (task, control) => giveAnswer(task, control, null),
+};
+
+/**
+ * @param {Directives} node
+ * @param {import('../parse.js').Step} _
+ * @param {ReportProblem} report
+ */
+function parse(node, _, report) {
+  const attributes = node.attributes ?? {};
+  const allowedNames = 'answer' in attributes ? ['answer', 'tolerance'] : ['ask', 'tolerance'];
+  for (const got of Object.keys(attributes).filter((name) => !allowedNames.includes(name))) {
+    const allowed = 'ask, answer, tolerance';
+    report(node, t('lesson-problem-value', { name: ':::question', got, allowed }));
+  }
+  const { explanation } = splitAtRule(node);
+  const tolerance = Math.abs(numberAttribute(node, 'tolerance', report));
+  const question = { ask: '', authorAnswer: '', tolerance };
+  if (
+    'answer' in attributes ||
+    ('ask' in attributes && 'tolerance' in attributes && !choiceList(node))
+  ) {
+    if (explanation.length === 0) report(node, t('lesson-problem-number-explanation'));
+    const number =
+      'answer' in attributes
+        ? { authorAnswer: String(numberAttribute(node, 'answer', report)) }
+        : { ask: requiredAttribute(node, 'ask', report) };
+    return { ...question, ...number, answers: [] };
+  }
+  if ('tolerance' in attributes && !('ask' in attributes))
+    report(node, t('lesson-problem-attribute', { part: node.name, name: 'ask' }));
+  const choiceFields =
+    'ask' in attributes
+      ? { ask: requiredAttribute(node, 'ask', report), answers: parseChoices(node, report) }
+      : parseMarkedChoices(node, report);
+  if (choiceFields.answers.length < 2) report(node, t('lesson-problem-answers'));
+  for (const { value, label, explanation: choiceExplanation } of choiceFields.answers) {
+    const name = 'ask' in attributes ? value : toString(label);
+    if (choiceExplanation.length + explanation.length === 0)
+      report(node, t('lesson-problem-explanation', { value: name }));
+  }
+  return { ...question, ...choiceFields, text: textBeforeList(node) };
+}
+
+/**
+ * Parses the choices of a question whose answer the lesson's author gives. In the Markdown list,
+ * `[x]` marks the right choice and `[ ]` the others.
+ * @param {Directives} node
+ * @param {ReportProblem} report
+ */
+function parseMarkedChoices(node, report) {
+  const items = (choiceList(node)?.children ?? []).map((item, index) => {
+    const [first, ...explanation] = item.children;
+    const [start, ...rest] = first?.type === 'paragraph' ? first.children : [];
+    const [, mark, value = ''] = /^\[([ x])\]\s*(.*)$/is.exec(toString(start)) ?? [];
+    if (!mark) report(item, t('lesson-problem-mark', { got: truncateForQuote(toString(first)) }));
+    const label = [{ type: /** @type {const} */ ('text'), value }, ...rest];
+    return { mark, choice: { value: String(index + 1), label, explanation } };
+  });
+  const right = items.filter(({ mark }) => mark?.trim());
+  if (right.length !== 1 && items.length > 0 && items.every(({ mark }) => mark))
+    report(node, t('lesson-problem-marks', { got: right.length }));
+  return { answers: items.map(({ choice }) => choice), authorAnswer: right[0]?.choice.value ?? '' };
+}
+
+/**
+ * @param {string} text
+ * @param {string | null} answer
+ * @param {number} tolerance
+ * @returns {boolean} whether both are numbers, and differ by at most `tolerance`
+ */
+function isWithinTolerance(text, answer, tolerance) {
+  const number = parseNumber(text);
+  // Allow for floating-point error: 0.4 - 0.3 is slightly more than 0.1.
+  const rounding = tolerance && 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
+  return number !== null && Math.abs(number - Number(answer)) <= tolerance + rounding;
+}
+
+/**
+ * The correct answer to a question: the author's, or else the one that the core computes. A
+ * computed number is mapped to the nearest choice within the tolerance.
+ * @param {Question} question
+ * @param {string} scenario
+ * @param {Pick<Core, 'ask'>} core
+ * @returns {Promise<QuestionAnswer>}
+ */
+export async function findCorrectAnswer({ ask, authorAnswer, answers, tolerance }, scenario, core) {
+  if (authorAnswer) return { answer: authorAnswer, scenario, runs: [] };
+  const result = await core.ask(ask, scenario);
+  const distance = (/** @type {string} */ text) =>
+    Math.abs(Number(parseNumber(text)) - Number(result.answer));
+  const nearChoices = answers
+    .map(({ value }) => value)
+    .filter((value) => isWithinTolerance(value, result.answer, tolerance));
+  return { ...result, answer: least(nearChoices, distance) ?? result.answer };
+}
+
+/**
+ * Whether the user's guess is correct: the right choice, or a number within the tolerance.
+ * @param {Question} question
+ * @param {string | null} guess
+ * @param {string | null} answer
+ */
+export const isCorrectAnswer = ({ answers, tolerance }, guess, answer) =>
+  answers.length > 0 ? guess === answer : isWithinTolerance(guess ?? '', answer, tolerance);
+
+/**
+ * @param {Question} task
+ * @param {string} scenario
+ * @param {Core} core
+ * @returns {Promise<string | null>}
+ */
+async function checkAnswer(task, scenario, core) {
+  if (task.authorAnswer) return null;
+  const choices = task.answers.map(({ value }) => value);
+  const { answer } = await findCorrectAnswer(task, scenario, core);
+  if (choices.length === 0)
+    return parseNumber(answer) === null
+      ? t('lesson-problem-number', { name: 'ask', got: answer })
+      : null;
+  if (choices.includes(answer)) return null;
+  return t('lesson-problem-answer-missing', { answer, choices: choices.join(', ') });
+}
+
+/**
+ * Records the user's guess, and plays the step's run. The run starts at once, because the correct
+ * answer may have to wait for a download or a search. If that answer comes with another run, such as
+ * a counterexample, that one plays next.
+ * @param {Question} task
+ * @param {LessonController} control
+ * @param {string | null} guess null if the presenter reveals the answer without a guess
+ */
+export async function giveAnswer(task, control, guess) {
+  const { store, state, step, update, showRun } = control;
+  const scenario = splitNamedMoment(step().scenario).plain;
+  if (state().phase !== 'asking') return;
+  update({ guess, phase: 'playing', problem: '' });
+  const hasMovedOn = control.watchForMovingOn();
+  const finding = findCorrectAnswer(task, scenario, control).catch(requestErrorText);
+  // If the user answered before the step's run was ready, it must be opened again.
+  const isComputed = state().runs.length === step().show.worlds.length;
+  if (store.state().phase === 'ready' && isComputed) control.play();
+  else await showRun(scenario, true);
+  const result = await finding;
+  if (hasMovedOn()) return;
+  if (typeof result === 'string') return update({ phase: 'asking', problem: result });
+  // If the question is about many runs, keep showing the step's own run until the user clicks one
+  // of the others in the chart.
+  if (control.isOnlyExample(scenario, result.runs)) control.jumpToEnd();
+  else if (result.runs.length === 0 && result.scenario && result.scenario !== scenario)
+    await showRun(result.scenario, true);
+  if (hasMovedOn()) return;
+  update({ answer: result.answer, runSets: result.runs });
+  if (result.scenario === null) control.finish();
+}
+
+/**
+ * @param {Choice} choice
+ * @param {LessonState} lesson
+ * @param {(guess: string) => unknown} choose
+ */
+function guessButton({ value, label }, { guess, phase, answer }, choose) {
+  const isChosen = value === guess;
+  const isRight = phase === 'done' && value === answer;
+  const note = isRight ? t('lesson-right-answer') : isChosen ? t('lesson-your-guess') : '';
+  const state = { value, isChosen, isRight, disabled: phase !== 'asking' && !isChosen };
+  return answerButton(label, { ...state, note }, () => choose(value));
+}
+
+/**
+ * @param {LessonController} control
+ * @param {(guess: string) => unknown} choose
+ */
+function numberField({ state, update }, choose) {
+  const { name, step, guess, phase } = state();
+  const submit = withSubmittedValue('number', (text) => choose(text.trim()));
+  return keyed(
+    `${name} ${step}`,
+    html`<form class="number-answer" @submit=${submit}>
+    <input class="field" name="number" required pattern=${NUMBER_PATTERN} autocomplete="off"
+      aria-labelledby="lesson-question" placeholder=${t('lesson-number')}
+      title=${t('lesson-number.hint')} .value=${guess ?? ''}
+      ?readonly=${phase !== 'asking'} @input=${withInputValue((text) => update({ guess: text }))}>
+    <button class="primary" data-action="answer-number" ?disabled=${phase !== 'asking'}
+      >${t('lesson-number.send')}</button></form>`,
+  );
+}
+
+/**
+ * @param {Question} question
+ * @param {string | null} answer
+ * @returns {string}
+ */
+function correctNumberText({ tolerance }, answer) {
+  const [number, margin] = [Number(answer), tolerance].map((value) =>
+    formatNumber(value, { maximumFractionDigits: 15, useGrouping: false }),
+  );
+  return tolerance > 0 ? `${number} ± ${margin}` : number;
+}
+
+/**
+ * Renders the correct answer and the explanation, after the run has shown the answer.
+ * @param {Question} task
+ * @param {LessonState} lesson
+ */
+function answerFeedback(task, { guess, answer }) {
+  const chosenAnswer = task.answers.find(({ value }) => value === (guess ?? answer));
+  const explanation = renderMarkdown([...(chosenAnswer?.explanation ?? []), ...task.explanation]);
+  const correctChoice = task.answers.find(({ value }) => value === answer);
+  const label = correctChoice
+    ? renderMarkdown(correctChoice.label)
+    : correctNumberText(task, answer);
+  const isRight = guess !== null && isCorrectAnswer(task, guess, answer);
+  const verdict = isRight ? 'lesson-right' : guess === null ? 'lesson-answer-is' : 'lesson-wrong';
+  return taskFeedback(isRight, html`${t(verdict)}: <bdi>${label}</bdi>`, explanation);
+}
+
+/**
+ * @param {Question} task
+ * @param {LessonController} control
+ * @param {unknown} tools
+ */
+function render(task, control, tools) {
+  const lesson = control.state();
+  const choose = (/** @type {string} */ guess) => giveAnswer(task, control, guess);
+  return html`${tools}${taskText(task)}
+    ${
+      task.answers.length > 0
+        ? html`<ul class="answers" aria-labelledby="lesson-question">${task.answers.map((answer) =>
+            guessButton(answer, lesson, choose),
+          )}</ul>`
+        : numberField(control, choose)
+    }
+    <p class="lesson-hint quiet small">${t('lesson-choose')}</p>
+    ${lesson.phase === 'playing' ? watchPart(control.store) : nothing}`;
+}

@@ -1,0 +1,68 @@
+// The templates that the tasks of lessons share.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { renderMarkdown } from '../../markdown/render.js';
+import { showsMove } from '../../store/scenario-sources.js';
+import { linkButton } from '../../ui/buttons.js';
+import * as icons from '../../ui/icons.js';
+
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+
+/** @param {import('./kind.js').Task} task */
+export const taskText = ({ text }) =>
+  html`<div class="lesson-question" id="lesson-question">${renderMarkdown(text)}</div>`;
+
+/**
+ * Renders one answer as a button in a list item.
+ * @param {import('../directives.js').Choice['label']} label
+ * @param {{ value: string | number, isChosen: boolean, isRight?: boolean,
+ *   disabled?: boolean, note?: unknown }} state `note` is a small line below the label
+ * @param {() => void} choose
+ */
+export const answerButton = (label, { value, isChosen, isRight, disabled, note }, choose) =>
+  html`<li><button class="answer" data-answer=${value}
+    ?data-right=${isRight} aria-pressed=${isChosen} ?disabled=${disabled}
+    @click=${choose}><span dir="auto">${renderMarkdown(label)}</span>${note ? html` <small>${note}</small>` : nothing}</button></li>`;
+
+/**
+ * Renders the outcome of a task, with a tick if the user was right. A wrong guess gets no warning,
+ * because the lesson has asked for it.
+ * @param {boolean} isRight
+ * @param {unknown} heading
+ * @param {unknown} body
+ */
+export const taskFeedback = (isRight, heading, body) =>
+  html`<div class="outcome" tabindex="-1" ?data-right=${isRight}>
+    <p class="outcome-head">${isRight ? icons.verdict.held : nothing}<span>${heading}</span></p>
+    ${body}</div>`;
+
+/** @param {State} state */
+export const hasEnded = ({ phase, now, ticks }) => phase === 'ready' && now >= ticks;
+
+export const checkingProgress = () =>
+  html`<label class="working">${t('lesson-checking')}<progress></progress></label>`;
+
+/**
+ * Renders the prompt to watch the run, and after its end a progress bar if the answer is still
+ * being computed.
+ * @param {Store} store
+ */
+export function watchPart(store) {
+  if (hasEnded(store.state())) return checkingProgress();
+  const toEnd = () => store.dispatch({ type: 'seek', now: Infinity });
+  return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
+    ${linkButton('to-end', t('lesson-to-end'), toEnd)}</p>`;
+}
+
+/** @param {string} text */
+export const codeBlock = (text) =>
+  text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}</pre>` : nothing;
+
+/**
+ * Whether the user has made an attempt on the stage. It counts only once its run has ended, because
+ * the user may still add actions.
+ * @param {State} state
+ */
+export const hasEndedMove = (state) => showsMove(state) && hasEnded(state);

@@ -1,0 +1,98 @@
+// A trial: the user tries every choice on all side-by-side runs of the step.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { renderMarkdown } from '../../markdown/render.js';
+import { parseParams } from '../../trace/scenario.js';
+import * as icons from '../../ui/icons.js';
+import { firstViolatedProperty } from '../../views/worlds.js';
+import { playToNextRemark } from '../clicker.js';
+import { parseChoices, textBeforeList } from '../directives.js';
+import { answerButton, hasEnded, taskFeedback, taskText, watchPart } from './templates.js';
+
+/** @import { LessonController } from '../controller.js' */
+/** @import { Choice } from '../directives.js' */
+/** @import { Task, TaskKind } from './kind.js' */
+
+/** @typedef {Task & { choices: Choice[] }} Trial */
+
+/** @type {TaskKind<{ choices: Choice[] }>} */
+export const trial = {
+  directive: 'try',
+  parse(node, { show }, report) {
+    const choices = parseChoices(node, report);
+    if (choices.length === 0) report(node, t('lesson-problem-settings'));
+    if (show.worlds.length === 0) report(node, t('lesson-problem-no-worlds'));
+    return { text: textBeforeList(node), choices };
+  },
+  variants: ({ choices }) => choices.map(({ value }) => parseParams(value)),
+  firstPhase: 'asking',
+  render,
+  outcome: ({ explanation }) => taskFeedback(true, t('lesson-trial'), renderMarkdown(explanation)),
+  /** Plays on if a choice is being tried, and else tries the next one. */
+  async reveal(task, control) {
+    const { phase, attempts } = control.state();
+    if (phase === 'trying' && !hasEnded(control.store.state()))
+      return playToNextRemark(control.store);
+    const next = task.choices.find(({ value }) => attempts.every((one) => one.value !== value));
+    return next && tryChoice(task, control, next);
+  },
+};
+
+/**
+ * Plays the side-by-side runs with one choice. The step is done once all choices have been tried.
+ * @param {Trial} task
+ * @param {LessonController} control
+ * @param {Choice} choice
+ */
+export async function tryChoice({ choices }, control, { value }) {
+  const { state, update } = control;
+  const others = state().attempts.filter((earlier) => earlier.value !== value);
+  update({ settings: parseParams(value), guess: value, attempts: others });
+  if (state().phase === 'asking') update({ phase: 'trying' });
+  const hasMovedOn = control.watchForMovingOn();
+  if (!(await control.showRun(control.step().scenario, true)) || hasMovedOn()) return;
+  const fails = state().runs.map((run) => firstViolatedProperty(run, Infinity) !== null);
+  const attempts = [...others, { value, failedByRun: fails }];
+  const isLast = state().phase === 'trying' && attempts.length === choices.length;
+  update(isLast ? { attempts, phase: 'playing', answer: 'yes' } : { attempts });
+}
+
+/**
+ * The mark of one world beside a choice of a trial. It repeats the choice's note at a glance.
+ * @param {boolean} hasFailed
+ * @param {number} index
+ */
+function worldMark(hasFailed, index) {
+  const verdict = hasFailed ? 'violated' : 'held';
+  return html`<b class="world-${verdict}" aria-hidden="true">${index + 1}${icons.verdict[verdict]}</b>`;
+}
+
+/**
+ * Renders a button for each choice, which names the runs in which it fails. The latest result
+ * appears only when its runs have played to the end.
+ * @param {Trial} task
+ * @param {LessonController} control
+ * @param {unknown} tools
+ */
+function render(task, control, tools) {
+  const { attempts, guess } = control.state();
+  const isOver = hasEnded(control.store.state());
+  const choiceButton = (/** @type {Choice} */ choice) => {
+    const { value, label } = choice;
+    const isKnown = value !== guess || isOver;
+    const fails = isKnown ? attempts.find((one) => one.value === value)?.failedByRun : undefined;
+    const worlds = fails?.flatMap((hasFailed, i) => (hasFailed ? i + 1 : []));
+    const note =
+      worlds &&
+      html`<span class=${worlds.length > 0 ? 'lie' : ''}
+      >${t('lesson-trial.result', { count: worlds.length, worlds: worlds.join(', ') })}</span>
+      ${fails?.map(worldMark)}`;
+    return answerButton(label, { value, isChosen: value === guess, note }, () =>
+      tryChoice(task, control, choice),
+    );
+  };
+  return html`${tools}${taskText(task)}
+    <ul class="answers trial" aria-labelledby="lesson-question">${task.choices.map(choiceButton)}</ul>
+    ${attempts.at(-1)?.value === guess && !isOver ? watchPart(control.store) : nothing}`;
+}
