@@ -37,7 +37,7 @@ const lessonLoader = (tag, name) => LESSON_FILES[`./content/${tag}/${name}.md`];
 const COURSES = {
   generals: ['three-generals', 'oral-messages', 'signed-messages', 'two-generals'],
   votes: ['neighbours', 'ben-or'],
-  payments: ['gossip', 'lottery', 'attacks'],
+  payments: ['gossip', 'lottery', 'attacks', 'which-payment'],
   replication: ['raft-election', 'raft-log', 'paxos', 'pbft'],
   programs: ['own-rule'],
 };

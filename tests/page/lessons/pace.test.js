@@ -54,7 +54,7 @@ async function secondsOf(
 }
 
 for (const language of Object.keys(LANGUAGES)) {
-  for (const name of sampleOf(lessonNames(language), { quick: 14 })) {
+  for (const name of sampleOf(lessonNames(language), { quick: 15 })) {
     test(`${language}/${name}: each step is over within ${SECONDS_MAX} seconds, and names no lieutenant`, async (context) => {
       const lesson = lessonOf(name, language);
       const page = lessonPage({ load: () => lesson });
@@ -111,7 +111,7 @@ async function checkAnswer({ store, control, watch }, name, index) {
   }
 }
 
-for (const name of sampleOf(lessonNames(), { quick: 14 })) {
+for (const name of sampleOf(lessonNames(), { quick: 15 })) {
   test(`${name}: an answer starts its run at once, and each remark stays until it is read`, async () => {
     const page = lessonPage();
     for (const [index, { question }] of lessonOf(name).steps.entries())

@@ -211,6 +211,12 @@ test('while a remark is read, the block tree already shows what it tells', () =>
   assert.deepEqual(shown.slice(1), ['leads by 1', 'leads by 2', 'leads by 1', undefined]);
 });
 
+test('the comparison of the algorithms states the messages of a round, and those of OM(1)', () => {
+  const [ring, all, generals] = [1, 2, 4].map((step) => runOf('which-payment', step));
+  const sent = (/** @type {typeof ring} */ { trace }) => trace.messages.from.length;
+  assertStates('which-payment', sent(ring) / ring.report.rounds, sent(all), sent(generals));
+});
+
 test('the lesson on Ben-Or states the longest run with local coins', () => {
   const ownCoins = withParams(scenarioOf('ben-or', 4), { coin: 'local', seed: 26 });
   assertStates('ben-or', Number(ask('greatest rounds in 500 runs', ownCoins).answer));

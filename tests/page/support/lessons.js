@@ -49,7 +49,7 @@ export function lessonFrom(text) {
 /** @param {string} name */
 export const lessonOf = (name, language = 'en') => lessonFrom(lessonText(name, language));
 
-/** The lessons on the generals, the neighbours and the lottery. */
+/** The lessons on the generals, the neighbours and the lottery, and their comparison. */
 export const MAIN_LESSONS = [
   'three-generals',
   'oral-messages',
@@ -57,4 +57,5 @@ export const MAIN_LESSONS = [
   'neighbours',
   'lottery',
   'attacks',
+  'which-payment',
 ];

@@ -1,8 +1,8 @@
-// The predicates of the remarks in the lessons on gossip and on the lottery. The record calls the
-// second block of miner 3 `3_2`.
+// The predicates of the remarks in the lessons on gossip, on the lottery, and on which payment
+// counts. The record calls the second block of miner 3 `3_2`.
 
 import { hashedBlocksOf } from '../../claims/record.js';
-import { brief, count, momentOf } from './moment.js';
+import { brief, count, momentOf, tally } from './moment.js';
 
 /** @import { Moment, Predicates } from './moment.js' */
 
@@ -63,6 +63,12 @@ const passesOnWhatItKeeps = ({ record, tick, sent, neighbours, eventsAt }) =>
 /** @type {Predicates[string]} */
 const goesVia0To1 = ({ then }) => brief(then.heard({})) === '01a 80a';
 
+/** @type {Predicates[string]} */
+const sendsBothVersions = ({ now }) => brief(now.sent({ from: 7 })) === '70a 74b';
+
+/** The version that each of the seven nodes of the ring hears first. */
+const SPLIT = 'aaabbba';
+
 /** @type {Record<string, Predicates>} */
 export const PAYMENTS = {
   gossip: {
@@ -83,8 +89,7 @@ export const PAYMENTS = {
       now.eventsAt(3, 'reject')[0]?.value === 't' && now.values('store')[3] === '-',
     'The real payment has reached node 3 by another way.': ({ now }) =>
       now.values('store')[3] === 'a' && now.eventsAt(3, 'store')[0].peer !== 1,
-    'The client sends A to node 0, and B to node 4.': ({ now }) =>
-      brief(now.sent({ from: 7 })) === '70a 74b',
+    'The client sends A to node 0, and B to node 4.': sendsBothVersions,
     'Each node keeps the version that it hears first, and passes it on.': ({ now }) =>
       /a.*b/.test(now.values('store')) && passesOnWhatItKeeps(now),
     'Four nodes have A, and three have B.': ({ now }) =>
@@ -148,5 +153,45 @@ export const PAYMENTS = {
     'The attacker was lucky. It has published its longer chain, and block 2b is stale.': ({
       now,
     }) => allHave(now, '1_1 2_1 2_2'),
+  },
+  'which-payment': {
+    'The client sends A to node 0, and B to node 4.': sendsBothVersions,
+    'Nodes 0, 1, 2 and 6 hold A. Nodes 3, 4 and 5 hold B.': ({ now }) =>
+      now.values('store') === SPLIT,
+    'Each node hears its two neighbours.': ({ now }) =>
+      now.record.nodes.every((to) => now.heard({ to, round: 1 }).length === 2),
+    'Nobody has two neighbours with the other version. So nobody changes.': ({ now }) =>
+      now.record.nodes.map((to) => tally(now.heard({ to, round: 1 }))).join() ===
+        'aa,aa,ab,ab,bb,ab,ab' &&
+      now.record.all('hold').length === 7 &&
+      now.values('hold') === SPLIT,
+    'Each node tells the six others its version.': ({ now }) =>
+      [...SPLIT].every((value, from) => tally(now.sent({ from, round: 1 })) === value.repeat(6)),
+    'Each node has counted four A against three B. Now all hold A.': ({ now }) =>
+      [...SPLIT].every((value, to) => tally([{ value }, ...now.heard({ to })]) === 'aaaabbb') &&
+      now.values('hold') === 'aaaaaaa',
+    'Node 6 tells even nodes A, and odd nodes B.': ({ now }) =>
+      brief(now.sent({ from: 6, round: 1 })) === '60a 61b 62a 63b 64a 65b',
+    'Nodes 0, 2 and 4 hold A. Nodes 1, 3 and 5 hold B. Nobody changes any more.': ({ now }) =>
+      now.values('hold').startsWith('ababab') && now.record.report.measures.stuck_period === 1,
+    'The commander sends its order. Then the others compare.': ({ worlds }) =>
+      worlds.every(
+        ({ sent }) => sent({ from: 0, round: 1 }).length === 6 && sent({ round: 2 }).length === 30,
+      ),
+    'The loyal generals agree: on A in world 1, and on B in world 2.': ({
+      worlds: [first, second],
+    }) =>
+      first.liars() === '6' &&
+      first.values('decide').slice(1, 6) === 'aaaaa' &&
+      second.liars() === '0' &&
+      tally(second.sent({ from: 0 })) === 'aaarrr' &&
+      second.values('decide').slice(1) === 'rrrrrr',
+    'The miners hear of A or B, and throw their dice.': ({ then }) =>
+      then.values('store') === SPLIT && mined(then) === '',
+    'Miner 2 has won block 1, and has put A into it.': ({ now }) =>
+      mined(now).startsWith('2_1') && hasPayment(now, '2_1') && now.values('store')[2] === 'a',
+    'All seven have the same chain. It contains A, and not B.': ({ now }) =>
+      allHave(now, '2_1 4_1 4_2') && now.byNode((miner) => confirmed(now, miner)) === 'aaaaaaa',
+    'This was the conflict: four A against three B.': ({ now }) => now.values('store') === SPLIT,
   },
 };

@@ -64,6 +64,7 @@ export const TOPICS = [
   'The race',
   'Selfish mining',
   'What the lottery achieves',
+  'Neighbours, generals and the lottery',
 ];
 
 /** Sentences that sound general, but are about the run of their step, which other tests verify. */

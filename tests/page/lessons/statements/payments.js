@@ -389,4 +389,33 @@ export const PAYMENTS = [
     ],
     source: `${NAKAMOTO}, sections 2 to 4; the entries of the other algorithms`,
   },
+  {
+    says: [
+      'Suppose that messages arrive in time, and long before the next block',
+      '| Tolerates | no liar | $m$ liars of $3m+1$ | under half the power |',
+      '| Rounds | may not end | $m+1$ | 1 block, then wait |',
+      '| Strangers may join | no | no | yes |',
+      '| Knows the result | never for sure | at the end | almost for sure |',
+    ],
+    source: `Lamport, Shostak and Pease (1982), theorem 1; ${NAKAMOTO}, sections 4 and 11`,
+    // The column of the neighbours: one liar, a vote without an end, and a decision that is too early.
+    examples: [
+      ['neighbours&n=9&graph=star&faulty=0&strategy=split', 'convergence is violated'],
+      ['neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b&update=sync', 'stuck_period is 2'],
+      ['neighbours&n=25&stop=decided', 'agreement is violated'],
+    ],
+  },
+  {
+    says: ['Only a fork could undo the choice, so a merchant waits for more blocks'],
+    always(pick) {
+      const network = `n=${pick(4, 7)}&graph=${pick('ring', 'complete')}&delay=${pick(10, 200)}ms`;
+      const scenario = seeded(
+        pick,
+        `lottery&${network}&client=conflicting&confirmations=1&blocks=4`,
+      );
+      const { forks, settled, shipped_lost: lost } = run(scenario).report.measures;
+      return [scenario, forks > 0 || (settled === 1 && lost === 0)];
+    },
+    tries: SOME_TRIES,
+  },
 ];
