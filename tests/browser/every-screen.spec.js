@@ -15,7 +15,7 @@ import { expect, test } from './support/test.js';
 
 /** An inbox, three worlds, a tree, a puzzle, two charts, the execution graph and the blocks. */
 const SAMPLE =
-  /three-generals\.[123]|oral-messages\.2|neighbours\.4|attacks\.3|sample=3|view=(diagram|blocks)/;
+  /three-generals\.[123]|oral-messages\.2|neighbours\.4|attacks\.4|sample=3|view=(diagram|blocks)/;
 const PROJECTOR = { viewport: { width: 1920, height: 1080 } };
 const LAPTOP = { viewport: { width: 1280, height: 600 } };
 const SCREENS = {

@@ -35,7 +35,7 @@ import { createStorage, tabWith } from '../support/storage.js';
 
 /** The most words of a step before its answer, and of the explanation that follows. */
 const WORDS_MAX = { step: 60, explanation: 45 };
-const STEPS_MAX = 81;
+const STEPS_MAX = 83;
 
 const ALL = Object.keys(LANGUAGES).flatMap((language) =>
   lessonNames(language).map((name) => ({ language, name, lesson: lessonOf(name, language) })),

@@ -39,16 +39,19 @@ const measuresOf = (text) => run(text ?? '').report.measures;
 function assertStates(name, ...numbers) {
   for (const language of Object.keys(LANGUAGES)) {
     const prose = lessonText(name, language).replace(/^::.*$|`.*?`/gm, '');
-    const found = prose.replace(/(\d)[,.](\d{3})/g, '$1$2').match(/\d+/g) ?? [];
+    const found = prose.replace(/(\d)[,.](\d{3})/g, '$1$2').match(/\d+([,.]\d+)?/g) ?? [];
     for (const number of numbers)
-      assert.ok(found.map(Number).includes(number), `${language}/${name} lacks ${number}`);
+      assert.ok(
+        found.some((one) => Number(one.replace(',', '.')) === number),
+        `${language}/${name} lacks ${number}`,
+      );
   }
 }
 
 const LOSSES = 'percent of 100 runs where shipped_lost=1';
 const BLOCKS = 'mean faulty_blocks in 100 runs';
 const MERCHANT = 'v=2&alg=lottery&n=4&faulty=3&strategy=private&power=35,20,15,30';
-const SELFISH = withParams(scenarioOf('attacks', 4), { power: '0.3' });
+const SELFISH = withParams(scenarioOf('attacks', 5), { power: '0.3' });
 
 /**
  * @param {string} question
@@ -87,7 +90,7 @@ test('there is no formula for runs that do not meet its assumptions', () => {
 });
 
 test('the merchant needs five confirmations, by the runs and by the formula', () => {
-  const { goal, scenario } = lessonOf('attacks').steps[2];
+  const { goal, scenario } = lessonOf('attacks').steps[3];
   for (const confirmations of [4, 5]) {
     const found = ask(goal?.want ?? '', withParams(scenario, { confirmations }));
     assert.equal(found.answer, confirmations === 5 ? 'yes' : 'no');
@@ -101,9 +104,9 @@ test('the merchant needs five confirmations, by the runs and by the formula', ()
 });
 
 test('the lesson on attacks states the risk of two confirmations, and a selfish miner’s blocks', () => {
-  const risk = formulaOf(LOSSES, scenarioOf('attacks', 2), { confirmations: '2' });
-  const blocks = formulaOf(BLOCKS, scenarioOf('attacks', 4), {});
-  assertStates('attacks', Math.round(Number(risk) / 10), Math.round(Number(blocks) / 1000));
+  const risk = formulaOf(LOSSES, scenarioOf('attacks', 3), { confirmations: '2' });
+  const blocks = formulaOf(BLOCKS, scenarioOf('attacks', 5), {});
+  assertStates('attacks', Number(risk) / 10, Math.round(Number(blocks) / 1000));
 });
 
 test('a selfish miner answers a block with one of its own, or with both if it led by two', () => {
@@ -177,7 +180,7 @@ slowTest(
   () => {
     const blocksWith = (/** @type {number} */ power) =>
       Number(
-        ask(`mean faulty_blocks in 100 runs with power=${power}`, scenarioOf('attacks', 5)).answer,
+        ask(`mean faulty_blocks in 100 runs with power=${power}`, scenarioOf('attacks', 6)).answer,
       );
     assert.ok(blocksWith(0.3) < 30 && blocksWith(0.35) > 35);
   },
@@ -201,11 +204,11 @@ test('even a low tree shows the reports that the remark counts', () => {
 });
 
 test('while a remark is read, the block tree already shows what it tells', () => {
-  const run = runOf('attacks', 3);
-  const { remarks, show } = lessonOf('attacks').steps[3];
+  const run = runOf('attacks', 4);
+  const { remarks, show } = lessonOf('attacks').steps[4];
   const lesson = withLessonChange(null, { remarks, show, phase: 'done' });
   const state = { phase: 'ready', lesson, playing: true, ticks: run.trace.header.ticks };
-  const shown = momentsOf('attacks', 3).map(
+  const shown = momentsOf('attacks', 4).map(
     (now) => draw(sceneAt(run, { ...state, now })).text.match(/leads by \d/)?.[0],
   );
   assert.deepEqual(shown.slice(1), ['leads by 1', 'leads by 2', 'leads by 1', undefined]);
@@ -215,6 +218,12 @@ test('the comparison of the algorithms states the messages of a round, and those
   const [ring, all, generals] = [1, 2, 4].map((step) => runOf('which-payment', step));
   const sent = (/** @type {typeof ring} */ { trace }) => trace.messages.from.length;
   assertStates('which-payment', sent(ring) / ring.report.rounds, sent(all), sent(generals));
+});
+
+test('the neighbours that decide too early would have to wait for three rounds', () => {
+  const { plain } = splitNamedMoment(scenarioOf('neighbours', 5));
+  const verdicts = [2, 3].map((stable) => ask('agreement', withParams(plain, { stable })).answer);
+  assert.deepEqual(verdicts, ['violated', 'held']);
 });
 
 test('the lesson on Ben-Or states the longest run with local coins', () => {

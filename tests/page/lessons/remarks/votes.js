@@ -61,6 +61,12 @@ export const VOTES = {
           now.field(node, 'round') > 0 &&
           now.eventsAt(node, 'hold').length === 1 + now.field(node, 'round'),
       ),
+    'This is the start of step 1 again.': ({ now }) => now.values('hold') === 'aaabbaabaa',
+    'Eight nodes have kept their value, and decide. Nodes 3 and 7 decide B.': ({ now }) =>
+      /^-aab.aabaa$/.test(now.values('decide')) &&
+      now.record.all('decide').filter(({ round }) => round === 1).length === 8,
+    'Nodes 3 and 7 have decided B, and all others A.': ({ now }) =>
+      now.values('decide') === 'aaabaaabaa',
     'Each square is a node. They start with random values.': ({ now: { record } }) =>
       record.nodes.length > 1000 && !record.settings.inputs && new Set(record.inputs).size === 2,
     'Regions form, and grow. Only nodes at their borders still change.': ({ now, then }) => {

@@ -71,7 +71,6 @@ export const TOPICS = [
 export const ABOUT_ONE_STEP = [
   'A real attacker cannot choose',
   'With 30 % of the power, it needs luck',
-  'The attacker is one block behind, and a tie is not enough',
   'The curve shows a selfish miner’s blocks in a chain of 100, if the others never help it in a tie',
   'Every solution needs the two hubs, 4 and 5, because each of them sends six votes',
   'Now a loyal commander orders attack, and Generals 5 and 6 always say retreat',

@@ -120,6 +120,27 @@ const clearMajorityWinsFast = (graph) => (pick) => {
   return [scenario, percentWonByA(scenario, 20) >= 90];
 };
 
+/**
+ * Nodes on a path, and a hub that is linked to all of them and keeps A. So A gains one node of the
+ * path in each round, and the last node with B hears nothing new for longer than it waits.
+ * @type {Trial}
+ */
+function decidesTooEarly(pick) {
+  const wait = pick(...range(1, 11));
+  const hub = 2 * wait + 3;
+  const edges = [
+    ...range(hub).map((id) => `${id}-${hub}`),
+    ...range(1, hub).map((id) => `${id - 1}-${id}`),
+  ];
+  const start = inputs(hub + 1, [...range(wait + 2), hub]);
+  const scenario = `v=2&alg=neighbours&${start}&edges=${edges}&update=sync&tie=own&rounds=50`;
+  const deciding = `${scenario}&stop=decided&stable=${wait}`;
+  return [
+    deciding,
+    answer('convergence', scenario) === 'held' && answer('agreement', deciding) === 'violated',
+  ];
+}
+
 /** @type {Entry[]} */
 export const NEIGHBOURS = [
   {
@@ -131,6 +152,11 @@ export const NEIGHBOURS = [
     source: 'Sood and Redner (2005)',
     always: winsWithShare(connectedGraph, 'degrees'),
     tries: FEW_TRIES,
+  },
+  {
+    says: ['No fixed waiting time works in every network'],
+    always: decidesTooEarly,
+    tries: SOME_TRIES,
   },
   {
     says: ['With equal degrees, that chance is the starting share'],

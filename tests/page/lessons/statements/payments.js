@@ -120,9 +120,9 @@ const selfishShare = (a, gamma) =>
   (100 * (a * (1 - a) ** 2 * (4 * a + gamma * (1 - 2 * a)) - a ** 3)) / (1 - a * (1 + (2 - a) * a));
 
 /**
- * Whether a step of the lesson on attacks has a number in each language.
+ * Whether a step of the lesson on attacks has some numbers, to one decimal place, in each language.
  * @param {number} step from 1
- * @param {(text: string) => number} expected computes it from the assumptions in the step's text
+ * @param {(text: string) => number[]} expected computes them from the assumptions in the step's text
  * @returns {Trial}
  */
 const stepStates = (step, expected) => () => {
@@ -130,7 +130,10 @@ const stepStates = (step, expected) => () => {
     const steps = lessonText('attacks', language).split(/^## /m);
     return steps[step].replace(/^::.*$/gm, '');
   });
-  const wrong = texts.find((text) => !text.match(/\d+/g)?.includes(expected(text).toFixed()));
+  const wrong = texts.find((text) => {
+    const found = text.match(/\d+([.,]\d+)?/g)?.map((one) => Number(one.replace(',', '.')));
+    return !expected(text).every((number) => found?.includes(Number(number.toFixed(1))));
+  });
   return [wrong ? `${expected(wrong)} is not in: ${wrong}` : '', !wrong];
 };
 
@@ -278,7 +281,7 @@ export const PAYMENTS = [
   {
     says: [
       'A payment is never quite final',
-      'With more than half of the power, it would always win in the end',
+      'With more than half, the equation’s other root holds: $x=1$, so it always wins',
       'But its chance is never zero',
       ...about('about-lottery', 'It is never impossible'),
       ...about('question-confirmations', 'With half of it, no number is enough'),
@@ -286,21 +289,32 @@ export const PAYMENTS = [
     source: `${NAKAMOTO}, section 11`,
   },
   {
+    says: ['In all: 0.2 + 0.8 × 1/4 = 40 %', 'It starts one secret block ahead'],
+    source: `${ROSENFELD}, table 1`,
+    always: stepStates(3, (text) => [risk(firstShareIn(text), 1, headStartIn(text))]),
+    butNot: stepStates(3, (text) => [risk(firstShareIn(text), 1, 0)]),
+    tries: 1,
+  },
+  {
     says: [
-      'So two confirmations have a risk of 21 %, not only (20/80)² = 1/16',
-      'It starts one secret block ahead, and also mines while the merchant waits',
+      'During two confirmations, it finds no block (64 %), one (25.6 %) or more (10.4 %)',
+      'Its chance is then 1/16, 1/4 or 1: in all, 20.8 %',
     ],
     source: `${ROSENFELD}, table 1`,
-    always: stepStates(3, (text) => risk(firstShareIn(text), 2, headStartIn(text))),
-    butNot: stepStates(3, (text) => risk(firstShareIn(text), 2, 0)),
+    always: stepStates(4, (text) => {
+      const q = firstShareIn(text);
+      const [none, one] = [1, 2 * q].map((factor) => 100 * factor * (1 - q) ** 2);
+      return [none, one, 100 - none - one, risk(q, 2, headStartIn(text))];
+    }),
+    butNot: stepStates(4, (text) => [risk(firstShareIn(text), 2, 0)]),
     tries: 1,
   },
   {
     says: ['It gets 48 on average, though it finds no more blocks than before'],
-    always: stepStates(5, (text) => {
+    always: stepStates(6, (text) => {
       const isAlone = /nobody helps it in a tie|bei Gleichstand niemand hilft/.test(text);
       // Unless the step says otherwise, half of the others may follow either block of a tie.
-      return selfishShare(firstShareIn(text), isAlone ? 0 : 0.5);
+      return [Math.round(selfishShare(firstShareIn(text), isAlone ? 0 : 0.5))];
     }),
     tries: 1,
   },
