@@ -152,7 +152,7 @@ test('one click lets an algorithm decide a contested payment, and there is a way
   await expect(offer).toHaveCount(0);
   await page.locator('.track[aria-disabled=false]').press('End');
   await expect(offer).toBeInViewport();
-  await expect(offer.getByRole('button')).toHaveCount(5);
+  await expect(offer.getByRole('button')).toHaveCount(6);
   const { report } = run(experiment);
   const { subject, decide = {} } = report.payments?.filter((one) => one.decide.om)[2] ?? {};
   const number = await page.locator(`[name=follow] [value="${subject}"]`).textContent();
@@ -169,6 +169,8 @@ test('one click lets an algorithm decide a contested payment, and there is a way
     if (name === 'program') await page.locator('#tab-story').click();
     await expect(offer).toBeVisible();
   }
+  await offer.getByRole('button', { name: 'Lottery' }).click();
+  await expect(page).toHaveURL(/alg=lottery&n=25.*client=conflicting/);
 });
 
 test('the table scrolls in itself alone, and axe finds nothing', async ({ page }) => {

@@ -2,8 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { asLottery } from '../../../www/algorithms/gossip/story.js';
 import { hasTranslation, translationKeySuffixes, t } from '../../../www/i18n/index.js';
 import { badges } from '../../../www/views/verdicts.js';
+import { randomScenario } from '../claims/oracles/gossip/scenarios.js';
+import { parse } from '../support/core.js';
+import { chooser } from '../support/random.js';
 import { endingOf } from '../support/store.js';
 import { realIndex } from '../support/network-run.js';
 
@@ -70,4 +74,16 @@ test('every type and every outcome of a message has a sentence', () => {
 test('the steps of the lottery begin with mining, and say when there are pings', () => {
   assert.equal(translationKeySuffixes('about-lottery.step-')[0], 'mine');
   assert.match(t('about-lottery.step-link'), /^Only with network=p2psimpy/);
+});
+
+test('the lottery that decides a payment is valid, and keeps the network, the client and the seed', () => {
+  assert.equal(
+    asLottery(`${CRASHES}&t=2&ttl=9&seed=5`),
+    `${CRASHES}&seed=5`.replace('gossip', 'lottery'),
+  );
+  const pick = chooser(1);
+  for (let i = 0; i < 100; i++) {
+    const { parsed } = parse(randomScenario(pick));
+    if (parsed) assert.deepEqual(parse(asLottery(parsed.scenario)).errors, [], parsed.scenario);
+  }
 });

@@ -183,6 +183,7 @@ narration-decide = Entscheide diese Zahlung (Nr. { $payment }):
     .majority = Mehrheit
     .neighbours = Nachbarn
     .ben-or = Ben-Or
+    .lottery = Lotterie
     .program = Dein Programm
 event-version =
     { $letter ->

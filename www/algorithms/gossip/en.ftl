@@ -192,6 +192,7 @@ narration-decide = Decide this payment (no. { $payment }):
     .majority = Majority
     .neighbours = Neighbours
     .ben-or = Ben-Or
+    .lottery = Lottery
     .program = Your program
 event-version =
     { $letter ->

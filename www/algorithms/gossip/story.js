@@ -7,6 +7,7 @@ import { algorithmTitle } from '../../i18n/core-texts.js';
 import { formatPercent, translationKeySuffixes, t, tFor } from '../../i18n/index.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { withoutParams, withParams } from '../../trace/scenario.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { eventText, joinSentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
@@ -132,20 +133,32 @@ function spreadEntries(run) {
   });
 }
 
+/** The settings of gossip that a lottery rejects, or that would change how its blocks spread. */
+const GOSSIP_KEYS = ['gossip', 'fanout', 'ttl', 'signatures', 'until'];
+const FAULT_KEYS = ['t', 'faulty', 'strategy', 'schedule'];
+
+/**
+ * A lottery of honest miners with the network, the client and the seed of a gossip scenario. It
+ * spreads the payments anew, so its miners may hold other versions than the nodes did.
+ * @param {string} scenario
+ */
+export const asLottery = (scenario) =>
+  withParams(withoutParams(scenario, [...GOSSIP_KEYS, ...FAULT_KEYS]), { alg: 'lottery' });
+
 /**
  * Renders buttons that open a consensus algorithm to decide between the conflicting versions of a
  * payment. They use the payment that the user is watching if it is contested, or else the first
  * contested one.
  * @type {NonNullable<AlgorithmUi['nextSteps']>}
  */
-export function decideButtons({ report: { payments = [] } }, { stage }, commands) {
+export function decideButtons({ report: { payments = [], scenario } }, { stage }, commands) {
   const contestedPayments = payments.filter(({ decide }) => Object.keys(decide).length > 0);
   const payment =
     contestedPayments.find(({ subject }) => String(subject) === stage.follow) ??
     contestedPayments[0];
   if (!payment) return null;
   const buttons = translationKeySuffixes('narration-decide.').map((name) => {
-    const text = payment.decide[name];
+    const text = name === 'lottery' ? asLottery(scenario) : payment.decide[name];
     const open = () =>
       name === 'program'
         ? commands.programs().then(({ openWithDraft }) => openWithDraft(text, 'payment'))
