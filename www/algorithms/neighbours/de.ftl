@@ -142,12 +142,12 @@ neighbours-cycle = Zyklus der Periode 2
 neighbours-input = beginnt mit
 neighbours-move =
     .inputs = Seinen Anfangswert ändern
-    .faulty = Maske auf- oder absetzen
+    .faulty = Zum Lügner machen, oder wieder ehrlich
 neighbours-drag = Ziehe zwischen Knoten, um Kanten zu ändern
 neighbours-no-drag = Kanten ziehen geht mit bis zu { $max } Knoten
 neighbours-remove-edge = Kante { $from }–{ $to } entfernen
 pick-edges = Kanten…
-    .hint = Wähle die anderen Enden (Tasten: Pfeile und Enter).
+    .hint = Wähle die anderen Enden (Tasten: Pfeile und Enter). Bisher: { $nodes }.
     .done = Ändern
 
 field-shares = Anteil jedes Werts

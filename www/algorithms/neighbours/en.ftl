@@ -144,12 +144,12 @@ neighbours-cycle = Cycle of period 2
 neighbours-input = starts with
 neighbours-move =
     .inputs = Change its starting value
-    .faulty = Put on or take off the mask
+    .faulty = Make it a liar, or honest again
 neighbours-drag = Drag between nodes to add or remove an edge
 neighbours-no-drag = You can drag edges with up to { $max } nodes
 neighbours-remove-edge = Remove the edge { $from }–{ $to }
 pick-edges = Edges…
-    .hint = Pick the other ends (keys: arrows and Enter).
+    .hint = Pick the other ends (keys: arrows and Enter). So far: { $nodes }.
     .done = Add or remove
 
 ## The field

@@ -9,6 +9,8 @@ export const winners = {
   ...goal,
   accepts: (_, { show }) => show.parts.includes('winners'),
   onOpen: undefined,
-  render: (task, _, tools) => [taskText(task), tools],
+  // A move shows its result at once. Only the author's solution, which is a setting, plays.
+  render: (task, control, tools) =>
+    control.state().settings.schedule ? goal.render(task, control, tools) : [taskText(task), tools],
   status: undefined,
 };
