@@ -147,7 +147,7 @@ neighbours-drag = Ziehe zwischen Knoten, um Kanten zu ändern
 neighbours-no-drag = Kanten ziehen geht mit bis zu { $max } Knoten
 neighbours-remove-edge = Kante { $from }–{ $to } entfernen
 pick-edges = Kanten…
-    .hint = Wähle die anderen Enden (Tasten: Pfeile und Enter). Bisher: { $nodes }.
+    .hint = Enden (Pfeile, Enter): { $nodes }.
     .done = Ändern
 
 field-shares = Anteil jedes Werts

@@ -149,7 +149,7 @@ neighbours-drag = Drag between nodes to add or remove an edge
 neighbours-no-drag = You can drag edges with up to { $max } nodes
 neighbours-remove-edge = Remove the edge { $from }–{ $to }
 pick-edges = Edges…
-    .hint = Pick the other ends (keys: arrows and Enter). So far: { $nodes }.
+    .hint = Pick the ends (arrows, Enter): { $nodes }.
     .done = Add or remove
 
 ## The field
