@@ -86,7 +86,8 @@ const STEPS = {
     return ['graph'];
   },
   async search(page) {
-    const experiment = () => [page.parsed().faulty, page.parsed().m, page.parsed().values.power];
+    const experiment = () =>
+      /** @type {const} */ ([page.parsed().faulty, page.parsed().m, page.parsed().values.power]);
     const before = experiment();
     const { scenario } = page.state();
     await page.check();
@@ -96,7 +97,11 @@ const STEPS = {
     if (!/corrupt/.test(scenario) && !hasGoneOn) assert.deepEqual(experiment(), before, scenario);
     if (page.state().check.report?.violation)
       assert.ok(page.run()?.report.violations.length, scenario);
-    return ['seed'];
+    const { faulty } = page.parsed();
+    if (!hasGoneOn || faulty.length !== before[0].length || `${faulty}` === `${before[0]}`)
+      return ['seed'];
+    assert.match(page.state().notices[0].message, /changed sides|Other nodes are faulty/, scenario);
+    return ['seed', 'faulty', 't'];
   },
 };
 

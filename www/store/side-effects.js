@@ -68,13 +68,13 @@ function controlTexts(ui, { before, after, touched }) {
 }
 
 /**
- * Whether as many nodes are faulty as before, but other ones. That is expected of another seed, and
- * of a larger network in which the last nodes are faulty.
+ * Whether as many nodes are faulty as before, but other ones. That is expected of another seed if they
+ * are random, and of a larger network in which the last nodes are faulty.
  * @param {Change} change
  */
 const areRolesSwapped = ({ before, after, touched }) =>
   after.n <= before.n &&
-  !touched.includes('seed') &&
+  !(touched.includes('seed') && after.values.faulty === 'random') &&
   before.faulty.length === after.faulty.length &&
   String(before.faulty) !== String(after.faulty);
 
