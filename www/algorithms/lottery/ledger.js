@@ -94,7 +94,8 @@ export const judgedFrom = memoizeWeak(({ trace, index: { faults } }) => {
   const confirmation = eventsByKind(trace)
     .events('head', 'reorganise')
     .find((event) => {
-      const [tick, node] = [events.time[event], events.node[event]];
+      const tick = events.time[event];
+      const node = events.node[event];
       const height = chain.heightOf(chain.head(tick, node));
       return height >= Number(header.settings.confirmations) && !faults.isByzantine(tick, node);
     });
