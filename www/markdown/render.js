@@ -15,7 +15,7 @@ import { t } from '../i18n/index.js';
 const MATHML_NAMESPACE = 'http://www.w3.org/1998/Math/MathML';
 
 /**
- * Renders Markdown nodes as Lit templates. Each block takes the direction of its own script.
+ * Renders Markdown nodes as Lit templates. A block in Hebrew or Arabic runs from right to left.
  * @param {readonly Nodes[]} nodes
  * @returns {unknown[]}
  */
@@ -38,7 +38,7 @@ function mathElement(node) {
 /**
  * Shows an image once the browser has confirmed its size, and otherwise its description. The frame
  * of a GIF can be far larger than its header says, and a hidden image is not decoded.
- * @param {Image} image `data.pixels` is the size in its header
+ * @param {Image} image its `data.pixels` is the number of pixels that the file's header states
  */
 function renderImage({ url, alt, data }) {
   /** @this {HTMLImageElement} */

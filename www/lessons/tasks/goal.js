@@ -305,7 +305,7 @@ export const isWaiting = (state) => state.phase === 'ready' && nextActionTick(st
 /**
  * Renders what the user should do next.
  * @param {LessonController} control
- * @param {string} [advice] after a try that has failed
+ * @param {string} [advice] the sentence that is shown after a try that has missed the goal
  */
 export function goalStatus({ store, state }, advice = t('lesson-not-yet')) {
   const { phase, problem, settings } = state();

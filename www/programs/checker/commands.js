@@ -119,7 +119,7 @@ export function createCheckerCommands(
 
   /**
    * Says that the search has gone on to other faulty nodes.
-   * @param {string} [changes] the settings that its counterexample has changed
+   * @param {string} [changes] sentences about the settings in which the run that it found differs
    */
   const otherFaultyNotice = (changes) => ({
     code: 'OTHER_FAULTY',
