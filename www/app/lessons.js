@@ -25,8 +25,8 @@ const loadLessonModules = () =>
   withRetry(() => Promise.all([import('../lessons/index.js'), loadTranslations('lessons')]));
 
 /**
- * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets. `data-chart` marks
- * a step that shows a chart.
+ * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets. `data-still` marks
+ * a step that has no timeline.
  * @param {Store} store
  */
 function syncLessonPhase(store) {
@@ -34,7 +34,7 @@ function syncLessonPhase(store) {
   store.subscribe(({ lesson }) => {
     if (lesson) dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
     else delete dataset.lesson;
-    document.body.toggleAttribute('data-chart', lesson?.show.parts.includes('chart') === true);
+    document.body.toggleAttribute('data-still', lesson?.rules.isStill === true);
   });
 }
 

@@ -18,6 +18,7 @@ import { fatalNoticeTexts } from './settings.js';
  * @typedef {object} Core
  * @property {(text: string) => Preview | Promise<Preview>} preview
  * @property {(question: string, text: string) => QuestionAnswer | Promise<QuestionAnswer>} ask
+ * @property {(texts: string[]) => Promise<import('../trace/run.js').Run[]>} computeRuns
  */
 
 /**
@@ -54,7 +55,8 @@ const unknownNode = (name, node, n) =>
  * @param {Core} core
  * @returns {Promise<Problem[]>}
  */
-export async function checkRuns({ steps }, { preview }) {
+export async function checkRuns({ steps }, core) {
+  const { preview } = core;
   /** @type {Map<number, string>} */
   const runs = new Map(steps.map(({ runLine, scenario }) => [runLine, scenario]));
   /** @type {Problem[]} */
@@ -71,23 +73,23 @@ export async function checkRuns({ steps }, { preview }) {
   for (const step of steps) {
     const scenario = splitNamedMoment(await toPlainScenario(step.scenario, preview)).plain;
     for (const check of [checkShow, checkRemarks, checkTask])
-      if (problems.length === 0) await check({ ...step, scenario }, preview, report);
+      if (problems.length === 0) await check({ ...step, scenario }, core, report);
   }
   return problems;
 }
 
 /** @type {typeof checkRemarks} */
-const checkTask = async (step, preview, report) =>
-  void (await step.task?.kind.checkScenario?.(step.task, step, preview, report));
+const checkTask = async (step, core, report) =>
+  void (await step.task?.kind.checkScenario?.(step.task, step, core, report));
 
 /**
  * Checks each comment that a lesson step makes on its run (`::remark`): the settings and the node
  * that the comment names must exist.
  * @param {Step} step
- * @param {Core['preview']} preview
+ * @param {Core} core
  * @param {ReportLine} report
  */
-async function checkRemarks({ scenario, remarks }, preview, report) {
+async function checkRemarks({ scenario, remarks }, { preview }, report) {
   for (const { node, changes, line } of remarks) {
     const result = await preview(worldScenario(scenario, { changes }));
     report(line, ...errorTexts(result));
@@ -100,10 +102,10 @@ async function checkRemarks({ scenario, remarks }, preview, report) {
  * Checks a lesson step's `::show` and `::world` directives: the node whose viewpoint is shown must
  * exist, and the side-by-side runs must be valid and small enough.
  * @param {Step} step
- * @param {Core['preview']} preview
+ * @param {Core} core
  * @param {ReportLine} report
  */
-async function checkShow({ scenario, show, task }, preview, report) {
+async function checkShow({ scenario, show, task }, { preview }, report) {
   const { follow, worlds, line } = show;
   if (line === 0) return;
   const { parsed } = await preview(scenario);

@@ -129,9 +129,9 @@ async function resumeStep(store, commands, step, lastState) {
  * Creates the functions that open a lesson and go to one of its steps.
  * @param {Store} store
  * @param {Services} services
- * @param {() => unknown} onOpen is called when the run of a step that is not resumed is shown
+ * @param {(name: 'openRun' | 'onOpen') => unknown} tellTask
  */
-function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay }, onOpen) {
+function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay }, tellTask) {
   /** @type {Lesson | null} the open lesson; null if its text has errors */
   let lesson = null;
   /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
@@ -146,7 +146,8 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
 
   /**
    * Goes to a step of the open lesson, and opens its run at the start. A step without a task starts
-   * playing. A step that the user has worked on is resumed, unless it is the current one.
+   * playing. A step that the user has worked on is resumed, unless it is the current one, or
+   * `change` has a seed.
    * @param {number} at
    * @param {Partial<LessonState>} [change]
    */
@@ -157,7 +158,7 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
     const { task, scenario, show } = step;
     const current = store.state().lesson;
     const key = `${change.name ?? current?.name} ${index}`;
-    if (key === `${current?.name} ${current?.step}`) lastStates.delete(key);
+    if (key === `${current?.name} ${current?.step}` || change.seed) lastStates.delete(key);
     // Close the previous run first, because the new step may name nodes that it does not have.
     commands.closeRun();
     store.dispatch({
@@ -166,6 +167,7 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
         ...change,
         title: lesson.title,
         step: index,
+        seed: change.seed ?? null,
         guess: null,
         answer: null,
         runSets: [],
@@ -183,8 +185,11 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
     const lastState = lastStates.get(key);
     if (lastState && hasUserResponded(lastState))
       return resumeStep(store, commands, step, lastState);
-    if (!(await openStepRun(store, commands, step, scenario, !task && mayAutoplay()))) return;
-    const opening = onOpen();
+    const play = !task && mayAutoplay();
+    const isOpen = await (tellTask('openRun') ??
+      openStepRun(store, commands, step, scenario, play));
+    if (!isOpen) return;
+    const opening = tellTask('onOpen');
     firstTick = store.state().now;
     await opening;
   }
@@ -203,13 +208,15 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
    * Opens a built-in lesson at step `at`.
    * @param {string} name
    * @param {number} at
+   * @param {string | null} [seed]
    */
-  async function open(name, at) {
+  async function open(name, at, seed) {
     const loadedLesson = await loadLesson(name);
     await typesetFormulas(loadedLesson);
     await select(loadedLesson);
     await go(at, {
       name,
+      seed,
       packed: '',
       problems: [],
     });
@@ -221,11 +228,12 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
    * @param {string} text
    * @param {number} at
    * @param {ParseResult} parseResult
+   * @param {string | null} [seed]
    */
-  async function openParsed(text, at, { lesson: parsedLesson, problems }) {
+  async function openParsed(text, at, { lesson: parsedLesson, problems }, seed) {
     await select(problems.length === 0 ? parsedLesson : null);
     const lessonFields = { name: `text-${fnv1a(text).toString(36)}`, packed: pack(text), problems };
-    if (lesson) await go(at, lessonFields);
+    if (lesson) await go(at, { ...lessonFields, seed });
     else store.dispatch({ type: 'lesson', change: { ...lessonFields, step: 0, phase: 'done' } });
   }
 
@@ -233,8 +241,10 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
    * Opens a custom lesson from a link.
    * @param {string} text
    * @param {number} at
+   * @param {string | null} [seed]
    */
-  const openText = async (text, at) => openParsed(text, at, await readLesson(text, commands));
+  const openText = async (text, at, seed) =>
+    openParsed(text, at, await readLesson(text, commands), seed);
 
   /**
    * Opens a lesson from a file. Files are usually opened by their author, so the answers and
@@ -289,7 +299,7 @@ const hasShownAnswer = ({ lesson, phase, now, ticks }) =>
  */
 export function createLessonController(store, services) {
   const { commands, progress, names, firstRun } = services;
-  const opener = createLessonOpener(store, services, () => tellTask('onOpen'));
+  const opener = createLessonOpener(store, services, tellTask);
   const state = () => /** @type {LessonState} */ (store.state().lesson);
   const step = () => /** @type {Step} */ (opener.lesson()?.steps[state().step]);
   /** @param {Partial<LessonState>} change */
@@ -297,7 +307,7 @@ export function createLessonController(store, services) {
 
   /**
    * Calls a function of the current task's kind, if there is a task and the kind has that function.
-   * @param {'onOpen' | 'onMove' | 'onChange' | 'reveal'} name
+   * @param {'openRun' | 'onOpen' | 'onMove' | 'onChange' | 'reveal'} name
    * @returns {unknown}
    */
   function tellTask(name) {

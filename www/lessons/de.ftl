@@ -57,6 +57,25 @@ lesson-answer-is = Die Antwort
 lesson-lies-list = Deine Nachrichten als Liste
 lesson-lies-count = Deine Lügen: { $lies }.
 
+## Worksheets. The algorithms have the texts of their blanks.
+
+lesson-practise = Üben
+lesson-worksheet = Das Bild der Übung
+worksheet-values = Die bisherigen Werte
+worksheet-solution = Die Lösung. Ihre Werte stehen in der Lektion.
+worksheet-wrong = Nicht ganz.
+worksheet-your-answer = deine Antwort
+worksheet-go-on = richtig: hier weiter
+worksheet-score = { $right } von { $count } richtig
+worksheet-another = Noch eine
+worksheet-own-picture = Ein Arbeitsblatt hat sein eigenes Bild. Sein Schritt kann daher kein ::show, ::world
+    oder ::remark haben.
+worksheet-unfit = Die Abfrage „{ $query }“ passt nicht zu diesem Algorithmus. „decisions“ und „votes of 2“
+    brauchen alg=om, „values after round 1“ braucht alg=neighbours, und „stale blocks“ braucht alg=lottery.
+worksheet-blanks = Dieser Lauf hat { $count } Lücken. Erlaubt: 1 bis { $most }.
+worksheet-no-seed = Keiner von { $tries } Seeds ergibt eine Übung. Beim letzten: { $reason }
+    .same = Alle Lücken haben dieselbe Antwort.
+
 ## The views of a step
 
 lesson-beside = Neben der Animation
@@ -89,7 +108,7 @@ lesson-problem-many-steps = Eine Lektion darf höchstens { $most } Schritte habe
 lesson-problem-no-run = Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie:
     ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Es gibt ::run, ::show, ::world,
-    :::question, :::goal, :::try und :::lies.
+    :::question, :::worksheet, :::goal, :::try und :::lies.
 lesson-problem-both = Dieser Schritt hat schon eine Aufgabe. Beginne für die nächste einen neuen
     Schritt.
 lesson-problem-attribute = Zu { $part } gehört { $name }="…".

@@ -26,6 +26,40 @@ export const parseNumber = (text) =>
     : null;
 
 /**
+ * The attributes of a directive, and functions that check their values.
+ * @param {Directives} node
+ * @param {string[]} names those that the directive allows
+ * @param {ReportProblem} report
+ */
+export function readAttributes(node, names, report) {
+  /**
+   * @param {string} name
+   * @param {string} got
+   * @param {readonly string[]} allowed
+   */
+  const oneOf = (name, got, allowed) => {
+    if (!allowed.includes(got)) {
+      report(node, t('lesson-problem-value', { name, got, allowed: allowed.join(', ') }));
+    }
+    return got;
+  };
+  /**
+   * @param {string} name
+   * @param {string} got
+   */
+  const number = (name, got) => {
+    if (!/^\d{1,10}$/.test(got))
+      report(node, t('lesson-problem-value', { name, got, allowed: '0, 1, …' }));
+    return Number(got);
+  };
+
+  const attributes = node.attributes ?? {};
+  for (const name of Object.keys(attributes))
+    oneOf(`${node.type === 'leafDirective' ? '::' : ':::'}${node.name}`, name, names);
+  return { attributes, oneOf, number };
+}
+
+/**
  * @param {Directives} node
  * @param {string} name
  * @param {ReportProblem} report

@@ -57,6 +57,24 @@ lesson-answer-is = The answer
 lesson-lies-list = Your messages as a list
 lesson-lies-count = Your lies: { $lies }.
 
+## Worksheets. The algorithms have the texts of their blanks.
+
+lesson-practise = Practise
+lesson-worksheet = The picture of the exercise
+worksheet-values = The values so far
+worksheet-solution = The solution. Its values are listed in the lesson.
+worksheet-wrong = Not quite.
+worksheet-your-answer = your answer
+worksheet-go-on = right: press to go on
+worksheet-score = { $right } of { $count } right
+worksheet-another = Another one
+worksheet-own-picture = A worksheet has its own picture, so its step cannot have ::show, ::world or ::remark.
+worksheet-unfit = The query “{ $query }” does not fit this algorithm. “decisions” and “votes of 2” need
+    alg=om, “values after round 1” needs alg=neighbours, and “stale blocks” needs alg=lottery.
+worksheet-blanks = This run has { $count } blanks. Allowed: 1 to { $most }.
+worksheet-no-seed = None of { $tries } seeds gives an exercise. With the last one: { $reason }
+    .same = All blanks have the same answer.
+
 ## The views of a step
 
 lesson-beside = Beside the animation
@@ -85,7 +103,7 @@ lesson-problem-many-steps = A lesson may have at most { $most } steps.
 lesson-problem-no-run = This step has no run. Write a line such as:
     ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = There is no part called "{ $name }". There are ::run, ::show, ::world,
-    :::question, :::goal, :::try and :::lies.
+    :::question, :::worksheet, :::goal, :::try and :::lies.
 lesson-problem-both = This step has a task already. Begin a new step for the next one.
 lesson-problem-attribute = The { $part } needs { $name }="…".
 lesson-problem-answers = A question needs a list of at least two answers.

@@ -8,6 +8,7 @@ import { handleClickerPress } from './clicker.js';
 import { createLessonController } from './controller.js';
 import { lessonList, LESSONS, loadLesson, REPLACEMENT_LESSONS } from './list.js';
 import * as panel from './panel.js';
+import { PRACTICE } from './practice.js';
 import { createProgress } from './progress.js';
 import * as stepView from './step-view.js';
 
@@ -57,21 +58,22 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
   /**
    * @param {string} name
    * @param {number} [step] by default, where the user has left the lesson
+   * @param {string | null} [seed]
    */
-  function open(name, step = progress.read(name).finished ? 0 : progress.read(name).step) {
+  function open(name, step = progress.read(name).finished ? 0 : progress.read(name).step, seed) {
     const successor = REPLACEMENT_LESSONS.get(name);
     if (successor) return control.open(successor, 0);
-    return LESSONS.includes(name)
-      ? control.open(name, step)
+    return [PRACTICE, ...LESSONS].includes(name)
+      ? control.open(name, step, seed)
       : refuse(t('lesson-unknown-lesson', { name }));
   }
 
   return {
     /** @param {Partial<import('../store/address.js').LessonAddress>} address */
-    async openAddress({ name, packed = '', step }) {
-      if (name) return open(name, step);
+    async openAddress({ name, packed = '', step, seed }) {
+      if (name) return open(name, step, seed);
       const text = await unpack(packed, TEXT_BYTES_MAX);
-      return text === null ? refuse(t('lesson-damaged')) : control.openText(text, step ?? 0);
+      return text === null ? refuse(t('lesson-damaged')) : control.openText(text, step ?? 0, seed);
     },
     openFile: control.openFile,
     /** @param {(name: string) => void} openAssignment */

@@ -9,6 +9,7 @@ import { inUserLanguage } from '../programs/assignments/address.js';
 import { guideLink } from '../ui/guide-link.js';
 import * as icons from '../ui/icons.js';
 import { parseLesson } from './parse.js';
+import { PRACTICE } from './practice.js';
 import { withPrograms } from './programs.js';
 
 /** @import { Lesson } from './parse.js' */
@@ -67,17 +68,18 @@ export async function loadLesson(name) {
 }
 
 /**
- * Renders the list of built-in lessons by course, with the user's progress in each, and below it
+ * Renders "Practice", the other built-in lessons by course, with the user's progress in each, and
  * the built-in assignments.
  * @param {Progress} progress
  * @param {(name: string) => void} open
  * @param {(name: string) => void} openAssignment
  */
 export async function lessonList(progress, open, openAssignment) {
-  const all = await Promise.all(LESSONS.map(loadLesson));
+  const names = [PRACTICE, ...LESSONS];
+  const all = await Promise.all(names.map(loadLesson));
   /** @param {string} name */
   const card = (name) => {
-    const index = LESSONS.indexOf(name);
+    const index = names.indexOf(name);
     const { title, summary, steps } = all[index];
     const { step, finished } = progress.read(name);
     const state = finished
@@ -87,14 +89,14 @@ export async function lessonList(progress, open, openAssignment) {
         : '';
     return html`<li><button class="lesson-card" data-lesson=${name}
       @click=${() => open(name)}>
-      <span class="lesson-number">${finished ? icons.verdict.held : index + 1}</span>
+      <span class="lesson-number">${finished ? icons.verdict.held : index || icons.pencil}</span>
       <span class="lesson-about"><b>${title}</b>
         <span class="quiet small">${summary}</span>
         ${state ? html`<span class="quiet small">${state}</span>` : null}</span></button></li>`;
   };
-  return html`${Object.entries(COURSES).map(
-    ([course, names]) => html`<h3>${t(`lesson-course.${course}`)}</h3>
-      <ol class="lesson-list">${names.map(card)}</ol>`,
+  return html`<ul class="lesson-list">${card(PRACTICE)}</ul>${Object.entries(COURSES).map(
+    ([course, lessons]) => html`<h3>${t(`lesson-course.${course}`)}</h3>
+      <ol class="lesson-list">${lessons.map(card)}</ol>`,
   )}
     <p>${guideLink('tutorial', t('lesson-tutorial'))}</p>
     <h3>${t('lesson-assignments')}</h3>

@@ -12,6 +12,7 @@ import { button, iconButton } from '../ui/buttons.js';
 import { lessonButtons } from '../ui/fault-menus.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
+import { PRACTICE, PRACTICE_STEPS } from './practice.js';
 import { isWaiting } from './tasks/goal.js';
 import { codeBlock, hasEnded, hasEndedMove } from './tasks/templates.js';
 
@@ -59,7 +60,7 @@ function lessonHeader({ step }, title, steps, control) {
  * @param {LessonController} control
  * @param {Store} store
  */
-function lessonFooter({ step, phase, rules }, steps, control, store) {
+function lessonFooter({ name, step, phase, rules }, steps, control, store) {
   const next = control.next();
   const isLastStep = step === steps - 1;
   const go = isLastStep ? () => next && control.open(next, 0) : () => control.go(step + 1);
@@ -68,8 +69,14 @@ function lessonFooter({ step, phase, rules }, steps, control, store) {
   const back = button('lesson-back', t('lesson-back'), () => control.go(step - 1), 'ghost');
   const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
   const forward = button('lesson-next', text, go, isDone ? 'primary' : 'ghost');
-  return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
-    ${rules.limit || hasEndedMove(store.state()) ? again : nothing}
+  const { task } = control.step();
+  const restart =
+    task?.kind.restartButton?.(task, control) ??
+    ((rules.limit || hasEndedMove(store.state())) && again);
+  const exercise = isLastStep && isDone ? PRACTICE_STEPS.get(name) : undefined;
+  const practise = () => control.open(PRACTICE, exercise ?? 0);
+  return html`<footer class="lesson-foot">${step > 0 ? back : nothing}${restart || nothing}
+    ${exercise === undefined ? nothing : button('practise', t('lesson-practise'), practise, 'ghost')}
     ${isLastStep && !next ? nothing : forward}</footer>`;
 }
 
@@ -157,7 +164,8 @@ export const mount = defineView(({ el, store, query }, control) => {
         el.querySelector('.lesson-row, .lesson-runs')?.scrollIntoView({ block: 'nearest' });
       // Scroll to the outcome when the step is done, or after a typed line of code or a move,
       // whose feedback is below the program or the buttons.
-      if (lesson?.phase !== 'done' && !el.querySelector('.missing-line, .winners')) return;
+      if (lesson?.phase !== 'done' && !el.querySelector('.missing-line, .winners, .worksheet'))
+        return;
       // If the outcome is higher than the panel, its beginning matters most.
       for (const part of el.querySelectorAll('.outcome, .outcome-head'))
         part.scrollIntoView({ block: 'nearest' });

@@ -7,7 +7,7 @@ import { sourceLine } from '../markdown/parse.js';
 import { DEFAULT_SHOW, STEP_PARTS } from '../store/lesson-state.js';
 import { parseParams, splitNamedMoment, withParams } from '../trace/scenario.js';
 import { VIEW_NAMES } from '../views/index.js';
-import { timeAttribute } from './directives.js';
+import { readAttributes, timeAttribute } from './directives.js';
 import { withSettings } from './settings.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
@@ -21,46 +21,6 @@ const REMARK_LENGTH_MAX = 200;
 /** The views that a step can show, which are those about a single run. */
 const STEP_VIEWS = VIEW_NAMES.filter((name) => name !== 'many-runs' && name !== 'code');
 
-/** @type {Record<string, string[]>} */
-const DIRECTIVE_ATTRIBUTES = {
-  show: ['view', 'follow', 'parts', 'phases'],
-  world: ['with', 'groups-of'],
-  remark: ['node', 'with', 'from', 'until'],
-};
-
-/**
- * The attributes of a directive, and functions that check their values.
- * @param {Directives} node
- * @param {ReportProblem} report
- */
-function readAttributes(node, report) {
-  /**
-   * @param {string} name
-   * @param {string} got
-   * @param {readonly string[]} allowed
-   */
-  const oneOf = (name, got, allowed) => {
-    if (!allowed.includes(got)) {
-      report(node, t('lesson-problem-value', { name, got, allowed: allowed.join(', ') }));
-    }
-    return got;
-  };
-  /**
-   * @param {string} name
-   * @param {string} got
-   */
-  const number = (name, got) => {
-    if (!/^\d{1,10}$/.test(got))
-      report(node, t('lesson-problem-value', { name, got, allowed: '0, 1, …' }));
-    return Number(got);
-  };
-
-  const attributes = node.attributes ?? {};
-  for (const name of Object.keys(attributes))
-    oneOf(`::${node.name}`, name, DIRECTIVE_ATTRIBUTES[node.name]);
-  return { attributes, oneOf, number };
-}
-
 /**
  * Parses a `::remark` directive.
  * @param {Directives} node
@@ -68,7 +28,7 @@ function readAttributes(node, report) {
  * @returns {Remark}
  */
 export function parseRemark(node, report) {
-  const { attributes, number } = readAttributes(node, report);
+  const { attributes, number } = readAttributes(node, ['node', 'with', 'from', 'until'], report);
   const text = toString(node).trim();
   if (!text || text.length > REMARK_LENGTH_MAX)
     report(node, t('lesson-problem-remark', { got: text.length, most: REMARK_LENGTH_MAX }));
@@ -93,7 +53,9 @@ export function parseRemark(node, report) {
 export function withDirective(step, node, report) {
   const line = sourceLine(node);
   const show = step.show.line > step.line ? step.show : { ...DEFAULT_SHOW, parts: [], line };
-  const { attributes, oneOf, number } = readAttributes(node, report);
+  const names =
+    node.name === 'show' ? ['view', 'follow', 'parts', 'phases'] : ['with', 'groups-of'];
+  const { attributes, oneOf, number } = readAttributes(node, names, report);
   if (node.name === 'show') {
     const parts = attributes.parts?.split(' ').filter(Boolean) ?? [];
     return {

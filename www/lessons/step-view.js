@@ -8,6 +8,7 @@ import { choiceButtons } from '../ui/setting-fields.js';
 import { defineView, switchView } from '../ui/view.js';
 import { VIEWS, viewTitle } from '../views/index.js';
 import { firstViolatedProperty } from '../views/worlds.js';
+import { worksheetView } from './tasks/worksheet.js';
 
 /** @import { View } from '../store/algorithm-ui.js' */
 /** @import { State } from '../store/state.js' */
@@ -20,7 +21,7 @@ const STAGE_VIEWS = ['stage', 'spacetime'];
  * Returns the name of the view that the lesson step shows instead of the stage, or `beside` if the
  * algorithm's UI adds a view next to the stage, or an empty string for the stage alone. While a
  * question is unanswered, no view replaces the stage, because a diagram would reveal the answer.
- * Only a chart does, so that a question can be about it.
+ * Only a chart or a worksheet's picture does, because the question is about it.
  * @param {State} state
  */
 function chosenView(state) {
@@ -29,7 +30,8 @@ function chosenView(state) {
   const { view, worlds } = lesson.show;
   if (worlds.length > 0) return '';
   if (stepShowsPart(state, 'chart')) return 'many-runs';
-  if (!STAGE_VIEWS.includes(view) && lesson.phase !== 'asking') return view;
+  if (!STAGE_VIEWS.includes(view) && (lesson.phase !== 'asking' || lesson.rules.isStill))
+    return view;
   return ui?.lesson?.sideView?.(state) ? 'beside' : '';
 }
 
@@ -37,7 +39,7 @@ function chosenView(state) {
 const stepContent = switchView((state) => {
   const name = chosenView(state);
   if (name === 'beside') return state.ui?.lesson?.sideView?.(state);
-  return VIEWS[name]?.mount;
+  return name === 'worksheet' ? worksheetView : VIEWS[name]?.mount;
 });
 
 /**
@@ -124,7 +126,7 @@ export function mount(el, store, control) {
     if (name === el.dataset.shows) return;
     el.dataset.shows = name;
     body.className = VIEWS[name] ? `step-body panel-body panel-${name}` : 'step-body';
-    body.ariaLabel = VIEWS[name] ? viewTitle(store.state(), name) : name && t('lesson-beside');
+    body.ariaLabel = VIEWS[name] ? viewTitle(store.state(), name) : name && t(`lesson-${name}`);
   }
   updateLabel();
   store.subscribe(updateLabel);
@@ -132,6 +134,6 @@ export function mount(el, store, control) {
     const task = store.state().lesson && control.step()?.task;
     return task?.kind.chart?.(task, control) ?? {};
   }
-  const services = { commands: control.commands, lessonAxis };
+  const services = { commands: control.commands, control, lessonAxis };
   stepContent(body, store, services);
 }

@@ -1,7 +1,7 @@
 // Parses and builds the page's URLs. The fragment of a URL holds one of:
 // - a scenario: `#v=2&alg=om`
 // - a comparison of two scenarios: `#v=2&alg=om&compare=v%3D2%26alg%3Dom…`
-// - a step of a built-in lesson: `#lesson=three-generals.2`
+// - a step of a built-in lesson: `#lesson=three-generals.2`, or `#lesson=practice.2&seed=7`
 // - the compressed text of a custom lesson, and its step: `#lesson-text=7Vdt….2`
 
 import { PAGE_PARAMETERS } from '../platform/browser.js';
@@ -15,7 +15,6 @@ import {
 import { INITIAL_STATE } from './state.js';
 
 /** @import { State } from './state.js' */
-/** @import { LessonState } from './lesson-state.js' */
 
 /** The maximum length of a link's fragment, in characters. The core accepts no longer text. */
 export const LINK_LENGTH_MAX = 1024 * 1024;
@@ -128,20 +127,21 @@ export function isLocalLink(link) {
 }
 
 /**
- * @typedef {{ name: string, packed: string, step: number }} LessonAddress a built-in lesson
- *   (`name`) or the compressed text of a custom one (`packed`); the other field is empty. `step`
+ * @typedef {{ name: string, packed: string, step: number, seed?: string | null }} LessonAddress a
+ *   built-in lesson (`name`) or the compressed text of a custom one (`packed`); the other field is empty. `step`
  *   counts from 0
  */
 
 /**
  * The URL fragment for a step of a lesson. A compressed text is always followed by the step number,
  * because it may end in punctuation, which chat tools strip from the end of a link.
- * @param {Pick<LessonState, 'name' | 'packed' | 'step'>} lesson
+ * @param {LessonAddress} lesson
  * @returns {string} the fragment, without #
  */
-export function lessonAddress({ name, packed, step }) {
-  if (packed) return `lesson-text=${packed}.${step + 1}`;
-  return `lesson=${name}${step > 0 ? `.${step + 1}` : ''}`;
+export function lessonAddress({ name, packed, step, seed }) {
+  const ending = seed ? `&seed=${seed}` : '';
+  if (packed) return `lesson-text=${packed}.${step + 1}${ending}`;
+  return `lesson=${name}${step > 0 ? `.${step + 1}` : ''}${ending}`;
 }
 
 /**
@@ -150,13 +150,14 @@ export function lessonAddress({ name, packed, step }) {
  * @returns {LessonAddress | null}
  */
 export function parseLessonAddress(text) {
-  const match = /^lesson(-text)?=([\w-]+)(?:\.(\d{1,2}))?$/.exec(text);
+  const match = /^lesson(-text)?=([\w-]+)(?:\.(\d{1,2}))?(?:&seed=(\d+))?$/.exec(text);
   if (!match) return null;
-  const [, isText, value, step] = match;
+  const [, isText, value, step, seed] = match;
   return {
     name: isText ? '' : value,
     packed: isText ? value : '',
     step: Math.max(Number(step ?? 1), 1) - 1,
+    ...(seed && { seed }),
   };
 }
 

@@ -110,6 +110,7 @@ export const DEFAULT_SHOW = {
  *   fault, for the second, and so on
  * @property {string[]} unusedKeys settings of which the page does not say that they change nothing
  * @property {boolean} isViolationWanted true if a run that solves the task shows no failure in red
+ * @property {boolean} isStill true if a picture replaces the run, so that there is no timeline
  */
 
 /** @type {Rules['phases']} */
@@ -128,6 +129,7 @@ export const rulesFor = ({ parts }) => ({
   pauses: [],
   unusedKeys: [],
   isViolationWanted: false,
+  isStill: parts.includes('chart'),
 });
 
 /**
@@ -139,6 +141,7 @@ export const rulesFor = ({ parts }) => ({
  * @property {readonly Problem[]} problems errors in the lesson's source. A lesson with errors has
  *   no steps
  * @property {number} step the index of the current step, from 0
+ * @property {string | null} seed that of the step's run, if the step draws new ones
  * @property {'asking' | 'checking' | 'playing' | 'trying' | 'done'} phase `asking`: waiting for the
  *   user's first choice; `checking`: the core is checking whether new settings reach the goal;
  *   `playing`: the run is showing the answer; `trying`: the goal is not reached yet; `done`: the
@@ -170,6 +173,7 @@ const INITIAL_LESSON = Object.freeze({
   packed: '',
   problems: [],
   step: 0,
+  seed: null,
   phase: 'asking',
   guess: null,
   answer: null,

@@ -23,6 +23,7 @@ export const redo = pathIcon('M9.5 3 13 6.5 9.5 10M13 6.5H7a3.5 3.5 0 0 0 0 7h3'
 export const close = pathIcon('m4 4 8 8m0-8-8 8');
 export const external = pathIcon('m3 13 10-10M6 3h7v7');
 export const enlarge = pathIcon('M9 2h5v5m0-5L9.5 6.5M7 14H2V9m0 5 4.5-4.5');
+export const pencil = pathIcon('m2.5 13.5.8-3.3L11 2.5 13.5 5l-7.7 7.7zM9.3 4.2l2.5 2.5');
 export const plus = pathIcon('M8 3v10M3 8h10');
 export const minus = pathIcon('M3 8h10');
 export const fit = pathIcon('M8 2.5v11M5.5 5 8 2.5 10.5 5m-5 6L8 13.5l2.5-2.5');

@@ -12,7 +12,7 @@ import { FIGURE_SIZE } from '../ui/picture.js';
 import { comparisonCaption } from './comparison.js';
 import { spacetimeFigure } from './spacetime/figure.js';
 import { MARGIN, withLegend } from './stage/legend.js';
-import { buildScene } from './stage/scene.js';
+import { buildScene, withoutAnswers } from './stage/scene.js';
 import { stageFigure } from './stage/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -32,27 +32,6 @@ import { stageFigure } from './stage/view.js';
 
 /** The height of each side of a comparison, and of a line of its title, in px. */
 const COMPARISON_SIDE = { height: 400, line: 18 };
-
-/**
- * Returns a copy of a scene whose queries hide decisions, lies and messages in transit. The drawing
- * code hides any other answers when `scene.hasAnswers` is false.
- * @param {Scene} scene
- * @returns {Scene}
- */
-function withoutAnswers(scene) {
-  const noIds = new Uint32Array();
-  const index = {
-    ...scene.index,
-    decision: () => null,
-    decisionTick: () => null,
-    inFlight: () => [],
-    carriesFalseValue: () => false,
-    falseMessages: noIds,
-    lies: noIds,
-    conflictingOrders: noIds,
-  };
-  return { ...scene, run: { ...scene.run, index }, index, hasAnswers: false };
-}
 
 /**
  * @param {Run} run

@@ -91,7 +91,7 @@ for (const screen of PHONES) {
           expect(Math.min(width, height), step).toBeGreaterThanOrEqual(share * sideMin);
         }
       }
-      const isAsking = (await page.locator('[data-lesson=asking], [data-chart]').count()) > 0;
+      const isAsking = (await page.locator('[data-lesson=asking], [data-still]').count()) > 0;
       if (!isAsking) await expect(page.locator('.track'), step).toBeInViewport({ ratio: 1 });
     }
   });

@@ -30,11 +30,10 @@ export const branchName = (path) => path.join('-');
 export const beginsWith = (path, prefix) => prefix.every((node, i) => node === path[i]);
 
 /**
- * Whether the user can select branches. A figure without answers shows the whole run.
+ * Whether the user can select branches.
  * @param {Scene} scene
  */
-export const hasBranches = (scene) =>
-  scene.hasAnswers && hasTree(scene) && !usesFlatMajority(scene);
+export const hasBranches = (scene) => hasTree(scene) && !usesFlatMajority(scene);
 
 /** @type {(run: Run, name: string) => Branch | null} null if the run has no such branch */
 const parseBranch = memoizeLast(({ trace: { header, messages }, index }, name) => {
@@ -79,6 +78,23 @@ export function branchText(run, state) {
 export function branchInTree(scene, node) {
   const branch = selectedBranch(scene);
   return branch?.path.includes(node) ? null : branch;
+}
+
+/**
+ * A scene in which a general's tree has an open branch, even if the user has selected none: that of
+ * the selected message, or else the first traitor's, or else the first.
+ * @param {Scene} scene
+ * @param {number} node
+ * @returns {Scene}
+ */
+export function withOpenBranch(scene, node) {
+  if (branchInTree(scene, node)) return scene;
+  const { n, faulty, settings } = scene.trace.header;
+  const { selection, index } = scene;
+  const relayPath = selection?.kind === 'message' ? index.relayPath(selection.id) : [];
+  const first = [...faulty, ...range(n)].find((id) => id !== COMMANDER && id !== node);
+  const path = relayPath.length > 1 ? relayPath.slice(0, +settings.m) : [COMMANDER, first ?? node];
+  return { ...scene, options: { ...scene.options, branch: branchName(path) } };
 }
 
 /**

@@ -236,6 +236,27 @@ exam-oral =
 exam-signed = Ergänze jede fehlende Entscheidung. Wie in SM({ $m }) befolgt ein loyaler Leutnant seinen einzigen gültigen
     Befehl, sonst zieht er sich zurück. Die Zahlen hinter einem Befehl sind seine Unterzeichner.
     Verräter können nur für Verräter unterschreiben.
+worksheet-om = Diese Abfrage braucht alg=om mit m={ $m }, die rekursive Regel und höchstens { $most } Generäle.
+    .general = General { $node } ist kein loyaler Leutnant. Erlaubt: { $allowed }.
+worksheet-question =
+    .decision = Was entscheidet { $node }?
+    .branch = Welche Stimme ergibt der Ast von { $node }?
+    .result = Und was entscheidet { $node }?
+worksheet-facts =
+    .decision = Die Nachrichten an { $node }, nach Absender. { $votes }.
+    .branch = Die Berichte im Ast von { $node }, nach Absender. { $votes }.
+    .result = Der Befehl und die Stimme jedes Asts. { $votes }.
+worksheet-majority =
+    { $kind ->
+        [branch] Der Ast hat
+       *[other] Mit dem Befehl des Befehlshabers sind es
+    } { $a } × { $attack } und { $r } × { $retreat }{ $missing ->
+        [0] {""}
+       *[other] {" "}(davon { $missing } fehlend)
+    }: { $isTie ->
+        [true] Gleichstand zählt als
+       *[false] Die Mehrheit ist
+    } { $answer }.
 tree-title = Der Baum der Nachrichten.
 tree-branch = Ast
     .all = alle

@@ -7,7 +7,7 @@ import { nodePhraseFor } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { fact, section } from '../../views/details/parts.js';
 import { receivedCountsTable } from './received-counts.js';
-import { COMMANDER, hasRelays, isOral, isSigned } from './orders.js';
+import { COMMANDER, hasRelays, hasTree, isOral, isSigned } from './orders.js';
 import { explainDecision } from './reason.js';
 import * as inboxView from './inbox-view.js';
 import { chainText, forgedSigner } from './signatures.js';
@@ -21,6 +21,7 @@ export const details = {
     const queued = run.index.queuedAtSender(state.now, node).length;
     return {
       reason: explainDecision(context, node),
+      isViewFirst: hasTree(run),
       explainsFault: node === COMMANDER && hasRelays(run),
       facts: [
         queued > 0 && fact(t('details-general.queue'), t('details-all-messages', { all: queued })),

@@ -234,6 +234,27 @@ exam-oral =
     }
 exam-signed = Fill in each missing decision. As in SM({ $m }), a loyal lieutenant obeys its only valid order, or else
     retreats. The numbers after an order are its signers. Traitors can sign only for traitors.
+worksheet-om = This query needs alg=om with m={ $m }, the recursive rule, and at most { $most } generals.
+    .general = General { $node } is no loyal lieutenant. Allowed: { $allowed }.
+worksheet-question =
+    .decision = What does { $node } decide?
+    .branch = Which vote does the branch of { $node } give?
+    .result = And what does { $node } decide?
+worksheet-facts =
+    .decision = The messages to { $node }, by sender. { $votes }.
+    .branch = The reports in the branch of { $node }, by sender. { $votes }.
+    .result = The order, and the vote of each branch. { $votes }.
+worksheet-majority =
+    { $kind ->
+        [branch] The branch has
+       *[other] With the commander’s order, there are
+    } { $a } × { $attack } and { $r } × { $retreat }{ $missing ->
+        [0] {""}
+       *[other] {" "}({ $missing } missing)
+    }: { $isTie ->
+        [true] a tie counts as
+       *[false] the majority is
+    } { $answer }.
 tree-title = The tree of messages.
 tree-branch = Branch
     .all = all

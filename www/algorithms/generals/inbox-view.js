@@ -22,20 +22,27 @@ import {
 import { shownNode } from '../../views/details/parts.js';
 import { legendEntry, falseMessageKey, lineSymbol, withLegend } from '../../views/stage/legend.js';
 import { buildScene, sceneInputs } from '../../views/stage/scene.js';
-import { beginsWith, branchInTree, branchName, hasBranches, selectedBranch } from './branch.js';
+import {
+  beginsWith,
+  branchInTree,
+  branchName,
+  hasBranches,
+  selectedBranch,
+  withOpenBranch,
+} from './branch.js';
 import { shortName } from './graph/rounds.js';
 import { forecastTable } from './received-counts.js';
 import { inboxTable, resultLine, voteChips } from './inbox.js';
 import { COMMANDER, hasRelays, hasTree, messagesTo, usesFlatMajority } from './orders.js';
 import { orderName } from './signatures.js';
 import { arrangeCamps } from './stage/layout.js';
-import { drawOrder, shownLevels, treePicture } from './report-tree.js';
+import { drawOrder, hideMajorities, shownLevels, treePicture } from './report-tree.js';
 
 /** @import { ReportTree } from '../../pkg/types.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
 /** The greatest height of a tree in the tab "Details", in px. */
-const TREE_HEIGHT = 800;
+const TREE_HEIGHT = 240;
 /** The space for a tree on an A4 page, in px. */
 const FIGURE_TREE_SIZE = { width: 750, height: 960, isFigure: true };
 /** Next to the stage, this much height is reserved for the text around the tree, in px. */
@@ -119,9 +126,8 @@ function branchList(scene, node, choose) {
  */
 function treeSection(scene, node, tree, height) {
   const hiddenLevels = tree ? hiddenLevelCount(scene, tree, height) : 0;
-  // A lesson on a small screen has no room for the leaves, which are most votes of the flat rule.
-  const isFlatList = scene.followedNode !== null && hiddenLevels > 0 && usesFlatMajority(scene);
-  if (isFlatList && messagesTo(scene, Infinity, node).length <= LISTED_VOTES_MAX)
+  // The flat rule has no majorities, so in its tree the inner circles would mean something else.
+  if (usesFlatMajority(scene) && messagesTo(scene, Infinity, node).length <= LISTED_VOTES_MAX)
     return voteChips(scene.run, scene.now, node);
   // The majority about each other general's order, as text for screen readers.
   const directLevel = tree?.levels[1];
@@ -152,6 +158,24 @@ export function inboxContent(scene, node, tree, height) {
 }
 
 /**
+ * The symbols of a tree, for its legend.
+ * @param {Scene} scene
+ * @param {ReportTree} tree
+ */
+export function treeLegendEntries({ trace: { header }, index }, tree) {
+  const symbol = (/** @type {string} */ value) =>
+    legendEntry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
+  return [
+    symbol('a'),
+    symbol('r'),
+    index.falseMessages.length > 0 &&
+      legendEntry(tFor(header, falseMessageKey(index)), lineSymbol('lie', 10)),
+    tree.levels.some(({ heard }) => heard.includes('s')) &&
+      legendEntry(t('stage-missing'), lineSymbol('silence', 10)),
+  ];
+}
+
+/**
  * Returns the tree of the relayed orders that the selected lieutenant received, as a printable
  * figure.
  * @type {import('../../views/figures.js').Figure}
@@ -168,18 +192,12 @@ export async function figure(scene, commands) {
   const node = selection?.id || defaultNode(run) || 1;
   const tree = await commands.queryOnce({ report_tree: { tick: now, node } });
   const hiddenLevels = hiddenLevelCount(scene, tree, FIGURE_TREE_SIZE.height);
-  const symbol = (/** @type {string} */ value) =>
-    legendEntry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
-  return withLegend(treePicture(scene, tree, FIGURE_TREE_SIZE), [
+  const shownTree = scene.hasAnswers ? tree : hideMajorities(tree);
+  return withLegend(treePicture(scene, shownTree, FIGURE_TREE_SIZE), [
     { text: `${t('inbox-of', { node: nodePhrase(header, node) })}.` },
     { text: treeLegend(scene, node) },
     hiddenLevels > 0 && { text: t('tree-hidden', { count: hiddenLevels }) },
-    symbol('a'),
-    symbol('r'),
-    run.index.falseMessages.length > 0 &&
-      legendEntry(tFor(header, falseMessageKey(run.index)), lineSymbol('lie', 10)),
-    tree.levels.some(({ heard }) => heard.includes('s')) &&
-      legendEntry(t('stage-missing'), lineSymbol('silence', 10)),
+    ...treeLegendEntries(scene, tree),
   ]);
 }
 
@@ -202,7 +220,7 @@ export const mount = defineView((host, { commands }) => {
     const circle = /** @type {Element} */ (event.target).closest('[data-branch]');
     const name = circle?.getAttribute('data-branch');
     if (!name || !treeToDraw) return selectClicked(store, event);
-    const path = selectedBranch(treeToDraw.scene)?.path ?? [];
+    const path = selectedBranch({ ...treeToDraw.scene, options: store.state().stage })?.path ?? [];
     chooseBranch(name === branchName(path) ? branchName(path.slice(0, -1)) : name);
   }
 
@@ -219,13 +237,14 @@ export const mount = defineView((host, { commands }) => {
       if (!hasRelays(run) || node === COMMANDER) return nothing;
       const isDeep = hasTree(run);
       const tree = isDeep ? queryTree({ report_tree: { tick: state.now, node } }) : null;
-      treeToDraw = tree && { scene, tree };
+      const treeScene = state.lesson ? scene : withOpenBranch(scene, node);
+      treeToDraw = tree && { scene: treeScene, tree };
       const { side, top } = campPlace(run.trace.header.n, node);
       // Only lessons show the line with the vote counts and the decision. The tab "Details" already
       // states both in its explanation.
       return html`<div class="inbox" ?data-deep=${isDeep} ?data-strip=${!isDeep && isStrip(el)}
         data-side=${side} .style=${`--camp: ${top}%`} @click=${onClick}
-        >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(scene, node, tree, availableTreeHeight(el))}
+        >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(treeScene, node, tree, availableTreeHeight(el))}
         ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;
     },
     updated() {

@@ -17,6 +17,7 @@ import * as inboxView from './inbox-view.js';
 import { forgeriesAt, ordersAt, orderSetText } from './signatures.js';
 import { event, roundOf, status, story, timeText } from './story.js';
 import { world } from './worlds/parts.js';
+import { worksheets } from './worksheet.js';
 import './pen-styles.js';
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
@@ -71,6 +72,7 @@ export default {
         ? inboxView.mount
         : null,
     world,
+    worksheets,
     // The armies appear after the last event, so a lesson plays on a little to show them.
     extraPlayTime: 0.25,
   },

@@ -31,7 +31,6 @@ import { usesFlatMajority } from './orders.js';
 const LEAF_ROW_HEIGHT = { min: 12, max: 24 };
 /** The height of an inner circle, with its votes above and its sender below, in px. */
 const INNER_ROW_HEIGHT = 54;
-const ROOT_Y_MAX = 60;
 const MARGIN = { x: 24, y: 4, right: 76 };
 /** With a selected branch, the tree has fewer rows and longer labels. In px. */
 const BRANCH_LAYOUT = { row: 32, right: 100 };
@@ -59,6 +58,20 @@ export const shownLevels = ({ levels }, height) =>
     ({ from }, depth) =>
       from.length > 0 && treeHeight(levels.slice(0, depth + 1), LEAF_ROW_HEIGHT.min) <= height,
   );
+
+/**
+ * A tree whose majorities are still to be worked out, except those of its first branches.
+ * @param {ReportTree} tree
+ * @param {number} [known] the number of these branches
+ * @returns {ReportTree}
+ */
+export const hideMajorities = (tree, known = 0) => ({
+  ...tree,
+  levels: tree.levels.map((level, depth) => ({
+    ...level,
+    complete: depth === 1 ? level.complete.slice(0, known) : '',
+  })),
+});
 
 /**
  * Lays out the tree with one row per message. The first child of a majority is the message that the
@@ -156,8 +169,6 @@ export function treePicture(scene, tree, maxSize) {
   const width = size.width - MARGIN.x - right;
   const step = { width: width / Math.max(1, levels.length - 1), height: row };
   const reports = layOut(levels, step, !usesFlatMajority(scene), branch);
-  // In the tab "Details" the tree may be taller than the panel, so keep its root near the top.
-  if (!scene.focus && !maxSize.isFigure) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
 
   /** @param {Pen} pen */
   function draw(pen) {
@@ -248,7 +259,7 @@ export function drawOrder(pen, value, { x, y, r }) {
  */
 function drawReport(pen, scene, { level, i, path, x, y, isMajority, isLeaf }, r, branch) {
   const vote = level.heard[i] === 's' && !usesFlatMajority(scene) ? 'r' : level.heard[i];
-  const majority = scene.hasAnswers && level.complete[i] === '1' ? level.answer[i] : '-';
+  const majority = level.complete[i] === '1' ? level.answer[i] : '-';
   const value = isMajority ? majority : vote;
   if ('ar'.includes(value)) drawOrder(pen, value, { x, y, r });
   else pen.ellipse(x, y, r).paint('empty-disc');
@@ -270,7 +281,7 @@ function drawReport(pen, scene, { level, i, path, x, y, isMajority, isLeaf }, r,
   // The root gets no sender label, because its majority is the decision rather than the commander's
   // message.
   const hasSender = path.length > 1 || !isMajority;
-  if (hasSender) pen.text(sender, x + (branch ? r + 10 : 0), y + (branch ? 4 : r + 15), 'twig');
+  if (hasSender) pen.text(sender, x + (branch ? r + 6 : 0), y + (branch ? -r : r + 15), 'twig');
   pen.text(votes, x, y - r - 6, 'count-strong');
   if (branch)
     pen.text(`OM(${branch.m + branch.path.length - path.length})`, x, y + r + 16, 'run-name');

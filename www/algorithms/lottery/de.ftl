@@ -63,6 +63,17 @@ blocks-builds = baut auf
     .share = { $percent } bauen darauf
 blocks-payment = Zahlung { $name }:
 payments-view-tree = Blockbaum
+worksheet-stale = Ist Block { $block } verwaist?
+    .link = Block { $block } folgt auf Block { $parent }.
+    .reason =
+        Die längste Kette ist { $chain }, und Block { $block } gehört { $answer ->
+            [stale] nicht dazu
+           *[kept] dazu
+        }.
+    .large = Der Baum ist zu groß. Erlaubt: die Höhe { $height } und { $lanes } Zweige nebeneinander.
+worksheet-stale-choice =
+    .stale = verwaist
+    .kept = nicht verwaist
 exam-forks = Welche Blöcke sind verwaist?
     .long = Das ist keine faire Aufgabe: Die Abbildung hat nicht für alle Blöcke Platz. Bitte einen
         früheren Zeitpunkt wählen.

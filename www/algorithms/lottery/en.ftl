@@ -62,6 +62,17 @@ blocks-builds = builds on
     .share = { $percent } build on it
 blocks-payment = Payment { $name }:
 payments-view-tree = Block tree
+worksheet-stale = Is block { $block } stale?
+    .link = Block { $block } follows block { $parent }.
+    .reason =
+        The longest chain is { $chain }, and block { $block } is { $answer ->
+            [stale] not in it
+           *[kept] in it
+        }.
+    .large = The tree is too large. Allowed: a height of { $height }, and { $lanes } branches side by side.
+worksheet-stale-choice =
+    .stale = stale
+    .kept = not stale
 exam-forks = Which blocks are stale?
     .long = This is no fair question: the figure has no room for all blocks. Choose an earlier moment.
     .open = This is no fair question: a fork is still open, and the tree does not show which branch

@@ -24,6 +24,30 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
     .skipped = Ein schmales Feld heißt, dass der Knoten nicht am Zug war.
     .some = Es ist nur Platz für { $count } der { $n } Knoten.
+worksheet-value = Welchen Wert hat { $node } nach der Runde?
+    .facts =
+        { $node } hat { $was }. { $count ->
+            [0] Er hat keine Nachbarn
+           *[other] Seine Nachbarn: { $votes }
+        }.
+    .reason =
+        { $outcome ->
+            [no-votes] Er hat keine Nachbarn und behält
+           *[other] { $own ->
+                [on] Mit seiner eigenen Stimme zählt er
+               *[off] Seine Nachbarn sagen
+            } { $votes }: { $outcome ->
+                [tie] Bei Gleichstand { $tie ->
+                    [own] behält er seinen Wert,
+                    [lowest] gewinnt der erste Buchstabe,
+                   *[first] gewinnt der Nachbar mit der kleinsten Nummer,
+                }
+                [too-few] Es gibt keinen Wert mit { story-enough }, also behält er
+               *[winner] Der Wert mit { story-enough } ist
+            }
+        } { $is }.
+    .unfit = Diese Abfrage braucht alg=neighbours mit update=sync.
+    .no-round = Der Lauf endet, bevor alle ehrlichen Knoten abgestimmt haben.
 exam-chance = Das ist keine faire Aufgabe: Die Knoten werfen Münzen oder losen Nachbarn oder Züge aus, und das kann niemand ausrechnen.
 exam-vote =
     Gesucht sind die Werte nach jeder Runde, bis alle einig sind oder sich eine Zeile wiederholt.

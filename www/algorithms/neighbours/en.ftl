@@ -24,6 +24,30 @@ votes-diagram = The value of each node after each round
     .liars = A cell without a colour shows what a liar last said, not its value.
     .skipped = A narrow cell means that the node had no turn.
     .some = There is room for only { $count } of the { $n } nodes.
+worksheet-value = Which value does { $node } hold after the round?
+    .facts =
+        { $node } holds { $was }. { $count ->
+            [0] It has no neighbours
+           *[other] Of its neighbours, { $votes }
+        }.
+    .reason =
+        { $outcome ->
+            [no-votes] It has no neighbours, so it keeps
+           *[other] { $own ->
+                [on] With its own vote, it counts
+               *[off] Its neighbours say
+            } { $votes }: { $outcome ->
+                [tie] in a tie, { $tie ->
+                    [own] it keeps its own value,
+                    [lowest] the first letter wins,
+                   *[first] the neighbour with the lowest number wins,
+                }
+                [too-few] no value has { story-enough }, so it keeps
+               *[winner] the value with { story-enough } is
+            }
+        } { $is }.
+    .unfit = This query needs alg=neighbours with update=sync.
+    .no-round = The run ends before all honest nodes have voted.
 exam-chance = This is no fair question: the nodes toss coins, or draw neighbours or turns, which nobody can work out.
 exam-vote =
     Fill in the values after each round. You may stop when all agree or a row repeats.

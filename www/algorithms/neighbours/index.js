@@ -24,6 +24,7 @@ import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
 import { turnText } from './turns.js';
 import * as toolbar from './toolbar.js';
+import { worksheets } from './worksheet.js';
 import './pen-styles.js';
 
 /**
@@ -95,4 +96,5 @@ export default {
   exam,
   toolbar: toolbar.mount,
   actions,
+  lesson: { worksheets },
 };

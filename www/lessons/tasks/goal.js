@@ -76,7 +76,7 @@ export const goal = {
       settings,
     };
   },
-  async checkScenario({ settings, solution, line }, { scenario }, preview, report) {
+  async checkScenario({ settings, solution, line }, { scenario }, { preview }, report) {
     const keys = [...settings.map(({ key }) => key), ...Object.keys(parseParams(solution))];
     // Any value will do here, because the core reports an unknown key regardless of its value.
     const changes = keys.filter((key) => key !== MISSING_LINE).map((key) => [key, 0]);

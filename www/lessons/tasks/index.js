@@ -7,6 +7,7 @@ import { puzzle } from './puzzle.js';
 import { question } from './question.js';
 import { trial } from './trial.js';
 import { winners } from './winners.js';
+import { worksheet } from './worksheet.js';
 
 /** @import { TaskKind } from './kind.js' */
 
@@ -14,4 +15,4 @@ import { winners } from './winners.js';
  * A directive is read by the first kind that accepts it.
  * @type {TaskKind<any>[]}
  */
-export const TASK_KINDS = [question, trial, lies, puzzle, winners, goal];
+export const TASK_KINDS = [question, worksheet, trial, lies, puzzle, winners, goal];

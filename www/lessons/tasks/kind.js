@@ -27,7 +27,7 @@
  *   the directive
  * @property {(node: Directives, step: Step, report: ReportProblem) => T} parse may replace `text`,
  *   which otherwise ends at the line `---`
- * @property {(task: Task & T, step: Step, preview: Core['preview'], report: ReportLine) =>
+ * @property {(task: Task & T, step: Step, core: Core, report: ReportLine) =>
  *   Promise<unknown>} [checkScenario] finds the mistakes that need no run, whenever a custom lesson is
  *   opened
  * @property {(task: Task & T) => Record<string, string>[]} [variants] the settings with which the
@@ -37,6 +37,8 @@
  * @property {LessonState['phase']} firstPhase `asking` hides everything that tells the answer
  * @property {(task: Task & T, step: Step) => Partial<Rules>} [rules] what the step allows, where that
  *   differs from what its `::show` implies
+ * @property {(task: Task & T, control: LessonController) => Promise<boolean>} [openRun] chooses and
+ *   shows the step's run, if that is not simply its scenario; false if none is shown
  * @property {(task: Task & T, control: LessonController) => unknown} [onOpen] runs when the step's
  *   run has first been shown
  * @property {(task: Task & T, control: LessonController) => unknown} [onMove] runs when the user has
@@ -49,6 +51,8 @@
  *   reader announces until the task is done
  * @property {(task: Task & T, control: LessonController) => unknown} outcome takes the place of `status`
  *   when the task is done
+ * @property {(task: Task & T, control: LessonController) => unknown} [restartButton] takes the place
+ *   of "Start over"
  * @property {(task: Task & T, control: LessonController) => Promise<unknown>} reveal gives the answer
  *   or the next part of it, for a presenter
  * @property {(task: Task & T, control: LessonController) =>

@@ -42,11 +42,11 @@ export const lies = {
       tries,
     };
   },
-  async checkScenario(task, step, preview, report) {
+  async checkScenario(task, step, core, report) {
     // Each message of a traitor becomes a button, so the run must be smaller than others.
-    const { parsed } = await preview(step.scenario);
+    const { parsed } = await core.preview(step.scenario);
     if (parsed?.cost.band !== 'draw') report(step.runLine, t('lesson-problem-large-run'));
-    await goal.checkScenario(task, step, preview, report);
+    await goal.checkScenario(task, step, core, report);
   },
   onOpen(task, { store, allow, jumpToEnd }) {
     if (!hasLabelForEachLie(store, task)) return;

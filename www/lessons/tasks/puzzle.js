@@ -42,7 +42,7 @@ export const puzzle = {
     key: /** @type {MoveLimit['key']} */ (node.attributes?.change),
     moves: numberAttribute(node, 'moves', report),
   }),
-  async checkScenario(task, { scenario }, preview, report) {
+  async checkScenario(task, { scenario }, { preview }, report) {
     const { key, moves, solution, line } = task;
     const { parsed } = await preview(scenario);
     const isSmallVote = parsed?.algorithm === 'neighbours' && parsed.n <= NODES_MAX;

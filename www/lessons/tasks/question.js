@@ -218,7 +218,7 @@ function guessButton({ value, label }, { guess, phase, answer }, choose) {
   const isRight = phase === 'done' && value === answer;
   const note = isRight ? t('lesson-right-answer') : isChosen ? t('lesson-your-guess') : '';
   const state = { value, isChosen, isRight, disabled: phase !== 'asking' && !isChosen };
-  return answerButton(label, { ...state, note }, () => choose(value));
+  return answerButton(renderMarkdown(label), { ...state, note }, () => choose(value));
 }
 
 /**

@@ -16,7 +16,7 @@ export const taskText = ({ text }) =>
 
 /**
  * Renders one answer as a button in a list item.
- * @param {import('../directives.js').Choice['label']} label
+ * @param {unknown} label
  * @param {{ value: string | number, isChosen: boolean, isRight?: boolean,
  *   disabled?: boolean, note?: unknown }} state `note` is a small line below the label
  * @param {() => void} choose
@@ -24,7 +24,7 @@ export const taskText = ({ text }) =>
 export const answerButton = (label, { value, isChosen, isRight, disabled, note }, choose) =>
   html`<li><button class="answer" data-answer=${value}
     ?data-right=${isRight} aria-pressed=${isChosen} ?disabled=${disabled}
-    @click=${choose}><span dir="auto">${renderMarkdown(label)}</span>${note ? html` <small>${note}</small>` : nothing}</button></li>`;
+    @click=${choose}><span dir="auto">${label}</span>${note ? html` <small>${note}</small>` : nothing}</button></li>`;
 
 /**
  * Renders the outcome of a task, with a tick if the user was right. A wrong guess gets no warning,

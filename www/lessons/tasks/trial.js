@@ -88,7 +88,7 @@ function render(task, control, tools) {
       html`<span class=${worlds.length > 0 ? 'lie' : ''}
       >${t('lesson-trial.result', { count: worlds.length, worlds: worlds.join(', ') })}</span>
       ${fails?.map(worldMark)}`;
-    return answerButton(label, { value, isChosen: value === guess, note }, () =>
+    return answerButton(renderMarkdown(label), { value, isChosen: value === guess, note }, () =>
       tryChoice(task, control, choice),
     );
   };

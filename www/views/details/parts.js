@@ -17,6 +17,7 @@ import { defaultNode } from '../../trace/run.js';
  * @property {string} [subtitle]
  * @property {string} [reason] why a node has its value, with the markup of `coloredText`
  * @property {boolean} [explainsFault] true if `reason` needs no remark about a Byzantine node
+ * @property {boolean} [isViewFirst] true if the algorithm's view stands above the reason
  * @property {unknown[]} [facts] additional label-value pairs, each rendered with `fact`
  * @property {boolean} [hidesFields] true if `facts` replace the message's kind and raw fields
  * @property {unknown} [sections] shown after the facts

@@ -140,10 +140,11 @@ function nodeCard(context, node, algorithmView, sectionChoice) {
   const { store, run, commands } = context;
   const menu = !context.state.lesson && createMenuContext(store, commands);
   const additions = run.ui.details?.node(context, node) ?? {};
+  const parts = [reason(context, node, additions), algorithmView];
   return html`<header data-node=${node}>${nodeChoice(context, node)}
       <p class="role quiet">${[roleText(context, node), additions.subtitle].filter(Boolean).join(' · ')}</p></header>
     ${menu ? liesSection(menu, node, sectionChoice) : nothing}
-    ${reason(context, node, additions)}${algorithmView}
+    ${additions.isViewFirst ? parts.reverse() : parts}
     ${facts([...(additions.facts ?? []), neighboursFact(context, node)])}
     ${additions.sections} ${nodeFaultMenu(store, run, node, commands)}
     ${nodeState(context, node)}`;

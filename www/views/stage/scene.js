@@ -132,14 +132,38 @@ export function buildScene(run, state) {
      * In a lesson: the node to emphasize in the space-time diagram, and how many phases to show.
      */
     focus: state.lesson && { node: remarkedNode(state), phases: state.lesson.show.phases },
-    /** False only in a figure for an exam (views/figures.js). */
+    /** False only in a figure for an exam, and in an open worksheet. */
     hasAnswers: true,
+    /** A worksheet's picture has no tables to fill in, because its blanks are in the lesson. */
+    isWorksheet: false,
     /** Only the stage itself allows any, so figures and side-by-side runs have no controls. */
     gestures: /** @type {GestureKind[]} */ ([]),
     changedNodes: state.changedResults?.nodes ?? [],
     isSummary: stepShowsPart(state, 'summary') && state.lesson?.phase !== 'asking',
     hasIds: stepShowsPart(state, 'ids'),
   };
+}
+
+/**
+ * Returns a copy of a scene whose queries hide decisions, lies and messages in transit. The drawing
+ * code hides any other answers when `scene.hasAnswers` is false.
+ * @param {Scene} scene
+ * @returns {Scene}
+ */
+export function withoutAnswers(scene) {
+  const noIds = new Uint32Array();
+  const index = {
+    ...scene.index,
+    decision: () => null,
+    decisionTick: () => null,
+    inFlight: () => [],
+    carriesFalseValue: () => false,
+    falseMessages: noIds,
+    lies: noIds,
+    conflictingOrders: noIds,
+  };
+  const options = { ...scene.options, branch: undefined };
+  return { ...scene, run: { ...scene.run, index }, index, options, hasAnswers: false };
 }
 
 /**

@@ -118,6 +118,7 @@ function noRunText(state) {
  * @param {string} sentence
  */
 function announcement(state, run, sentence) {
+  if (state.lesson?.rules.isStill) return '';
   if (state.lesson?.phase === 'asking') return t('narration-question');
   if (isReplaying(state)) return '';
   const messages = state.notices.slice(0, ANNOUNCED_NOTICES_MAX).map(({ message }) => message);

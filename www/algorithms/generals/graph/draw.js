@@ -359,7 +359,8 @@ function legendEntries(graph) {
     ? symbol(lieText, (pen) => traceCorner(pen, square, square.width).paint('lie-corner'))
     : legendEntry(lieText, lineSymbol('lie-strong', 10));
   const fates = messageFailureKinds(run);
-  const columns = hasVotes(run) ? traitorColumns(graph) : [];
+  const showsVotes = hasVotes(run) && !graph.isWorksheet;
+  const columns = showsVotes ? traitorColumns(graph) : [];
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },
     ...ORDERS.map((order) => symbol(orderName(order), sample(order))),
@@ -372,12 +373,12 @@ function legendEntries(graph) {
     header.faulty.some(index.faults.isEverFaulty) &&
       symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),
     index.faults.hasCrash && symbol(t('stage-crashed'), (pen) => drawFault(pen, 'crashed', ORIGIN)),
-    hasVotes(run) && symbol(t('graph-column.own'), (pen) => addRect(pen, square).paint('own-vote')),
+    showsVotes && symbol(t('graph-column.own'), (pen) => addRect(pen, square).paint('own-vote')),
     ...Array.from(new Set(columns.map(({ isEqual }) => isEqual)), (isEqual) =>
       symbol(equalityText(isEqual), (pen) => drawEquality(pen, isEqual)),
     ),
     { text: tFor(header, 'graph-commander.legend') },
-    hasVotes(run) && { text: t('graph-column.legend') },
+    showsVotes && { text: t('graph-column.legend') },
   ].flatMap((one) => one || []);
 }
 

@@ -195,7 +195,7 @@ function layOut(scene, size) {
   const fits = n <= TABLE_NODES_MAX && fullTable.networkArea.height >= heightMin;
   const isSmall = isSmallVote(scene);
   // An exam question asks the student to fill in the table.
-  const table = fits || (isSmall && !scene.hasAnswers) ? fullTable : null;
+  const table = !scene.isWorksheet && (fits || (isSmall && !scene.hasAnswers)) ? fullTable : null;
   // Without readable edges or the table, only the bar with the counts shows which value leads.
   const hasTally = !(hasEdges && isSmall) && !table;
   const network = layOutDots(scene, table?.networkArea ?? size, hasTally, hasRestingVotes(scene));

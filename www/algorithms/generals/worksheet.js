@@ -1,0 +1,182 @@
+// The worksheets of OM(m) (lessons/tasks/worksheet.js). The answers are the votes and decisions that
+// the core has recorded.
+
+import { range } from 'd3-array';
+import { addRoundedRect } from '../../draw/glyphs.js';
+import { capitalize, t } from '../../i18n/index.js';
+import { nodePhrase } from '../../ui/names.js';
+import { valueMarkup } from '../../ui/values.js';
+import { LEGEND_HEIGHT, withLegend } from '../../views/stage/legend.js';
+import { branchName } from './branch.js';
+import { exam } from './exam.js';
+import { graphFigure } from './graph/draw.js';
+import { hasVotes, layOutGraph, MARGIN } from './graph/layout.js';
+import { messageOutcome, shortName } from './graph/rounds.js';
+import { treeLegendEntries } from './inbox-view.js';
+import { COMMANDER, messagesTo } from './orders.js';
+import { hideMajorities, treePicture } from './report-tree.js';
+import { votesOf } from './votes.js';
+
+/** @import { Blank, MakeExercise } from '../../lessons/tasks/worksheet.js' */
+/** @import { Scene } from '../../views/stage/scene.js' */
+
+/** @typedef {{ from: number, order: string }} Vote `order` is `a`, `r` or `lost` */
+
+/** With more generals, a phone has no room for the letters of all messages. */
+const GENERALS_MAX = 10;
+
+/** @param {Scene} scene */
+const orderChoices = ({ trace }) =>
+  ['a', 'r'].map((value) => ({
+    value,
+    label: valueMarkup(trace.header, value),
+    short: `{${value}:${value.toUpperCase()}}`,
+  }));
+
+/** @param {Scene} scene */
+const loyalLieutenants = ({ trace, index, now }) =>
+  range(COMMANDER + 1, trace.header.n).filter((id) => !index.faults.isByzantine(now, id));
+
+/**
+ * @param {Scene} scene
+ * @param {number} m the depth that the query is for
+ */
+function obstacle(scene, m) {
+  const { n, settings } = scene.trace.header;
+  if (!hasVotes(scene.run) || Number(settings.m) !== m || n > GENERALS_MAX)
+    return t('worksheet-om', { m, most: GENERALS_MAX });
+  return exam.obstacles[m === 1 ? 'diagram' : 'tree'](scene);
+}
+
+/**
+ * What a general has received in the OM(1) that the last general of a path commands: that general's
+ * order, and each other one's report of it.
+ * @param {Scene} scene
+ * @param {number} node
+ * @param {number[]} path
+ * @returns {Vote[]}
+ */
+function reportsTo(scene, node, path) {
+  const relays = range(scene.trace.header.n).filter((id) => id !== node && !path.includes(id));
+  const ids = messagesTo(scene, scene.now, node);
+  return [path, ...relays.map((relay) => [...path, relay])].map((route) => {
+    const id = ids.find((one) => branchName(scene.index.relayPath(one)) === branchName(route));
+    const order = id === undefined ? 'lost' : messageOutcome(scene, id);
+    return { from: route[route.length - 1], order };
+  });
+}
+
+/**
+ * A blank for the majority of some votes.
+ * @param {Scene} scene
+ * @param {'decision' | 'branch' | 'result'} kind selects the texts
+ * @param {{ node: number, votes: Vote[], result: number | null }} majority `node` is the general
+ *   that the question names, and `result` an index into `header.values`
+ * @returns {Blank}
+ */
+function majorityBlank(scene, kind, { node, votes, result }) {
+  const { header } = scene.trace;
+  const answer = header.values[result ?? -1];
+  const a = votes.filter(({ order }) => order === 'a').length;
+  const r = votes.length - a;
+  const items = votes.map(({ from, order }) => {
+    const value = order === 'lost' ? t('stage-missing') : valueMarkup(header, order);
+    return `${capitalize(nodePhrase(header, from))}: ${value}`;
+  });
+  const args = { node: nodePhrase(header, node), votes: items.join('; ') };
+  return {
+    label: kind === 'result' ? t('graph-column.decision') : shortName(scene, node),
+    question: t(`worksheet-question.${kind}`, args),
+    facts: t(`worksheet-facts.${kind}`, args),
+    answer,
+    reason: t('worksheet-majority', {
+      kind,
+      a,
+      r,
+      attack: valueMarkup(header, 'a'),
+      retreat: valueMarkup(header, 'r'),
+      missing: votes.filter(({ order }) => order === 'lost').length,
+      isTie: a === r,
+      answer: valueMarkup(header, answer),
+    }),
+  };
+}
+
+/** @type {MakeExercise} */
+function decisions(scene) {
+  const nodes = loyalLieutenants(scene);
+  return (
+    obstacle(scene, 1) || {
+      choices: orderChoices(scene),
+      given: [],
+      blanks: nodes.map((node) =>
+        majorityBlank(scene, 'decision', {
+          node,
+          votes: reportsTo(scene, node, [COMMANDER]),
+          result: scene.index.decision(scene.now, node),
+        }),
+      ),
+      picture(shown, position, size) {
+        const layout = layOutGraph(shown.run, size, true);
+        const figure = graphFigure({ ...shown, layout });
+        const [, last] = layout.panels;
+        return {
+          size: figure.size,
+          draw(pen) {
+            figure.draw(pen);
+            if (position === nodes.length) return;
+            const y = last.y + layout.row * (nodes[position] - 1);
+            const row = {
+              x: MARGIN,
+              y,
+              width: last.x + last.width - MARGIN + 3,
+              height: layout.row,
+            };
+            addRoundedRect(pen, row, 4).paint('selected');
+          },
+        };
+      },
+    }
+  );
+}
+
+/** @type {MakeExercise} */
+function votesOfGeneral(scene, node) {
+  const unfairness = obstacle(scene, 2);
+  if (unfairness) return unfairness;
+  const { trace, index, now } = scene;
+  const allowed = loyalLieutenants(scene);
+  if (!allowed.includes(node))
+    return t('worksheet-om.general', { node, allowed: allowed.join(', ') });
+  const recorded = votesOf(trace).list(now, node);
+  const votes = recorded.map(({ from, value }) => ({ from, order: trace.header.values[value] }));
+  const branches = recorded.filter(({ from }) => from !== COMMANDER);
+  return {
+    choices: orderChoices(scene),
+    given: [{ label: shortName(scene, COMMANDER), answer: votes[0].order }],
+    blanks: [
+      ...branches.map(({ from, value }) =>
+        majorityBlank(scene, 'branch', {
+          node: from,
+          votes: reportsTo(scene, node, [COMMANDER, from]),
+          result: value,
+        }),
+      ),
+      majorityBlank(scene, 'result', { node, votes, result: index.decision(now, node) }),
+    ],
+    picture(shown, position, { width, height }, query) {
+      const tree = query({ report_tree: { tick: now, node } });
+      if (!tree) return null;
+      const branch = branches[position] && branchName([COMMANDER, branches[position].from]);
+      const picture = treePicture(
+        { ...shown, options: { branch } },
+        shown.hasAnswers ? tree : hideMajorities(tree, position),
+        { width: Math.min(width, 400), height: height - LEGEND_HEIGHT, isFigure: true },
+      );
+      const title = t('inbox-of', { node: nodePhrase(trace.header, node) });
+      return withLegend(picture, [{ text: title }, ...treeLegendEntries(shown, tree)]);
+    },
+  };
+}
+
+export const worksheets = { decisions, 'votes of N': votesOfGeneral };
