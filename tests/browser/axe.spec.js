@@ -113,7 +113,7 @@ const STATES = {
     await page.locator('.same-inboxes li').first().waitFor();
   },
   'in a lesson with an inbox': async (page) => {
-    await page.goto('./?lesson#lesson=oral-messages.5');
+    await page.goto('./?lesson#lesson=oral-messages.6');
     await page.locator('[data-answer=a]').click();
     await page.locator('[data-action=to-end]').click();
     await page.locator('.inbox-total .value-r:visible').last().waitFor();

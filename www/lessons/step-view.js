@@ -10,7 +10,6 @@ import { VIEWS, viewTitle } from '../views/index.js';
 import { firstViolatedProperty } from '../views/worlds.js';
 import { worksheetView } from './tasks/worksheet.js';
 
-/** @import { View } from '../store/algorithm-ui.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
@@ -35,7 +34,7 @@ function chosenView(state) {
   return ui?.lesson?.sideView?.(state) ? 'beside' : '';
 }
 
-/** @type {View} */
+/** @type {import('../ui/view.js').Mount} */
 const stepContent = switchView((state) => {
   const name = chosenView(state);
   if (name === 'beside') return state.ui?.lesson?.sideView?.(state);

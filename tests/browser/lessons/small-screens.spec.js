@@ -68,7 +68,7 @@ for (const screen of PHONES) {
     await page.setViewportSize(screen);
     const sideMin = (2 / 3) * Math.min(screen.width, screen.height);
     const picture = page.locator(
-      '#stage :is(canvas:not(.legend), .step-body:has(.inbox:not([data-strip]), .replicated-logs, .block-card, .runs-figure)):visible',
+      '#stage :is(canvas:not(.legend), .step-body:has(> svg, .inbox:not([data-strip]), .replicated-logs, .block-card, .runs-figure)):visible',
     );
     for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SAMPLE) {
       await page.goto('about:blank');

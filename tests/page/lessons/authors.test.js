@@ -12,10 +12,8 @@ import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors
 import { pictureAddress, SVG_BOMB, svgAddress } from '../support/authors.js';
 import { ask, parse } from '../support/core.js';
 import { goal, lessonText, prose, question } from '../support/lesson-texts.js';
-import { lessonFrom } from '../support/lessons.js';
+import { LESSON_CORE, lessonFrom } from '../support/lessons.js';
 import { requestErrorText } from '../../../www/i18n/core-texts.js';
-
-const core = { preview: parse, ask };
 
 /**
  * @param {string} text
@@ -28,7 +26,7 @@ const nodesOf = (text) => lessonFrom(stepWith(text)).steps[0].text;
  * @returns {Promise<string>}
  */
 const problemsOf = async (text) =>
-  (await readLesson(stepWith(text), core)).problems
+  (await readLesson(stepWith(text), LESSON_CORE)).problems
     .map(({ line, problem }) => `${line}: ${problem}`)
     .join('\n');
 
@@ -52,7 +50,7 @@ test('colons and dollar signs in a sentence are text', () => {
 });
 
 test('a step has tables, quotes, code, pictures, formulas and headings', async () => {
-  const { lesson } = await readLesson(stepWith(`${MARKDOWN}\n### More`), core);
+  const { lesson } = await readLesson(stepWith(`${MARKDOWN}\n### More`), LESSON_CORE);
   assert.deepEqual(
     lesson?.steps.map(({ text }) => text.map(({ type }) => type)),
     [['paragraph', 'paragraph', 'table', 'blockquote', 'code', 'paragraph', 'heading']],
@@ -119,7 +117,7 @@ test('mistakes of an author name the line, what was got and what is allowed', as
 
 test('answers that the author gives are marked without the core', async () => {
   const lesson = lessonFrom(stepWith(CHOICES + NUMBER));
-  const none = { preview: parse, ask: () => assert.fail('The core was asked.') };
+  const none = { ...LESSON_CORE, ask: () => assert.fail('The core was asked.') };
   assert.deepEqual(await checkAnswers(lesson, none), []);
   /**
    * @param {number} step
@@ -228,8 +226,8 @@ test('a misspelt key is refused with its line, wherever it stands in a lesson', 
     [goal().replace('Generals\n', 'Generals\n- `sed=1..3` Seed\n'), ':::goal'],
   ]) {
     const text = lessonText(step);
-    const { lesson, problems } = await readLesson(text, core);
-    const [found] = lesson ? await checkAnswers(lesson, core) : problems;
+    const { lesson, problems } = await readLesson(text, LESSON_CORE);
+    const [found] = lesson ? await checkAnswers(lesson, LESSON_CORE) : problems;
     const line = text.split('\n').findIndex((one) => one.startsWith(marker)) + 1;
     assert.equal(found?.line, line, text);
     assert.match(found.problem, /powr.*power|stratgy.*strategy|sed.*seed/s, text);

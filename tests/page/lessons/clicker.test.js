@@ -11,7 +11,7 @@ import { IS_LONG } from '../support/level.js';
 
 for (const address of [
   'three-generals.1',
-  'oral-messages.5',
+  'oral-messages.6',
   'signed-messages.5',
   'neighbours.1',
   'neighbours.3',

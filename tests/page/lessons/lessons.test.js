@@ -24,18 +24,18 @@ import { lessonToResume } from '../../../www/app/lessons.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { ask, parse } from '../support/core.js';
-import { lessonFrom, lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { LESSON_CORE, lessonFrom, lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
 import { createStorage, tabWith } from '../support/storage.js';
 
-/** @import { NamedStep as Step } from '../support/lessons.js' */
+/** @import { LESSON_CORE, NamedStep as Step } from '../support/lessons.js' */
 /** @typedef {ReturnType<typeof lessonOf>} Lesson */
 /** @import { Action } from '../../../www/store/state.js' */
 /** @import { LessonState } from '../../../www/store/lesson-state.js' */
 
 /** The most words of a step before its answer, and of the explanation that follows. */
 const WORDS_MAX = { step: 60, explanation: 45 };
-const STEPS_MAX = 83;
+const STEPS_MAX = 88;
 
 const ALL = Object.keys(LANGUAGES).flatMap((language) =>
   lessonNames(language).map((name) => ({ language, name, lesson: lessonOf(name, language) })),
@@ -46,13 +46,11 @@ const endingOf = ({ question, goal, trial }) => (question ?? goal ?? trial)?.exp
 /** @param {{ type: string }} node */
 const isSummary = ({ type }) => type === 'blockquote';
 
-const core = { preview: parse, ask };
-
 for (const { language, name, lesson } of sampleOf(ALL, { quick: 7 })) {
   test(`${language}/${name}: it runs, has its answers, and its goals can be reached`, async () => {
     assert.deepEqual(await typesetFormulas(lesson), []);
-    assert.deepEqual(await checkRuns(lesson, core), []);
-    assert.deepEqual(await checkAnswers(lesson, core), []);
+    assert.deepEqual(await checkRuns(lesson, LESSON_CORE), []);
+    assert.deepEqual(await checkAnswers(lesson, LESSON_CORE), []);
   });
 
   test(`${language}/${name}: its steps are short, and no goal has only one way left`, () => {
@@ -279,11 +277,11 @@ What?
 :::
 `);
   assert.deepEqual(
-    (await checkRuns(lesson, core)).map(({ line }) => line),
+    (await checkRuns(lesson, LESSON_CORE)).map(({ line }) => line),
     [5],
   );
   assert.deepEqual(
-    (await checkAnswers(lesson, core)).map(({ line }) => line),
+    (await checkAnswers(lesson, LESSON_CORE)).map(({ line }) => line),
     [11, 23],
   );
 });
@@ -295,15 +293,15 @@ test('a computed number may differ from a choice, or from what is typed, by the 
       `${BEGIN}:::question{ask="greatest messages in 3 runs with m=1" tolerance="${tolerance}"}\n` +
         `How many?\n\n${choices}\n\n---\n\nNine.\n:::`,
     );
-  assert.equal((await checkAnswers(asked(0.5), core)).length, 1);
+  assert.equal((await checkAnswers(asked(0.5), LESSON_CORE)).length, 1);
   for (const [lesson, right, wrong] of /** @type {const} */ ([
     [asked(2), '10', '7'],
     [asked(2, ''), '11', '12'],
   ])) {
     const [{ question, scenario }] = lesson.steps;
     assert.ok(question);
-    assert.deepEqual(await checkAnswers(lesson, core), []);
-    const { answer } = await findCorrectAnswer(question, scenario, core);
+    assert.deepEqual(await checkAnswers(lesson, LESSON_CORE), []);
+    const { answer } = await findCorrectAnswer(question, scenario, LESSON_CORE);
     assert.ok(
       isCorrectAnswer(question, right, answer) && !isCorrectAnswer(question, wrong, answer),
     );
@@ -427,8 +425,8 @@ test('the lesson and every question in the guide for lecturers work', async () =
   const lessons = blocksOf('markdown').map(lessonFrom);
   for (const one of lessons) {
     assert.deepEqual(await typesetFormulas(one), []);
-    assert.deepEqual(await checkRuns(one, core), []);
-    assert.deepEqual(await checkAnswers(one, core), []);
+    assert.deepEqual(await checkRuns(one, LESSON_CORE), []);
+    assert.deepEqual(await checkAnswers(one, LESSON_CORE), []);
   }
   const [lesson] = lessons;
   const [, table] = GUIDE.split('| `ask` or `want` | answers |');

@@ -13,7 +13,7 @@ import { displayedStory } from '../../../www/views/story/displayed.js';
 import { marksOf } from '../claims/observe.js';
 import { ask, parse } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
-import { lessonOf, lessonText } from '../support/lessons.js';
+import { LESSON_CORE, lessonOf, lessonText } from '../support/lessons.js';
 import { AT_REST, troublesOf } from '../support/placed.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
@@ -222,7 +222,7 @@ for (const [right, wrong, problem] of /** @type {const} */ ([
 ]))
   test(`an author who writes ${wrong} for ${right} gets an error with the line`, async () => {
     const text = lessonText('neighbours');
-    const { problems } = await readLesson(text.replace(right, wrong), { preview: parse, ask });
+    const { problems } = await readLesson(text.replace(right, wrong), LESSON_CORE);
     const line = text.split('\n').findIndex((one) => one.includes(right)) + 1;
     assert.deepEqual(
       problems.map((one) => one.line),

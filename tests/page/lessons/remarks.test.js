@@ -71,10 +71,10 @@ function otherRuns({ store, control, act }, { goal, isLies, show, scenario }) {
 }
 
 test('each remark has a predicate, and each predicate has a remark', () => {
-  assert.deepEqual(Object.keys(PREDICATES).sort(), lessonNames());
+  assert.deepEqual([...Object.keys(PREDICATES), 'practice'].sort(), lessonNames());
   for (const name of lessonNames()) {
     const texts = lessonOf(name).steps.flatMap(({ remarks }) => remarks.map(({ text }) => text));
-    assert.deepEqual(Object.keys(PREDICATES[name]).sort(), [...new Set(texts)].sort(), name);
+    assert.deepEqual(Object.keys(PREDICATES[name] ?? {}).sort(), [...new Set(texts)].sort(), name);
   }
 });
 

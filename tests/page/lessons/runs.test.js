@@ -169,10 +169,8 @@ test('every split of the four miners forks the chain, and healing leaves two sta
 test('OM(2) repairs the very run that OM(1) has lost', () => {
   const [lost, ...repaired] = [0, 1, 2].map((step) => scenarioOf('oral-messages', step));
   for (const text of repaired) assert.ok(isSameRunScenario(text, withParams(lost, { m: 2 })), text);
-  assert.equal(
-    ask('decision of 2', withParams(scenarioOf('oral-messages', 3), { rule: null })).answer,
-    'a',
-  );
+  const [branches, flat] = [3, 4].map((step) => scenarioOf('oral-messages', step));
+  assert.equal(withParams(flat, { rule: null }), branches);
 });
 
 slowTest(
@@ -189,8 +187,8 @@ slowTest(
 test('even a low tree shows the reports that the remark counts', () => {
   for (const [step, traced, votes] of /** @type {const} */ ([
     [1, 6, '3 : 2'],
-    [4, 1, '2 : 2'],
-    [4, 3, '2 : 2'],
+    [5, 1, '2 : 2'],
+    [5, 3, '2 : 2'],
   ])) {
     const scene = { ...sceneAt(runOf('oral-messages', step)), followedNode: 2, storyNode: traced };
     run(scenarioOf('oral-messages', step));

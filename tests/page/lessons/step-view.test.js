@@ -19,7 +19,7 @@ import { hasSameInbox } from '../../../www/algorithms/generals/worlds/parts.js';
 import { firstViolatedProperty } from '../../../www/views/worlds.js';
 import { ask, parse, reportTree } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
-import { lessonOf } from '../support/lessons.js';
+import { LESSON_CORE, lessonOf } from '../support/lessons.js';
 import { slowTest } from '../support/slow-test.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load, sentenceAt } from '../support/store.js';
@@ -29,7 +29,7 @@ import { markupOf } from '../support/template.js';
 const stepsOf = (name) => lessonOf(name).steps;
 
 const [, , RULES] = stepsOf('three-generals');
-const [, SEVEN, , FLAT, SIX, PAIRS] = stepsOf('oral-messages');
+const [, SEVEN, , , FLAT, SIX, PAIRS] = stepsOf('oral-messages');
 const OM = 'v=2&alg=om&messengers=each';
 
 /** @param {string} choice */
@@ -232,10 +232,7 @@ test('if the receipts stop early, the story says that both generals retreat', ()
 
 /** @param {string[]} lines after a run of four generals */
 const read = (...lines) =>
-  readLesson(`# T\n\n## S\n\n::run{scenario="${OM}&n=4"}\n\n${lines.join('\n\n')}`, {
-    preview: parse,
-    ask,
-  });
+  readLesson(`# T\n\n## S\n\n::run{scenario="${OM}&n=4"}\n\n${lines.join('\n\n')}`, LESSON_CORE);
 
 test('what a step shows holds until the next run', async () => {
   const { lesson } = await read(

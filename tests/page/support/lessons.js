@@ -3,6 +3,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { withPrograms } from '../../../www/lessons/programs.js';
+import { emptyPage } from './commands.js';
+import { ask, parse } from './core.js';
+
+/** What the page needs to validate a lesson. */
+export const LESSON_CORE = { preview: parse, ask, computeRuns: emptyPage().computeRuns };
 
 const CONTENT = new URL('../../../www/lessons/content/', import.meta.url);
 

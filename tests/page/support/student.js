@@ -1,7 +1,7 @@
 // Solves exam questions as a student would: from the texts and lines of a figure, without the run.
 
 import assert from 'node:assert/strict';
-import { greatest, least, range } from 'd3-array';
+import { greatest, least, range, sort } from 'd3-array';
 import { distanceBetween } from '../../../www/draw/points.js';
 
 /** @import { Point } from '../../../www/draw/pen.js' */
@@ -36,7 +36,7 @@ export const captionOf = (marks) =>
  * @param {string[]} votes
  * @param {string} [direct] what the commander said
  */
-function majority(rules, votes, direct = 'R') {
+export function majority(rules, votes, direct = 'R') {
   const lead = count(votes, 'A') - count(votes, 'R');
   if (lead !== 0) return lead > 0 ? 'A' : 'R';
   if (rules.includes('obeys the commander’s message')) return direct;
@@ -165,7 +165,7 @@ export function solveTree(marks) {
  * @param {string} rules
  * @param {string[]} votes in the order of the neighbours' ids
  */
-function winnerOf(rules, votes) {
+export function winnerOf(rules, votes) {
   const most = Math.max(...votes.map((vote) => count(votes, vote)));
   const tied = [...new Set(votes)].filter((vote) => count(votes, vote) === most);
   if (rules.includes('more than half')) return tied.find(() => 2 * most > votes.length);
@@ -234,3 +234,55 @@ export function solveForks(marks) {
   assert.deepEqual(styled(marks, /^block-gap/), [], 'blocks are omitted');
   return blocks.filter((block) => !longest.includes(block)).map(({ text }) => text);
 }
+
+/** @param {Mark[]} marks a worksheet's picture, which outlines what its blank is about */
+const outlineIn = (marks) => styled(marks, /^selected/)[0] ?? assert.fail('nothing is marked');
+
+/**
+ * The name and the orders of the marked row. A message that is missing counts as retreat.
+ * @param {Mark[]} marks the matrices of OM(1)
+ */
+export function markedRow(marks) {
+  const ys = outlineIn(marks).points.map(({ y }) => y);
+  const row = marks.filter(({ y }) => y > Math.min(...ys) && y < Math.max(...ys));
+  const orders = labels(row, /^letter-/).map(({ text }) => (text === 'A' ? 'A' : 'R'));
+  return { name: labels(row, /^graph-name/)[0].text, orders };
+}
+
+/**
+ * The general whose branch is open, and the orders in it.
+ * @param {Mark[]} marks a tree of reports
+ */
+export function openBranch(marks) {
+  const sources = labels(marks, /^twig/).filter(({ text }) => text.startsWith('from'));
+  const circles = styled(marks, /^(sure|empty-disc)/);
+  const orders = sources.map((source) => nearest(circles, source).style.slice(-1).toUpperCase());
+  return { sender: sources[0].text.slice('from '.length), orders };
+}
+
+/**
+ * The number and the value of the marked node, and its neighbours' values in the order of their ids.
+ * @param {Mark[]} marks a network
+ */
+export function markedVoter(marks) {
+  const texts = labels(marks, /./);
+  const letters = texts.filter(({ text }) => /^[A-H]$/.test(text));
+  const numbers = texts.filter(({ text }) => /^\d+$/.test(text));
+  const own = nearest(letters, outlineIn(marks));
+  const ends = styled(marks, /^link/).flatMap(({ points }) =>
+    range(0, points.length, 2).map((i) =>
+      points.slice(i, i + 2).map((end) => nearest(letters, end)),
+    ),
+  );
+  const neighbours = new Set(ends.filter((pair) => pair.includes(own)).flat());
+  neighbours.delete(own);
+  const heard = sort(neighbours, (letter) => idOf(nearest(numbers, letter)));
+  return { id: nearest(numbers, own).text, own: own.text, heard: heard.map(({ text }) => text) };
+}
+
+/** @param {Mark[]} marks a block tree */
+export const markedBlock = (marks) =>
+  nearest(
+    labels(marks, /./).filter(({ text }) => /^\d+[a-z]*$/.test(text)),
+    outlineIn(marks),
+  ).text;

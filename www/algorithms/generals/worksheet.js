@@ -6,7 +6,7 @@ import { addRoundedRect } from '../../draw/glyphs.js';
 import { capitalize, t } from '../../i18n/index.js';
 import { nodePhrase } from '../../ui/names.js';
 import { valueMarkup } from '../../ui/values.js';
-import { LEGEND_HEIGHT, withLegend } from '../../views/stage/legend.js';
+import { withLegend } from '../../views/stage/legend.js';
 import { branchName } from './branch.js';
 import { exam } from './exam.js';
 import { graphFigure } from './graph/draw.js';
@@ -24,6 +24,8 @@ import { votesOf } from './votes.js';
 
 /** With more generals, a phone has no room for the letters of all messages. */
 const GENERALS_MAX = 10;
+/** In px. */
+const TREE_WIDTH_MAX = 400;
 
 /** @param {Scene} scene */
 const orderChoices = ({ trace }) =>
@@ -168,13 +170,16 @@ function votesOfGeneral(scene, node) {
       const tree = query({ report_tree: { tick: now, node } });
       if (!tree) return null;
       const branch = branches[position] && branchName([COMMANDER, branches[position].from]);
+      const title = t('inbox-of', { node: nodePhrase(trace.header, node) });
+      const legend = [{ text: title }, ...treeLegendEntries(shown, tree)];
+      const size = { width: Math.min(width, TREE_WIDTH_MAX), height: 0 };
+      const legendHeight = withLegend({ size, draw() {} }, legend).size.height;
       const picture = treePicture(
         { ...shown, options: { branch } },
         shown.hasAnswers ? tree : hideMajorities(tree, position),
-        { width: Math.min(width, 400), height: height - LEGEND_HEIGHT, isFigure: true },
+        { ...size, height: height - legendHeight, isFigure: true },
       );
-      const title = t('inbox-of', { node: nodePhrase(trace.header, node) });
-      return withLegend(picture, [{ text: title }, ...treeLegendEntries(shown, tree)]);
+      return withLegend(picture, legend);
     },
   };
 }
