@@ -281,8 +281,8 @@ function drawReport(pen, scene, { level, i, path, x, y, isMajority, isLeaf }, r,
   // The root gets no sender label, because its majority is the decision rather than the commander's
   // message.
   const hasSender = path.length > 1 || !isMajority;
-  if (hasSender) pen.text(sender, x + (branch ? r + 6 : 0), y + (branch ? -r : r + 15), 'twig');
+  if (hasSender) pen.text(sender, x - (branch ? r + 10 : 0), y + (branch ? 4 : r + 15), 'twig');
   pen.text(votes, x, y - r - 6, 'count-strong');
   if (branch)
-    pen.text(`OM(${branch.m + branch.path.length - path.length})`, x, y + r + 16, 'run-name');
+    pen.text(`OM(${branch.m + branch.path.length - path.length})`, x, y + r + 15, 'run-name');
 }
