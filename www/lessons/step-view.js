@@ -34,12 +34,12 @@ function chosenView(state) {
   return ui?.lesson?.sideView?.(state) ? 'beside' : '';
 }
 
-/** @type {import('../ui/view.js').Mount} */
-const stepContent = switchView((state) => {
+/** @type {(state: State) => import('../ui/view.js').Mount<any> | null | undefined} */
+function contentOf(state) {
   const name = chosenView(state);
   if (name === 'beside') return state.ui?.lesson?.sideView?.(state);
   return name === 'worksheet' ? worksheetView : VIEWS[name]?.mount;
-});
+}
 
 /**
  * @param {State} state
@@ -134,5 +134,5 @@ export function mount(el, store, control) {
     return task?.kind.chart?.(task, control) ?? {};
   }
   const services = { commands: control.commands, control, lessonAxis };
-  stepContent(body, store, services);
+  switchView(contentOf)(body, store, services);
 }

@@ -10,7 +10,7 @@ import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks/q
 import { withParams } from '../../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors.js';
 import { pictureAddress, SVG_BOMB, svgAddress } from '../support/authors.js';
-import { ask, parse } from '../support/core.js';
+import { ask } from '../support/core.js';
 import { goal, lessonText, prose, question } from '../support/lesson-texts.js';
 import { LESSON_CORE, lessonFrom } from '../support/lessons.js';
 import { requestErrorText } from '../../../www/i18n/core-texts.js';

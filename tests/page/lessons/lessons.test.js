@@ -28,7 +28,7 @@ import { LESSON_CORE, lessonFrom, lessonNames, lessonOf, lessonText } from '../s
 import { sampleOf } from '../support/level.js';
 import { createStorage, tabWith } from '../support/storage.js';
 
-/** @import { LESSON_CORE, NamedStep as Step } from '../support/lessons.js' */
+/** @import { NamedStep as Step } from '../support/lessons.js' */
 /** @typedef {ReturnType<typeof lessonOf>} Lesson */
 /** @import { Action } from '../../../www/store/state.js' */
 /** @import { LessonState } from '../../../www/store/lesson-state.js' */

@@ -11,7 +11,7 @@ import { drawFrame } from '../../../www/views/stage/frame.js';
 import { allowedGestures, targetsOf } from '../../../www/views/stage/targets.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
 import { marksOf } from '../claims/observe.js';
-import { ask, parse } from '../support/core.js';
+import { ask } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { LESSON_CORE, lessonOf, lessonText } from '../support/lessons.js';
 import { AT_REST, troublesOf } from '../support/placed.js';

@@ -17,7 +17,7 @@ import { resultLine } from '../../../www/algorithms/generals/inbox.js';
 import { buildArrows } from '../../../www/algorithms/generals/stage/arrows.js';
 import { hasSameInbox } from '../../../www/algorithms/generals/worlds/parts.js';
 import { firstViolatedProperty } from '../../../www/views/worlds.js';
-import { ask, parse, reportTree } from '../support/core.js';
+import { ask, reportTree } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { LESSON_CORE, lessonOf } from '../support/lessons.js';
 import { slowTest } from '../support/slow-test.js';
