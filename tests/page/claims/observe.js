@@ -203,6 +203,15 @@ function headlineIn(store) {
 }
 
 /**
+ * The squares of the flat rule, as a sentence that an oracle can read.
+ * @param {string} markup
+ */
+function countSquares(markup) {
+  const [a, r] = ['A', 'R'].map((letter) => markup.split(`>${letter}</span`).length - 1);
+  return ` Squares: ${a} × A, ${r} × R `;
+}
+
+/**
  * The inbox or the tree of a general, as a lesson shows it.
  * @param {import('../../../www/views/stage/scene.js').Scene} scene
  * @param {number} node
@@ -216,7 +225,7 @@ function reportsOf(scene, node) {
     resultLine(scene.run, scene.now, node),
   ];
   return {
-    text: textIn(markupOf(parts)),
+    text: textIn(markupOf(parts).replace(/<p class="inbox-chips".*?<\/p>/s, countSquares)),
     tree: tree && marksOf(treePicture(scene, tree, PANEL).draw),
   };
 }

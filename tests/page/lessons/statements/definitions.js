@@ -49,6 +49,8 @@ export const TOPICS = [
   'The problem',
   'Oral messages, OM(m)',
   'The recursion of OM(2)',
+  'A tree of OM(2), by hand',
+  'Work out runs by hand, as often as you like: OM(1), OM(2), a vote and a fork',
   'OM(1) beside OM(2)',
   'Six are like three',
   'The same two traitors against SM(2)',
