@@ -31,6 +31,7 @@ import { requestErrorText } from '../i18n/core-texts.js';
  * @typedef {{ commands: Commands, progress: Progress, mayAutoplay: () => boolean,
  *   loadLesson: (name: string) => Promise<Lesson> }} Services
  */
+/** @typedef {Services & { store: Store, update: (change: Partial<LessonState> | null) => void }} Page */
 
 /**
  * Returns the comments of a lesson step (its remarks) that apply to the displayed runs. Each
@@ -48,16 +49,15 @@ const remarksFor = ({ scenario, remarks }, shownScenarios) =>
 /**
  * Opens the run of a step. If the step shows several runs side by side, it computes them all and
  * opens the longest, so that the timeline covers them all.
- * @param {Store} store
- * @param {Commands} commands
+ * @param {Page} page
  * @param {Step} step
  * @param {string} scenario
  * @param {boolean} play
  */
-async function openStepRun(store, commands, step, scenario, play) {
+async function openStepRun({ store, commands, update }, step, scenario, play) {
   const { worlds } = step.show;
   if (worlds.length === 0) {
-    store.dispatch({ type: 'lesson', change: { remarks: remarksFor(step, [scenario]) } });
+    update({ remarks: remarksFor(step, [scenario]) });
     return commands.openRun(scenario, { from: 'lesson', play });
   }
   const settings = store.state().lesson?.settings;
@@ -70,7 +70,7 @@ async function openStepRun(store, commands, step, scenario, play) {
   }
   store.dispatch({ type: 'seek', now: 0 });
   const remarks = remarksFor(step, [withSettings(step.scenario, settings ?? {}), ...scenarios]);
-  store.dispatch({ type: 'lesson', change: { runs, remarks } });
+  update({ runs, remarks });
   const longest = scenarios[maxIndex(runs, ({ trace }) => trace.header.ticks)];
   const { moment } = splitNamedMoment(step.scenario);
   return commands.openRun(moment && !play ? withParams(longest, { at: moment }) : longest, {
@@ -105,21 +105,18 @@ const firstPhase = ({ task }) => task?.kind.firstPhase ?? 'done';
 
 /**
  * Shows a step as the user left it.
- * @param {Store} store
- * @param {Commands} commands
+ * @param {Page} page
  * @param {Step} step
  * @param {State} lastState
  */
-async function resumeStep(store, commands, step, lastState) {
+async function resumeStep(page, step, lastState) {
+  const { store, commands, update } = page;
   const { lesson, opened, now, playing } = lastState;
-  store.dispatch({
-    type: 'lesson',
-    change: { ...lesson, settings: { ...lesson?.settings }, runs: [] },
-  });
+  update({ ...lesson, settings: { ...lesson?.settings }, runs: [] });
   const { text = '', from } = opened ?? {};
   const isOpen = await (showsMove(lastState)
     ? commands.openRun(text, { from, confirmed: true })
-    : openStepRun(store, commands, step, text, false));
+    : openStepRun(page, step, text, false));
   if (!isOpen) return;
   store.dispatch({ type: 'seek', now });
   if (playing) store.dispatch({ type: 'play', on: true });
@@ -127,11 +124,11 @@ async function resumeStep(store, commands, step, lastState) {
 
 /**
  * Creates the functions that open a lesson and go to one of its steps.
- * @param {Store} store
- * @param {Services} services
+ * @param {Page} page
  * @param {(name: 'openRun' | 'onOpen') => unknown} tellTask
  */
-function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay }, tellTask) {
+function createLessonOpener(page, tellTask) {
+  const { store, commands, update, loadLesson, progress, mayAutoplay } = page;
   /** @type {Lesson | null} the open lesson; null if its text has errors */
   let lesson = null;
   /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
@@ -161,33 +158,28 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
     if (key === `${current?.name} ${current?.step}` || change.seed) lastStates.delete(key);
     // Close the previous run first, because the new step may name nodes that it does not have.
     commands.closeRun();
-    store.dispatch({
-      type: 'lesson',
-      change: {
-        ...change,
-        title: lesson.title,
-        step: index,
-        seed: change.seed ?? null,
-        guess: null,
-        answer: null,
-        runSets: [],
-        settings: {},
-        problem: '',
-        show,
-        rules: { ...rulesFor(show), ...task?.kind.rules?.(task, step) },
-        runs: [],
-        attempts: [],
-        phase: firstPhase(step),
-      },
+    update({
+      ...change,
+      title: lesson.title,
+      step: index,
+      seed: change.seed ?? null,
+      guess: null,
+      answer: null,
+      runSets: [],
+      settings: {},
+      problem: '',
+      show,
+      rules: { ...rulesFor(show), ...task?.kind.rules?.(task, step) },
+      runs: [],
+      attempts: [],
+      phase: firstPhase(step),
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
     store.dispatch({ type: 'stage', options: {} });
     const lastState = lastStates.get(key);
-    if (lastState && hasUserResponded(lastState))
-      return resumeStep(store, commands, step, lastState);
-    const play = !task && mayAutoplay();
+    if (lastState && hasUserResponded(lastState)) return resumeStep(page, step, lastState);
     const isOpen = await (tellTask('openRun') ??
-      openStepRun(store, commands, step, scenario, play));
+      openStepRun(page, step, scenario, !task && mayAutoplay()));
     if (!isOpen) return;
     const opening = tellTask('onOpen');
     firstTick = store.state().now;
@@ -214,12 +206,7 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
     const loadedLesson = await loadLesson(name);
     await typesetFormulas(loadedLesson);
     await select(loadedLesson);
-    await go(at, {
-      name,
-      seed,
-      packed: '',
-      problems: [],
-    });
+    await go(at, { name, seed, packed: '', problems: [] });
   }
 
   /**
@@ -234,7 +221,7 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
     await select(problems.length === 0 ? parsedLesson : null);
     const lessonFields = { name: `text-${fnv1a(text).toString(36)}`, packed: pack(text), problems };
     if (lesson) await go(at, { ...lessonFields, seed });
-    else store.dispatch({ type: 'lesson', change: { ...lessonFields, step: 0, phase: 'done' } });
+    else update({ ...lessonFields, step: 0, phase: 'done' });
   }
 
   /**
@@ -272,18 +259,6 @@ function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay
 /** @typedef {ReturnType<typeof createLessonController>} LessonController */
 
 /**
- * Plays from the tick at which a step begins. If the step shows a chart in place of the run, jumps
- * to the run's end instead.
- * @param {Store} store
- * @param {Step} step
- */
-function replayFromStepStart(store, { scenario }) {
-  if (stepShowsPart(store.state(), 'chart')) return store.dispatch({ type: 'seek', now: Infinity });
-  store.dispatch({ type: 'seek', now: startTick(scenario) });
-  store.dispatch({ type: 'play', on: true });
-}
-
-/**
  * Returns true once the run that demonstrates the answer to a lesson's task has played to its end,
  * or if that run cannot be displayed.
  * @param {State} state
@@ -299,11 +274,12 @@ const hasShownAnswer = ({ lesson, phase, now, ticks }) =>
  */
 export function createLessonController(store, services) {
   const { commands, progress, names, firstRun } = services;
-  const opener = createLessonOpener(store, services, tellTask);
+  /** @type {Page['update']} */
+  const update = (change) => store.dispatch({ type: 'lesson', change });
+  const page = { ...services, store, update };
+  const opener = createLessonOpener(page, tellTask);
   const state = () => /** @type {LessonState} */ (store.state().lesson);
   const step = () => /** @type {Step} */ (opener.lesson()?.steps[state().step]);
-  /** @param {Partial<LessonState>} change */
-  const update = (change) => store.dispatch({ type: 'lesson', change });
 
   /**
    * Calls a function of the current task's kind, if there is a task and the kind has that function.
@@ -326,12 +302,9 @@ export function createLessonController(store, services) {
 
   const control = {
     ...opener,
-    store,
-    commands,
-    progress,
+    ...page,
     state,
     step,
-    update,
     watchForMovingOn,
     /** @param {Partial<Rules>} change */
     allow: (change) => update({ rules: { ...state().rules, ...change } }),
@@ -346,7 +319,7 @@ export function createLessonController(store, services) {
       return commands.ask(question, text, controller.signal).finally(unsubscribe);
     },
     /** @type {(scenario: string, play: boolean) => Promise<boolean>} */
-    showRun: (scenario, play) => openStepRun(store, commands, step(), scenario, play),
+    showRun: (scenario, play) => openStepRun(page, step(), scenario, play),
     /**
      * Whether the page jumps to the end of a run, because the answer comes from many runs and this
      * one is only an example. A run on which the step has several remarks plays instead.
@@ -355,14 +328,20 @@ export function createLessonController(store, services) {
      */
     isOnlyExample: (scenario, runSets) =>
       runSets.length > 0 && remarksFor(step(), [scenario]).length <= 1,
-    play: () => replayFromStepStart(store, step()),
+    /** Plays from the tick at which the step begins. With a chart in place of the run, jumps to its end. */
+    play() {
+      if (stepShowsPart(store.state(), 'chart')) return control.jumpToEnd();
+      store.dispatch({ type: 'seek', now: startTick(step().scenario) });
+      store.dispatch({ type: 'play', on: true });
+    },
+    /** @type {() => void} */
     jumpToEnd: () => store.dispatch({ type: 'seek', now: Infinity }),
     /** Plays the step's run again, without the user's moves. */
     playAgain: () =>
       state().rules.editTick === null
-        ? openStepRun(store, commands, step(), step().scenario, true)
+        ? openStepRun(page, step(), step().scenario, true)
         : opener.go(state().step),
-    reveal: async () => void (await tellTask('reveal')),
+    reveal: async () => tellTask('reveal'),
     finish() {
       update({ phase: 'done' });
       progress.save(state(), opener.lesson()?.steps.length ?? 0);
@@ -375,7 +354,7 @@ export function createLessonController(store, services) {
     /** Closes the lesson. Its run stays on the page. */
     close() {
       const { scenario, lesson } = store.state();
-      store.dispatch({ type: 'lesson', change: null });
+      update(null);
       if (!scenario && lesson?.problems.length) commands.openRun(firstRun);
     },
   };

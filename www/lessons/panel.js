@@ -18,7 +18,6 @@ import { codeBlock, hasEnded, hasEndedMove } from './tasks/templates.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { LessonController } from './controller.js' */
 
@@ -58,9 +57,8 @@ function lessonHeader({ step }, title, steps, control) {
  * @param {LessonState} lesson
  * @param {number} steps
  * @param {LessonController} control
- * @param {Store} store
  */
-function lessonFooter({ name, step, phase, rules }, steps, control, store) {
+function lessonFooter({ name, step, phase, rules }, steps, control) {
   const next = control.next();
   const isLastStep = step === steps - 1;
   const go = isLastStep ? () => next && control.open(next, 0) : () => control.go(step + 1);
@@ -72,7 +70,7 @@ function lessonFooter({ name, step, phase, rules }, steps, control, store) {
   const { task } = control.step();
   const restart =
     task?.kind.restartButton?.(task, control) ??
-    ((rules.limit || hasEndedMove(store.state())) && again);
+    ((rules.limit || hasEndedMove(control.store.state())) && again);
   const exercise = isLastStep && isDone ? PRACTICE_STEPS.get(name) : undefined;
   const practise = () => control.open(PRACTICE, exercise ?? 0);
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}${restart || nothing}
@@ -130,7 +128,7 @@ export const mount = defineView(({ el, store, query }, control) => {
       ${task ? task.kind.render(task, control, tools) : tools}
       ${task && html`<div role="status">${task.kind[lesson.phase === 'done' ? 'outcome' : 'status']?.(task, control)}</div>`}
       ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
-      ${lessonFooter(lesson, text.steps.length, control, store)}</div>${endMark}`;
+      ${lessonFooter(lesson, text.steps.length, control)}</div>${endMark}`;
   };
   return {
     reads: ['lesson', 'preview', 'phase', hasEnded, isWaiting],

@@ -101,7 +101,7 @@ export const goal = {
     const hasLine = task.settings.some(({ key }) => key === MISSING_LINE);
     return html`${taskText(task)}${hasLine ? missingLineForm(task, control) : tools}
       ${settingControls(task, control)}
-      ${control.state().phase === 'playing' ? watchPart(control.store) : nothing}`;
+      ${control.state().phase === 'playing' ? watchPart(control) : nothing}`;
   },
   status: (_, control) => goalStatus(control),
   outcome({ explanation }, { state }) {
@@ -141,8 +141,8 @@ function parseSettings(items) {
  * the task offers.
  * @param {Pick<Goal, 'solution' | 'settings'>} goal
  */
-export function canEnterSolution({ solution, settings }) {
-  return Object.entries(parseParams(solution)).every(([key, value]) => {
+export const canEnterSolution = ({ solution, settings }) =>
+  Object.entries(parseParams(solution)).every(([key, value]) => {
     const setting = settings.find((candidate) => candidate.key === key);
     if (!setting) return false;
     const { range, choices } = setting;
@@ -152,7 +152,6 @@ export function canEnterSolution({ solution, settings }) {
       range?.some((step) => parseAmount(step) === parseAmount(value))
     );
   });
-}
 
 /**
  * Makes playback wait for the user wherever the author's solution has an entry in its schedule.

@@ -51,7 +51,7 @@ export const question = {
   firstPhase: 'asking',
   render,
   status: (_, { state }) => state().problem,
-  outcome: (task, { state }) => answerFeedback(task, state()),
+  outcome,
   reveal: (task, control) => giveAnswer(task, control, null),
 };
 
@@ -255,9 +255,10 @@ function correctNumberText({ tolerance }, answer) {
 /**
  * Renders the correct answer and the explanation, after the run has shown the answer.
  * @param {Question} task
- * @param {LessonState} lesson
+ * @param {LessonController} control
  */
-function answerFeedback(task, { guess, answer }) {
+function outcome(task, { state }) {
+  const { guess, answer } = state();
   const chosenAnswer = task.answers.find(({ value }) => value === (guess ?? answer));
   const explanation = renderMarkdown([...(chosenAnswer?.explanation ?? []), ...task.explanation]);
   const correctChoice = task.answers.find(({ value }) => value === answer);
@@ -286,5 +287,5 @@ function render(task, control, tools) {
         : numberField(control, choose)
     }
     <p class="lesson-hint quiet small">${t('lesson-choose')}</p>
-    ${lesson.phase === 'playing' ? watchPart(control.store) : nothing}`;
+    ${lesson.phase === 'playing' ? watchPart(control) : nothing}`;
 }

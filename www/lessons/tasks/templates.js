@@ -8,7 +8,6 @@ import { linkButton } from '../../ui/buttons.js';
 import * as icons from '../../ui/icons.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Store } from '../../store/store.js' */
 
 /** @param {import('./kind.js').Task} task */
 export const taskText = ({ text }) =>
@@ -47,13 +46,12 @@ export const checkingProgress = () =>
 /**
  * Renders the prompt to watch the run, and after its end a progress bar if the answer is still
  * being computed.
- * @param {Store} store
+ * @param {import('../controller.js').LessonController} control
  */
-export function watchPart(store) {
+export function watchPart({ store, jumpToEnd }) {
   if (hasEnded(store.state())) return checkingProgress();
-  const toEnd = () => store.dispatch({ type: 'seek', now: Infinity });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
-    ${linkButton('to-end', t('lesson-to-end'), toEnd)}</p>`;
+    ${linkButton('to-end', t('lesson-to-end'), jumpToEnd)}</p>`;
 }
 
 /** @param {string} text */

@@ -94,5 +94,5 @@ function render(task, control, tools) {
   };
   return html`${tools}${taskText(task)}
     <ul class="answers trial" aria-labelledby="lesson-question">${task.choices.map(choiceButton)}</ul>
-    ${attempts.at(-1)?.value === guess && !isOver ? watchPart(control.store) : nothing}`;
+    ${attempts.at(-1)?.value === guess && !isOver ? watchPart(control) : nothing}`;
 }
