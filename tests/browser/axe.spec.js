@@ -62,7 +62,7 @@ const STATES = {
     await openView(page, 'spacetime');
   },
   'with the tree of a general': async (page) => {
-    await page.keyboard.press('End');
+    await page.goto('./#v=2&alg=om&n=7&t=2&at=100s');
     await page.locator('#tab-details').click();
     await page.locator('svg.tree [data-message] path').first().waitFor();
   },

@@ -104,7 +104,7 @@ test.describe('on a phone', () => {
   }
 });
 
-test('at 1280 x 600, Details shows the decision and the root of the tree without scrolling', async ({
+test('at 1280 x 600, Details shows the tree with its decision without scrolling', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 600 });
@@ -112,7 +112,7 @@ test('at 1280 x 600, Details shows the decision and the root of the tree without
     await page.goto('about:blank');
     await page.goto(`./?view=details#v=2&alg=om&${run}&at=100s`);
     await expect(page.locator('.reason'), run).toContainText('decides');
-    await expect(page.locator('.reason'), run).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('svg.tree'), run).toBeInViewport({ ratio: 1 });
     // The root has the votes of the decision above it.
     const root = page.locator('svg.tree text').filter({ hasText: ':' }).first();
     await expect(root, run).toBeInViewport({ ratio: 1 });

@@ -4,6 +4,8 @@ import { expect, test } from './support/test.js';
 import { openView } from './support/panel.js';
 
 const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
+/** The flat rule has squares in place of a tree. */
+const RECURSIVE = 'v=2&alg=om&n=7&t=2';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -42,7 +44,7 @@ test('the search in Events finds an event, and the playhead moves there', async 
 test('Details begins with a general, whose tree grows with time and selects messages', async ({
   page,
 }) => {
-  await open(page);
+  await open(page, RECURSIVE);
   await page.locator('#tab-details').click();
   await expect(page.locator('.node-choice')).toHaveValue('1');
   const reports = page.locator('svg.tree [data-message]');
@@ -50,7 +52,7 @@ test('Details begins with a general, whose tree grows with time and selects mess
   await expect(reports).toHaveCount(0);
   await page.locator('.node-choice').selectOption('2');
   await page.locator('.track[aria-disabled=false]').press('End');
-  await expect(page.locator('.reason')).toContainText('10 for attack and 16 for retreat');
+  await expect(page.locator('.reason')).toContainText('4 for attack and 2 for retreat');
   await expect(reports).not.toHaveCount(0);
   // The element under the pointer outlasts its highlight, or a quick click would be lost.
   const report = reports.filter({ hasText: 'C' }).last();
@@ -112,7 +114,7 @@ test('a link opens a view in its tab, and keys lead away from it and back', asyn
   await expect(page.getByRole('tab', { name: 'Details', selected: true })).toBeFocused();
   await page.keyboard.press('3');
   await expect(page.getByRole('button', { name: 'Execution graph', pressed: true })).toBeVisible();
-  await page.goto(`./embed.html?controls=basic&view=details#${SEVEN}`);
+  await page.goto(`./embed.html?controls=basic&view=details#${RECURSIVE}`);
   await expect(page.locator('svg.tree')).toBeVisible();
 });
 

@@ -66,6 +66,7 @@ worksheet-solution = Die Lösung. Ihre Werte stehen in der Lektion.
 worksheet-wrong = Nicht ganz.
 worksheet-your-answer = deine Antwort
 worksheet-go-on = richtig: hier weiter
+worksheet-right = Richtig. Nun die nächste.
 worksheet-score = { $right } von { $count } richtig
 worksheet-another = Noch eine
 worksheet-own-picture = Ein Arbeitsblatt hat sein eigenes Bild. Sein Schritt kann daher kein ::show, ::world

@@ -66,6 +66,7 @@ worksheet-solution = The solution. Its values are listed in the lesson.
 worksheet-wrong = Not quite.
 worksheet-your-answer = your answer
 worksheet-go-on = right: press to go on
+worksheet-right = Correct. Now the next one.
 worksheet-score = { $right } of { $count } right
 worksheet-another = Another one
 worksheet-own-picture = A worksheet has its own picture, so its step cannot have ::show, ::world or ::remark.

@@ -199,7 +199,7 @@ function status(task, control) {
     return html`<p class="outcome"><span>${verdict} ${coloredText(blank.reason)}</span></p>`;
   }
   const wasRight = lesson.attempts[position - 1]?.failedByRun[0] === false;
-  return html`${wasRight ? taskFeedback(true, t('lesson-right'), nothing) : nothing}
+  return html`${wasRight ? taskFeedback(true, t('worksheet-right'), nothing) : nothing}
     <p class="unseen">${plainText(blank.facts)} ${blank.question}</p>`;
 }
 

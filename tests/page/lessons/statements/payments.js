@@ -141,7 +141,7 @@ const stepStates = (step, expected) => () => {
 const firstShareIn = (text) => Number(text.match(/(\d+)\s%/)?.[1]) / 100;
 /** @param {string} text */
 const headStartIn = (text) =>
-  Number(/one secret block ahead|einem geheimen Block Vorsprung/.test(text));
+  Number(/one secret block ahead|eine[mn] geheimen Block Vorsprung/.test(text));
 
 /**
  * The bound is that of Pittel (1987) for push, with a margin. Pull is faster.
@@ -164,6 +164,7 @@ export const PAYMENTS = [
   {
     says: [
       'With less than half of the power, the chance ever to gain k blocks is $(q/p)^k$',
+      'Let $x$ be its chance ever to gain one block on them',
       'The attacker has the share q of the power, and the others p = 1 − q',
       'If q is below one half, its chance ever to gain k blocks is (q/p)<sup>k</sup>',
     ],
@@ -289,7 +290,7 @@ export const PAYMENTS = [
     source: `${NAKAMOTO}, section 11`,
   },
   {
-    says: ['In all: 0.2 + 0.8 × 1/4 = 40 %', 'It starts one secret block ahead'],
+    says: ['In all: 0.2 + 0.8 × 1/4 = 40 %', 'It pays only when it is one secret block ahead'],
     source: `${ROSENFELD}, table 1`,
     always: stepStates(3, (text) => [risk(firstShareIn(text), 1, headStartIn(text))]),
     butNot: stepStates(3, (text) => [risk(firstShareIn(text), 1, 0)]),
@@ -297,8 +298,8 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'During two confirmations, it finds no block (64 %), one (25.6 %) or more (10.4 %)',
-      'Its chance is then 1/16, 1/4 or 1: in all, 20.8 %',
+      'During two confirmations, the attacker finds no block (pp: 64 %), one (qpp+pqp: 25.6 %) or more (10.4 %)',
+      'It must gain two, one or none: 64/16 + 25.6/4 + 10.4 = 20.8 %',
     ],
     source: `${ROSENFELD}, table 1`,
     always: stepStates(4, (text) => {
