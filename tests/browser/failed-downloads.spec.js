@@ -88,6 +88,11 @@ async function visitTexts(page, see) {
   await see('#lesson .outcome');
   await expect(page.locator('[data-answer=r]')).toHaveAttribute('aria-pressed', 'true');
   await expect(page.locator('.lesson-head')).toHaveCSS('display', 'flex');
+  await page.keyboard.press('s');
+  await see('[data-action=homework]');
+  await page.locator('[data-action=homework]').click();
+  await see('[data-action=save-homework]');
+  await page.keyboard.press('Escape');
   for (const algorithm of ['neighbours', 'ben-or', 'gossip', 'lottery', 'raft']) {
     await goTo(page, `v=2&alg=${algorithm}&n=5`);
     await see(`[data-digest="${run(`v=2&alg=${algorithm}&n=5`).report.digest}"]`);

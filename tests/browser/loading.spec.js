@@ -71,10 +71,11 @@ test('the three algorithms load nothing from www/programs or www/lessons', async
     // The page fetches its fonts last.
     await page.locator('[data-fonts]').waitFor();
     const loaded = sources.splice(0).join('\n');
-    const features = ['programs', 'lessons'].filter((name) =>
-      new RegExp(`/www/${name}/|catalog/\\w+_${name}`).test(loaded),
+    const features = ['programs', 'lessons', 'homework'].filter((name) =>
+      new RegExp(`/www/(lessons/)?${name}/|catalog/\\w+_${name}`).test(loaded),
     );
     expect(features, String(address)).toEqual(expected);
+    expect(loaded, 'the code that writes zips').not.toContain('?zips');
   }
 });
 

@@ -21,6 +21,7 @@ const FRAME_PARAMETERS = {
   controls: ['full', 'basic', 'none'],
   autoplay: ['off', 'on'],
   slide: ['play', 'hold', 'step'],
+  exits: ['on', 'off'],
 };
 /**
  * The allowed values of the URL parameters for embedding, plus those of the parameter `view`, which
@@ -223,7 +224,7 @@ function presentInFullScreen(store, view) {
 }
 
 /**
- * Applies the URL parameters for embedding: `controls`, `autoplay` and `slide`.
+ * Applies the URL parameters for embedding: `controls`, `autoplay`, `slide` and `exits`.
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons
@@ -237,6 +238,7 @@ export function applyFrameParameters(store, commands, lessons, query) {
   const view = query.get('view') ?? 'stage';
   if (hasFewControls) Object.assign(dataset, { few: '', controls, view });
   else presentInFullScreen(store, view);
+  if (query.get('exits') === 'off') dataset.exits = 'off';
   if (query.get('autoplay') === 'on' && !prefersReducedMotion()) {
     const runColumn = /** @type {Element} */ (document.querySelector('.run-column'));
     playWhileVisible(

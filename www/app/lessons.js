@@ -2,6 +2,7 @@
 // is opened.
 
 import { loadTranslations } from '../i18n/index.js';
+import { isFramed } from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -60,6 +61,7 @@ export function createLessons(el, store, services) {
     /** @param {(name: string) => void} openAssignment */
     list: async (openAssignment) => (await load()).list(openAssignment),
     advance: (/** @type {1 | -1} */ by) => lessons?.advance(by) ?? false,
-    lessonToResume: () => lessonToResume(services.documents),
+    // A frame tells its host which lesson is open, so it must not resume a stored one.
+    lessonToResume: () => (isFramed() ? FIRST_LESSON : lessonToResume(services.documents)),
   };
 }

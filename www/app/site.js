@@ -59,7 +59,8 @@ async function openCurrentAddress({ openRun, programs }, lessons) {
   if (assignment)
     return (await programs()).openAssignment(assignment, 'link').then(scrollToAssignment);
   const lessonName = fragment || tooLong ? null : lessons.lessonToResume();
-  if (lessonName) return lessons.openAddress({ name: lessonName });
+  if (lessonName)
+    return lessons.openAddress({ name: lessonName, step: isFramed() ? 0 : undefined });
   const notice = tooLong
     ? { code: 'E_LONG', message: t('notice-link-too-long', { max: LINK_LENGTH_MAX }) }
     : null;

@@ -14,6 +14,7 @@ export const FOLDERS_BY_PART = {
   payments: ['algorithms/gossip', 'algorithms/lottery'],
   programs: ['programs'],
   lessons: ['lessons'],
+  homework: ['lessons/homework'],
 };
 /** The groups of the built-in algorithms. The group `later` repeats all of them. */
 const ALGORITHM_PARTS = ['generals', 'votes', 'payments'];

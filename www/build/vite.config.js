@@ -16,7 +16,13 @@ const target = 'es2022';
  * content security policy forbids.
  */
 const entities = 'decode-named-character-reference';
-const resolve = { alias: { [entities]: fileURLToPath(import.meta.resolve(entities)) } };
+/**
+ * A module lies in only one chunk, and the first download has fflate for links. So the code that writes
+ * zips imports it by this name, and gets a copy of its own.
+ */
+const zips = 'fflate/browser';
+const pathOf = (/** @type {string} */ name) => fileURLToPath(import.meta.resolve(name));
+const resolve = { alias: { [entities]: pathOf(entities), [zips]: `${pathOf(zips)}?zips` } };
 
 /**
  * Removes `@font-face` rules. Temml's style sheet declares a font for `\mathscr`, which the page

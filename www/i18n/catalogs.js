@@ -11,7 +11,7 @@ import { FluentResource } from '@fluent/bundle';
  * The groups of UI texts that are downloaded separately. `first` is loaded with the page. `later`
  * follows the first run, and has the texts for "All settings", "How it works", the checker and all
  * built-in algorithms. The other groups are loaded with the code that uses them.
- * @typedef {'first' | 'later' | 'generals' | 'votes' | 'payments' | 'programs' | 'lessons'} Part
+ * @typedef {'first' | 'later' | 'generals' | 'votes' | 'payments' | 'programs' | 'lessons' | 'homework'} Part
  */
 
 const I18N_FOLDER = fileURLToPath(new URL('.', import.meta.url));
@@ -34,6 +34,7 @@ const FEATURE_FOLDERS = [
   ...[
     '../programs',
     '../lessons',
+    '../lessons/homework',
     '../../crate/core/examples',
     '../../crate/core/translations',
   ].map((folder) => join(I18N_FOLDER, folder)),

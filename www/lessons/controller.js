@@ -90,8 +90,7 @@ function isStepRunReady({ lesson, phase, isOpening }) {
 }
 
 /**
- * Whether the user has answered or tried something in the step. An answer that a presenter has only
- * revealed does not count, so that the question can be asked again.
+ * Whether the user has answered or tried something in the step.
  * @param {State} state
  */
 const hasUserResponded = (state) =>
@@ -165,6 +164,7 @@ function createLessonOpener(page, tellTask) {
       seed: change.seed ?? null,
       guess: null,
       answer: null,
+      isRevealed: false,
       runSets: [],
       settings: {},
       problem: '',
@@ -174,10 +174,12 @@ function createLessonOpener(page, tellTask) {
       attempts: [],
       phase: firstPhase(step),
     });
-    progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
+    progress.save(/** @type {LessonState} */ (store.state().lesson), lesson);
     store.dispatch({ type: 'stage', options: {} });
     const lastState = lastStates.get(key);
-    if (lastState && hasUserResponded(lastState)) return resumeStep(page, step, lastState);
+    // A task that was only revealed is asked again.
+    if (lastState && hasUserResponded(lastState) && !lastState.lesson?.isRevealed)
+      return resumeStep(page, step, lastState);
     const isOpen = await (tellTask('openRun') ??
       openStepRun(page, step, scenario, !task && mayAutoplay()));
     if (!isOpen) return;
@@ -341,11 +343,13 @@ export function createLessonController(store, services) {
       state().rules.editTick === null
         ? openStepRun(page, step(), step().scenario, true)
         : opener.go(state().step),
-    reveal: async () => tellTask('reveal'),
-    finish() {
-      update({ phase: 'done' });
-      progress.save(state(), opener.lesson()?.steps.length ?? 0);
+    /** Gives the answer or solution away. The task then counts only if its kind says so. */
+    async reveal() {
+      const isEarned = step().task?.kind.countsWithSolution && hasUserResponded(store.state());
+      if (!isEarned) update({ isRevealed: true });
+      await tellTask('reveal');
     },
+    finish: () => update({ phase: 'done' }),
     /** The name of the lesson after the open one, or null. */
     next() {
       const index = names.indexOf(store.state().lesson?.name ?? '');
@@ -364,6 +368,8 @@ export function createLessonController(store, services) {
     if (showsMove(after) && after.preview !== before.preview) tellTask('onMove');
     if (hasShownAnswer(store.state())) control.finish();
     tellTask('onChange');
+    const lesson = opener.lesson();
+    if (store.state().lesson && lesson) progress.save(state(), lesson);
   });
   return control;
 }

@@ -2,7 +2,7 @@
 // app/lessons.js loads this module lazily.
 
 import { t } from '../i18n/index.js';
-import { byId, prefersReducedMotion } from '../platform/browser.js';
+import { byId, isFramed, prefersReducedMotion } from '../platform/browser.js';
 import { unpack } from '../platform/packed-text.js';
 import { handleClickerPress } from './clicker.js';
 import { createLessonController } from './controller.js';
@@ -32,7 +32,10 @@ const TEXT_BYTES_MAX = 1024 * 1024;
  * @param {LessonServices} services
  */
 export function startLessons(el, store, { commands, documents, firstRun }) {
-  const progress = createProgress(documents);
+  const progress = createProgress(
+    documents,
+    (message) => isFramed() && parent.postMessage(message, '*'),
+  );
   const { slide } = document.documentElement.dataset;
   const control = createLessonController(store, {
     commands,

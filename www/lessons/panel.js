@@ -66,7 +66,8 @@ function lessonFooter({ name, step, phase, rules }, steps, control) {
   const text = t(isLastStep ? 'lesson-next-lesson' : isDone ? 'lesson-next' : 'lesson-skip');
   const back = button('lesson-back', t('lesson-back'), () => control.go(step - 1), 'ghost');
   const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
-  const forward = button('lesson-next', text, go, isDone ? 'primary' : 'ghost');
+  const style = `${isDone ? 'primary' : 'ghost'} ${isLastStep ? 'next-lesson' : ''}`;
+  const forward = button('lesson-next', text, go, style);
   const { task } = control.step();
   const restart =
     task?.kind.restartButton?.(task, control) ??

@@ -148,6 +148,8 @@ export const rulesFor = ({ parts }) => ({
  *   task is finished, or the step has none
  * @property {string | null} guess
  * @property {string | null} answer the correct answer, computed by the core
+ * @property {boolean} isRevealed true if the answer or a part of it was given away, so that the task
+ *   does not count as done
  * @property {readonly import('../pkg/types.js').RunSet[]} runSets the runs behind the answer, if
  *   the question is about many runs
  * @property {Record<string, string>} settings the settings that the user has changed to solve the
@@ -177,6 +179,7 @@ const INITIAL_LESSON = Object.freeze({
   phase: 'asking',
   guess: null,
   answer: null,
+  isRevealed: false,
   runSets: [],
   settings: {},
   problem: '',

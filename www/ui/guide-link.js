@@ -8,8 +8,9 @@ import { isSingleFileBuild } from '../platform/browser.js';
  * guides.
  * @param {string} name the name of a guide in docs/, without the extension
  * @param {string} label
+ * @param {string} [anchor] of a section, with its #
  */
-export const guideLink = (name, label) =>
+export const guideLink = (name, label, anchor = '') =>
   isSingleFileBuild()
     ? nothing
-    : html`<a href="./docs/${name}.html" target="_blank" rel="noopener">${label}</a>`;
+    : html`<a href="./docs/${name}.html${anchor}" target="_blank" rel="noopener">${label}</a>`;

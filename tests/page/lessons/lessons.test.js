@@ -380,29 +380,26 @@ test('an address can hold a whole lesson; a damaged or too long one is refused',
 
 test('progress is kept for the next visit if the browser can store it', () => {
   const tab = tabWith(createStorage());
-  const last = lessonAt('oral-messages', 2);
+  const lesson = lessonOf('oral-messages');
+  const expected = { step: 2, counted: [3], finished: false, lines: {} };
   for (const scope of [tab, null]) {
     const documents = createDocuments(scope);
     const progress = createProgress(documents);
     assert.equal(lessonToResume(documents), 'three-generals');
-    progress.save(last, 3);
-    assert.deepEqual(progress.read('oral-messages'), { step: 2, finished: true, lines: {} });
+    progress.save(lessonAt('oral-messages', 2), lesson);
+    assert.deepEqual(progress.read('oral-messages'), expected);
     assert.equal(lessonToResume(documents), 'oral-messages');
     progress.leave();
     assert.equal(lessonToResume(documents), null);
   }
-  assert.deepEqual(createProgress(createDocuments(tab)).read('oral-messages'), {
-    step: 2,
-    finished: true,
-    lines: {},
-  });
+  assert.deepEqual(createProgress(createDocuments(tab)).read('oral-messages'), expected);
 });
 
 test('closing a lesson in an older tab keeps the line that was typed in another tab', () => {
   const storage = createStorage();
   const [older, newer] = [1, 2].map(() => createProgress(createDocuments(tabWith(storage))));
   newer.saveLine('own-rule', 1, 'me.send(');
-  older.save(lessonAt('own-rule', 0), 5);
+  older.save(lessonAt('own-rule', 0), lessonOf('own-rule'));
   older.leave();
   assert.deepEqual(newer.read('own-rule').lines, { 1: 'me.send(' });
 });

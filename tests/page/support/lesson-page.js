@@ -47,10 +47,12 @@ export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {
     ...emptyPage({ store }),
     ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
   });
+  /** @type {any[]} what the page would post to the page around it */
+  const messages = [];
   const control = withButtons(
     createLessonController(store, {
       commands,
-      progress: createProgress(createDocuments(null)),
+      progress: createProgress(createDocuments(null), (message) => messages.push(message)),
       loadLesson: async (name) => load(name),
       mayAutoplay: () => !prefersReducedMotion,
       names: [],
@@ -93,5 +95,14 @@ export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {
     return (frames * FRAME_MS) / 1000;
   }
 
-  return { store, commands, control, settle, act, watch, phase: () => store.state().lesson?.phase };
+  return {
+    store,
+    commands,
+    control,
+    messages,
+    settle,
+    act,
+    watch,
+    phase: () => store.state().lesson?.phase,
+  };
 }

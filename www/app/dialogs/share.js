@@ -1,12 +1,13 @@
-// The dialog "Share": the link to the current run and playhead, its QR code, file exports, and HTML
-// for embedding. The link is copied to the clipboard when the dialog opens, if the browser allows
-// it.
+// The dialog "Share": the link to the current run and playhead, its QR code, file exports, HTML
+// for embedding, and a lesson as homework. The link is copied to the clipboard when the dialog opens,
+// if the browser allows it.
 
 import { generate } from 'lean-qr';
 import { toSvgDataURL } from 'lean-qr/extras/svg';
 import { html, nothing } from 'lit';
-import { t } from '../../i18n/index.js';
+import { loadTranslations, t } from '../../i18n/index.js';
 import { copyText, hasAddress } from '../../platform/browser.js';
+import { withRetry } from '../../platform/loading.js';
 import {
   buildLink,
   isLocalLink,
@@ -62,8 +63,14 @@ function fragmentToShare(store) {
  * @param {string} name
  * @param {unknown} content
  * @param {boolean} [isOpen]
+ * @param {() => unknown} [onToggle]
  */
-const section = (name, content, isOpen) => html`<details name="share" ?open=${isOpen}>
+const section = (
+  name,
+  content,
+  isOpen,
+  onToggle,
+) => html`<details name="share" ?open=${isOpen} @toggle=${onToggle}>
   <summary data-action=${name}>${t(`share-part.${name}`)}</summary>${content}</details>`;
 
 /**
@@ -77,6 +84,17 @@ export function createShareDialog(store, { href, commands }, redraw) {
   let copiedText = '';
   const exportSection = createExportSection(store, commands, redraw);
   const embedSection = createEmbedSection(store, redraw, copyField);
+  /** @type {((lesson: import('../../store/lesson-state.js').LessonState) => unknown) | undefined} */
+  let homeworkSection;
+
+  async function loadHomework() {
+    const [{ createHomeworkSection }] = await withRetry(() =>
+      Promise.all([import('../../lessons/homework/section.js'), loadTranslations('homework')]),
+    );
+    homeworkSection ??= createHomeworkSection(redraw);
+    redraw();
+  }
+
   function currentLink() {
     if (!hasAddress()) return null;
     const state = store.state();
@@ -115,14 +133,16 @@ export function createShareDialog(store, { href, commands }, redraw) {
     onOpen: () => copy(currentLink()),
     body() {
       const link = currentLink();
+      const { lesson } = store.state();
       const digest = store.run()?.report.digest;
       const isLong = link ? link.length > MAIL_LINK_LENGTH_MAX : hasAddress();
       const tooLongNotice = hasAddress()
         ? html`<p>${t('share-too-long', { max: LINK_LENGTH_MAX })}</p>`
         : nothing;
       return html`${link ? linkSection(link) : tooLongNotice}
-        ${store.state().lesson ? nothing : section('export', exportSection(link ?? fragmentToShare(store)), isLong)}
+        ${lesson ? nothing : section('export', exportSection(link ?? fragmentToShare(store)), isLong)}
         ${link && section('embed', embedSection(href(), fragmentToShare(store)))}
+        ${lesson?.problems.length === 0 ? section('homework', homeworkSection?.(lesson), false, loadHomework) : nothing}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;
     },
   };

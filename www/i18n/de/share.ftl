@@ -4,6 +4,7 @@ share-part =
     .qr = QR-Code
     .export = Als Datei speichern
     .embed = In die eigene Seite einbetten
+    .homework = Als Hausaufgabe stellen
     .digest = Digest des Laufs
 share-digest = Läufe mit demselben Digest haben dieselben Ereignisse.
 share-copy = Kopieren

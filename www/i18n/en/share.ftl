@@ -4,6 +4,7 @@ share-part =
     .qr = QR code
     .export = Save as a file
     .embed = Embed in your own page
+    .homework = Set as homework
     .digest = Digest of the run
 share-digest = Runs with the same digest have the same events.
 share-copy = Copy

@@ -109,6 +109,7 @@ export const goal = {
     return taskFeedback(true, title, renderMarkdown(explanation));
   },
   reveal: (task, control) => changeSettings(task, control, parseParams(task.solution)),
+  countsWithSolution: true,
   chart: (task, control) => ({
     key: task.settings[0]?.key,
     change: (changes) => changeSettings(task, control, changes),

@@ -1,0 +1,118 @@
+// Which steps count towards finishing a lesson, and what a framed lesson tells about them. The rule is
+// that of docs/teaching.md, "Homework in Moodle".
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { parseLesson } from '../../../www/lessons/parse.js';
+import { fillBlank } from '../../../www/lessons/tasks/worksheet.js';
+import { parseParams } from '../../../www/trace/scenario.js';
+import { lessonPage } from '../support/lesson-page.js';
+
+/** @typedef {ReturnType<typeof lessonPage>} Page */
+
+const RUN = '::run{scenario="v=2&alg=om&n=3&m=1&t=1&messengers=lockstep"}';
+const TASKS = {
+  question: ':::question\nWell?\n\n- [x] Yes\n- [ ] No\n\n---\n\nSo it is.\n:::',
+  goal: ':::goal{want="validity is held" solution="n=5&t=1"}\nAdd.\n\n- `n=2..7` Generals\n- `t=1..2` Traitors\n\n---\n\nGood.\n:::',
+  trial: '::world[One]\n\n:::try\nTry.\n\n- `n=3` Three\n- `n=4` Four\n\n---\n\nGood.\n:::',
+  worksheet:
+    '::run{scenario="v=2&alg=om&n=4&m=1&t=1&messengers=lockstep"}\n\n:::worksheet{ask="decisions"}\n\n---\n\nGood.\n:::',
+};
+
+/** @param {...string} bodies of the steps */
+async function openLesson(...bodies) {
+  const steps = bodies.map((body) => `## Step\n\n${body}`);
+  const text = `# Title\n\n## Start\n\n${RUN}\n\n${steps.join('\n\n')}`;
+  const page = lessonPage({ load: () => parseLesson(text), prefersReducedMotion: true });
+  await page.control.open('homework', 0);
+  return page;
+}
+
+/** @type {(page: Page) => any} */
+const taskOf = ({ control }) => control.step().task;
+/** @type {(page: Page) => number[]} */
+const counted = ({ messages }) => [
+  ...new Set(messages.flatMap(({ step, counts }) => (counts ? step : []))),
+];
+/** @param {Page} page */
+async function revealAll(page) {
+  for (let presses = 0; page.phase() !== 'done'; presses++) {
+    assert.ok(presses < 20, `${page.phase()} ${page.control.state().problem}`);
+    await page.control.reveal();
+    await page.watch();
+  }
+}
+
+/** @type {Record<keyof TASKS, (page: Page) => Promise<unknown>>} wrongly, where that is possible */
+const DO = {
+  question: ({ control }) => control.answer('2'),
+  goal: ({ control }) => control.change(parseParams('n=4')),
+  async trial(page) {
+    for (const choice of taskOf(page).choices) await page.control.attempt(choice);
+  },
+  async worksheet(page) {
+    for (const guess of 'rara') fillBlank(taskOf(page), page.control, guess);
+  },
+};
+
+for (const [kind, body] of /** @type {[keyof TASKS, string][]} */ (Object.entries(TASKS))) {
+  test(`a ${kind} counts when it is done, but not when it is skipped or revealed`, async () => {
+    const page = await openLesson(body, 'The end.');
+    const { control } = page;
+    for (const step of [1, 2, 1]) await control.go(step);
+    await revealAll(page);
+    await control.go(2);
+    await page.settle();
+    assert.deepEqual(counted(page), []);
+    assert.equal(control.progress.read('homework').finished, false);
+
+    await control.go(1);
+    await DO[kind](page);
+    await page.settle();
+    assert.deepEqual(counted(page), [2]);
+    assert.equal(control.progress.read('homework').finished, true);
+  });
+}
+
+test('a goal counts if its solution is shown after an attempt, but not for the attempt', async () => {
+  const page = await openLesson(TASKS.goal);
+  await page.control.go(1);
+  await page.control.change({ t: '2' });
+  await page.watch();
+  assert.deepEqual(counted(page), []);
+  await revealAll(page);
+  assert.deepEqual(counted(page), [2]);
+});
+
+test('a worksheet does not count if one blank was revealed', async () => {
+  const page = await openLesson(TASKS.worksheet);
+  await page.control.go(1);
+  await page.control.reveal();
+  await DO.worksheet(page);
+  await page.settle();
+  assert.equal(page.phase(), 'done');
+  assert.deepEqual(counted(page), []);
+});
+
+test('a lesson is finished by all of its tasks, and one without a task at its last step', async () => {
+  const page = await openLesson(TASKS.question, TASKS.question);
+  for (const [step, finished] of /** @type {const} */ ([
+    [2, false],
+    [1, true],
+  ])) {
+    await page.control.go(step);
+    await DO.question(page);
+    await page.settle();
+    assert.equal(page.control.progress.read('homework').finished, finished);
+  }
+
+  const { control, messages } = await openLesson('The end.');
+  assert.equal(control.progress.read('homework').finished, false);
+  await control.go(1);
+  assert.equal(control.progress.read('homework').finished, true);
+  const common = { type: 'bivouac:step', lesson: 'homework', steps: 2, required: [2] };
+  assert.deepEqual(messages, [
+    { ...common, step: 1, counts: false },
+    { ...common, step: 2, counts: true },
+  ]);
+});

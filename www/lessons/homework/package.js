@@ -1,0 +1,88 @@
+// Packs a lesson as homework: a zip in the format SCORM 1.2, with a manifest, a launch page, and the
+// whole of Bivouac as embed.html.
+
+import { strToU8, zipSync } from 'fflate/browser';
+import { escapeXml } from '../../draw/svg.js';
+import { language, t } from '../../i18n/index.js';
+import launchScript from './launch.js?raw';
+
+/** @typedef {Pick<import('../../store/lesson-state.js').LessonState, 'name' | 'title' | 'packed'>} Lesson */
+
+/** SCORM 1.2 allows no longer title, in characters. */
+const TITLE_LENGTH_MAX = 200;
+/** The texts of the launch page's line. */
+const STATUS_TEXTS = ['recorded', 'absent', 'review', 'offline', 'refused', 'missing', 'complete'];
+
+/**
+ * An LMS keeps the students' results when a package is replaced by one with the same identifiers.
+ * @param {string} name
+ * @param {string} title already escaped
+ */
+const manifest = (name, title) => `<?xml version="1.0" encoding="UTF-8"?>
+<manifest identifier="bivouac-${name}" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
+  xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
+  <metadata><schema>ADL SCORM</schema><schemaversion>1.2</schemaversion></metadata>
+  <organizations default="course">
+    <organization identifier="course">
+      <title>${title}</title>
+      <item identifier="lesson" identifierref="page"><title>${title}</title></item>
+    </organization>
+  </organizations>
+  <resources>
+    <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="index.html">
+      <file href="index.html"/><file href="launch.js"/><file href="embed.html"/>
+    </resource>
+  </resources>
+</manifest>
+`;
+
+/**
+ * The line has a fixed height, so that its changes do not resize the picture. The frame may open
+ * tabs, or the links in a lesson's text would do nothing.
+ * @param {Lesson} lesson
+ * @param {string} title already escaped
+ */
+function launchPage({ name, packed }, title) {
+  const lesson = packed ? `lesson-text=${packed}` : `lesson=${name}`;
+  const address = `embed.html#controls=basic&exits=off&lang=${language}&${lesson}`;
+  const texts = STATUS_TEXTS.map(
+    (key) => `data-${key}="${escapeXml(t(`homework-status.${key}`))}"`,
+  );
+  return `<!doctype html>
+<html lang="${language}">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title}</title>
+<link rel="icon" href="data:,">
+<style>
+  body { display: flex; flex-direction: column; height: 100dvh; margin: 0; color-scheme: light dark;
+    background: Canvas; color: CanvasText; font: 13px/16px system-ui, sans-serif; }
+  p { flex: none; height: 16px; margin: 3px 12px; overflow: auto; }
+  iframe { flex: 1; min-height: 0; width: 100%; border: 0; }
+  @media (width < 640px) { p { height: 32px; } }
+</style>
+<p role="status" ${texts.join(' ')}></p>
+<iframe title="${title}" data-lesson="${name}" data-address="${escapeXml(address)}"
+  sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>
+<script src="launch.js"></script>
+</html>
+`;
+}
+
+/**
+ * @param {Lesson} lesson
+ * @param {string} page the text of embed.html
+ * @returns {Blob} the zip
+ */
+export function buildPackage(lesson, page) {
+  // XML cannot contain control characters.
+  const characters = [...lesson.title.replace(/\p{Cc}/gu, ' ')];
+  const title = escapeXml(characters.slice(0, TITLE_LENGTH_MAX).join(''));
+  const zip = zipSync({
+    'imsmanifest.xml': strToU8(manifest(lesson.name, title)),
+    'index.html': strToU8(launchPage(lesson, title)),
+    'launch.js': strToU8(launchScript),
+    'embed.html': strToU8(page),
+  });
+  return new Blob([zip], { type: 'application/zip' });
+}

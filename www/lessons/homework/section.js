@@ -1,0 +1,49 @@
+// The section of the dialog "Share" that saves the open lesson as homework.
+
+import { html } from 'lit';
+import { formatNumber, t } from '../../i18n/index.js';
+import { download, isSingleFileBuild, toFileName } from '../../platform/browser.js';
+import { withRetry } from '../../platform/loading.js';
+import { button } from '../../ui/buttons.js';
+import { guideLink } from '../../ui/guide-link.js';
+import { buildPackage } from './package.js';
+
+/** @returns {Promise<string | null>} the text of embed.html; null if this host does not have it */
+async function fetchSingleFile() {
+  if (isSingleFileBuild()) return null;
+  const text = await withRetry(async () =>
+    (await fetch('embed.html', { cache: 'no-cache' })).text(),
+  );
+  // Some hosts answer with another page instead of an error.
+  return text.includes('class="core"') ? text : null;
+}
+
+/**
+ * @param {() => void} redraw
+ * @returns {(lesson: import('./package.js').Lesson) => unknown} renders the section
+ */
+export function createHomeworkSection(redraw) {
+  let status = '';
+
+  /** @param {import('./package.js').Lesson} lesson */
+  async function save(lesson) {
+    if (status === t('export-writing')) return;
+    status = t('export-writing');
+    redraw();
+    const page = await fetchSingleFile();
+    status = t('homework-needs-site');
+    if (page) {
+      const file = `${toFileName(lesson.title)}-scorm.zip`;
+      const zip = buildPackage(lesson, page);
+      download(file, zip);
+      const size = formatNumber(zip.size / 2 ** 20, { maximumFractionDigits: 1 });
+      status = t('homework-saved', { file, size });
+    }
+    redraw();
+  }
+
+  return (lesson) => html`<p>${t('homework-about')}</p>
+    <p class="buttons">${button('save-homework', t('homework-save'), () => save(lesson))}
+      ${guideLink('teaching', t('homework-guide'), '#homework-in-moodle')}</p>
+    <p role="status" class="small export-said">${status}</p>`;
+}
