@@ -34,6 +34,8 @@ import { definitionText, reasonText, shownVerdict } from './verdicts.js';
  * @typedef {object} WorldParts
  * @property {(world: World, size: Size, show: Show) => Picture['draw'] | null} draw a drawing that
  *   replaces the stage
+ * @property {(world: World) => string | null} describe what a screen reader says of that drawing, if
+ *   not the state of each node
  * @property {(world: World) => string | null} property the name of the property whose verdict is
  *   shown above a run in which no property is violated
  * @property {string} verdictKey the translation whose attributes explain the verdict of each
@@ -120,6 +122,7 @@ function card(state, world, i) {
   } = lesson ? lessonCaption(lesson.show, world, i) : comparisonCaption(state, i);
   const describedCount = Math.min(run.trace.header.n, DESCRIBED_NODES_MAX);
   const nodes = Array.from({ length: describedCount }, (_, id) => describeNode(scene, id));
+  const parts = lesson ? run.ui.lesson?.world : undefined;
   const verdictLine =
     verdict &&
     html`<p class="world-${verdict}">${icons.verdict[verdict]}
@@ -127,8 +130,8 @@ function card(state, world, i) {
   return html`<li class="world" ?data-broken=${verdict === 'violated'}>
     <p class="world-title"><span class="kicker">${name}</span> <b title=${title} dir="auto">${title}</b></p>
     <div class="world-verdict">${verdictLine}</div>
-    <canvas role="img" aria-label=${nodes.join('; ')} data-world=${i}></canvas>
-    ${lesson && run.ui.lesson?.world?.below(world)}</li>`;
+    <canvas role="img" aria-label=${parts?.describe(world) ?? nodes.join('; ')} data-world=${i}></canvas>
+    ${parts?.below(world)}</li>`;
 }
 
 /** @type {import('../store/algorithm-ui.js').View} */

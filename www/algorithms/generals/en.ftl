@@ -292,6 +292,7 @@ stage-bricks = 1 block = { $count } votes
 ## Worlds and the inbox
 
 worlds-lie = a lie
+worlds-triangle = A commander and two generals. Their inboxes follow.
 worlds-no-rule = A traitor follows no rule.
 worlds-acts-as = as { $role }
 worlds-same = the same inbox

@@ -43,7 +43,7 @@ export function createHomeworkSection(redraw) {
   }
 
   return (lesson) => html`<p>${t('homework-about')}</p>
-    <p class="buttons">${button('save-homework', t('homework-save'), () => save(lesson))}
+    <p class="buttons homework-buttons">${button('save-homework', t('homework-save'), () => save(lesson))}
       ${guideLink('teaching', t('homework-guide'), '#homework-in-moodle')}</p>
     <p role="status" class="small export-said">${status}</p>`;
 }

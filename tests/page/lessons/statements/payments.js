@@ -290,7 +290,7 @@ export const PAYMENTS = [
     source: `${NAKAMOTO}, section 11`,
   },
   {
-    says: ['In all: 0.2 + 0.8 × 1/4 = 40 %', 'It pays only when it is one secret block ahead'],
+    says: ['In all: 0.2 + 0.8 × 1/4 = 40 %', 'When it buys, it is already one secret block ahead'],
     source: `${ROSENFELD}, table 1`,
     always: stepStates(3, (text) => [risk(firstShareIn(text), 1, headStartIn(text))]),
     butNot: stepStates(3, (text) => [risk(firstShareIn(text), 1, 0)]),

@@ -33,6 +33,9 @@ export const world = {
       return (pen) => drawVoteTable(pen, one.scene, size);
     return isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null;
   },
+  // The nodes of a program have other names and values than the triangle shows.
+  describe: (one) =>
+    isTriangle(one) && one.run.trace.header.program ? t('worlds-triangle') : null,
   property: (one) =>
     (isTriangle(one) || hasRelays(one.run)) && !one.run.trace.header.faulty.includes(COMMANDER)
       ? 'validity'
