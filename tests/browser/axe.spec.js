@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { expect, test } from './support/test.js';
 import { openShare } from './support/header.js';
 import { sampleOf } from '../page/support/level.js';
-import { openView } from './support/panel.js';
+import { openView, goToEnd } from './support/panel.js';
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
@@ -109,13 +109,13 @@ const STATES = {
   'in a lesson with three worlds': async (page) => {
     await page.goto('./?lesson#lesson=three-generals.3');
     await page.getByRole('button', { name: 'Obey the commander' }).click();
-    await page.locator('[data-action=to-end]').click();
+    await goToEnd(page);
     await page.locator('.same-inboxes li').first().waitFor();
   },
   'in a lesson with an inbox': async (page) => {
     await page.goto('./?lesson#lesson=oral-messages.6');
     await page.locator('[data-answer=a]').click();
-    await page.locator('[data-action=to-end]').click();
+    await goToEnd(page);
     await page.locator('.inbox-total .value-r:visible').last().waitFor();
   },
   'in a lesson in which nodes can be changed': async (page) => {

@@ -6,6 +6,7 @@
 
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
+import { goToEnd } from './support/panel.js';
 import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
 import { stepWith } from '../page/support/authors.js';
@@ -84,7 +85,7 @@ async function visitTexts(page, see) {
   await see('[data-answer=r]');
   await page.locator('[data-answer=r]').click();
   await see('[data-action=to-end]');
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   await see('#lesson .outcome');
   await expect(page.locator('[data-answer=r]')).toHaveAttribute('aria-pressed', 'true');
   await expect(page.locator('.lesson-head')).toHaveCSS('display', 'flex');

@@ -1,6 +1,7 @@
 // What the site downloads and when, and what happens if the network fails.
 
 import { readFileSync } from 'node:fs';
+import { goToEnd } from './support/panel.js';
 import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
 import { run } from '../page/support/core.js';
@@ -139,7 +140,7 @@ test('the first answer plays its run without the full core, and outlasts a faile
   );
   expect(Number(bar?.y) + Number(bar?.height)).toBeLessThanOrEqual(Number(stage?.y));
 
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   await expect(page.locator('#lesson progress')).toBeVisible();
   disconnect();
   await expect(page.getByText('A download failed.')).toBeVisible();

@@ -1,6 +1,7 @@
 // The page on a projector, with a larger font, and in a very small window.
 
 import { lessonNames, lessonOf } from '../page/support/lessons.js';
+import { goToEnd } from './support/panel.js';
 import { expect, test } from './support/test.js';
 import { IS_LONG } from '../page/support/level.js';
 
@@ -155,7 +156,7 @@ for (const viewport of [
     await page.goto('./#lesson=three-generals');
     const lesson = page.locator('#lesson');
     const { steps } = lessonOf('three-generals');
-    const toEnd = () => lesson.locator('[data-action=to-end]').click();
+    const toEnd = () => goToEnd(lesson);
     for (const { heading, trial } of steps) {
       await expect(lesson.locator('h2')).toHaveText(heading);
       for (const paragraph of await lesson.locator('.lesson-text p, .lesson-question').all()) {

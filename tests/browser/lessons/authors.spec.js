@@ -1,6 +1,7 @@
 // What an author can write, in the browser: Markdown with formulas and pictures under the content
 // security policy, hostile lessons, questions with given answers, and lessons as files.
 
+import { goToEnd } from '../support/panel.js';
 import { expect, test } from '../support/test.js';
 import { pack } from '../../../www/platform/packed-text.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED } from '../../page/support/authors.js';
@@ -162,7 +163,7 @@ ${goal().replace(/Goal|Add generals\.|Generals|Enough\./g, 'X')}`.replaceAll('X'
     }, sentence);
   await page.goto(`./#lesson-text=${pack(text)}.1`);
   await page.locator('.answer').first().click();
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   await page.locator('.outcome').waitFor();
   // Title, heading, five blocks, question, two answers, the right one, explanation and remark.
   await expect.poll(directions).toEqual(Array(13).fill(true));
@@ -189,7 +190,7 @@ test('a dropped lesson names its broken line, plays once it is corrected, and ha
       'aria-valuenow',
       '0',
     );
-    await reader.locator('[data-action=to-end]').click();
+    await goToEnd(reader);
     await expect(reader.locator('#lesson .outcome')).toContainText('Correct');
   }
   await page.goto('./#v=2&alg=om&n=5');
@@ -214,7 +215,7 @@ test('given answers are asked and explained', async ({ page }) => {
   await page.goto(`./${fragment(CHOICES + NUMBER, 2)}`);
   const [outcome, next] = [page.locator('.outcome'), page.locator('[data-action=lesson-next]')];
   await page.getByRole('button', { name: 'Three are enough' }).click();
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   await expect(outcome).toHaveText(
     /Not quite\. The answer: Four are enough\s*Not against a traitor\.\s*3 × 1 \+ 1 is 4\./,
   );
@@ -227,6 +228,6 @@ test('given answers are asked and explained', async ({ page }) => {
     await number.fill(typed);
     await number.press('Enter');
   }
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   await expect(outcome).toHaveText(/Correct: 0\.3 ± 0\.1\s*One of three\./);
 });

@@ -1,6 +1,7 @@
 // The first visit: the reader guesses, watches the run, reads the reason and reaches a goal. Before
 // the guess, nothing shows the answer.
 
+import { goToEnd } from '../support/panel.js';
 import { expect, test } from '../support/test.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -22,7 +23,7 @@ const playhead = async (page) =>
  * Moves to the end of the run.
  * @param {Page} page
  */
-const toEnd = (page) => page.locator('[data-action=to-end]').click();
+const toEnd = (page) => goToEnd(page);
 
 test('on the first visit the reader guesses, and only then sees the run and its reason @main', async ({
   page,
@@ -43,7 +44,7 @@ test('on the first visit the reader guesses, and only then sees the run and its 
   await lesson.getByRole('button', { name: 'It attacks' }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await expect(lesson.getByText('enough for a tie')).toBeHidden();
-  await toEnd(page);
+  await goToEnd(page);
   await expect(outcomeOf(page)).toContainText('Not quite. The answer: It retreats');
   await expect(lesson.locator('[data-answer=r]')).toContainText('right answer');
   await expect(outcomeOf(page)).toContainText('One lie is enough for a tie');
@@ -59,7 +60,7 @@ test('a goal is reached with the keyboard, and the next visit continues after it
   await more.focus();
   await page.keyboard.press('Enter');
   await expect(lesson.locator('output')).toHaveText('4');
-  await toEnd(page);
+  await goToEnd(page);
   await expect(outcomeOf(page)).toContainText('four generals tolerate one traitor');
   await lesson.locator('[data-step=n-less]').click();
   await expect(outcomeOf(page)).toContainText('Not yet. Keep trying.');
@@ -155,7 +156,7 @@ test('on a phone, the next step begins with its heading in sight', async ({ page
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./?first');
   await lessonOf(page).getByRole('button', { name: 'It retreats' }).click();
-  await toEnd(page);
+  await goToEnd(page);
   await expect(outcomeOf(page)).toContainText('enough for a tie');
   await page.locator('[data-action=lesson-next]').click();
   const heading = lessonOf(page).getByRole('heading', { name: 'Who lies?' });
@@ -207,13 +208,13 @@ test('a reader adds the missing line, and then no run breaks the program @main',
   await expect(outcomeOf(page)).toContainText('Not yet');
   await line.fill('me.broadcast(message.value)');
   await line.press('Enter');
-  await toEnd(page);
+  await goToEnd(page);
   await expect(outcomeOf(page)).toContainText('A node passes the order on');
 
   await page.goto('./#lesson=own-rule.3');
   await expect(page.getByRole('heading', { name: 'Is it correct?' })).toBeVisible();
   await page.locator('[data-answer=yes]').click();
-  await toEnd(page);
+  await goToEnd(page);
   await expect(outcomeOf(page)).toContainText('A check that finds nothing is no proof');
 });
 
@@ -268,7 +269,7 @@ test('the reader lets two proposers of Paxos outbid each other', async ({ page }
   await expect(page.locator('[data-waiting]')).toBeVisible();
   await expect(page.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');
   await page.locator('[data-timeout="0"]').click();
-  await page.locator('[data-action="to-end"]').click();
+  await goToEnd(page);
   await expect(page.locator('.outcome')).toContainText('Goal reached');
   await expect(page.locator('[data-timeout="0"]:disabled')).toContainText('run is over');
 });
@@ -280,12 +281,12 @@ test('with room for one picture, a step turns to the inbox, or to the world that
   await page.goto('./#lesson=oral-messages.1');
   await page.locator('[data-answer=held]').click();
   await expect(page.locator('.inbox')).toBeHidden();
-  await toEnd(page);
+  await goToEnd(page);
   await expect(page.locator('.inbox')).toBeVisible();
 
   await page.goto('./#lesson=three-generals.3');
   await page.getByRole('button', { name: 'Obey the commander' }).click();
-  await toEnd(page);
+  await goToEnd(page);
   await expect(page.locator('.world-title:visible')).toContainText('The commander lies');
   await expect(page.locator('.world canvas:visible')).toHaveAttribute('width');
 });
@@ -300,6 +301,6 @@ test('the lying primary of PBFT gives up after three tries', async ({ page }) =>
   await lies.nth(2).click();
   await expect(page.locator('.outcome')).toContainText('Try one more');
   await lies.nth(5).click();
-  await page.locator('[data-action="to-end"]').click();
+  await goToEnd(page);
   await expect(page.locator('.outcome')).toContainText('It cannot be done');
 });

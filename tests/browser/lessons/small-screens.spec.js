@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { lessonOf } from '../../page/support/lessons.js';
 import { IS_LONG } from '../../page/support/level.js';
 import { holdDownloads } from '../support/slow-network.js';
+import { goToEnd } from '../support/panel.js';
 import { expect, test } from '../support/test.js';
 
 const LESSONS = new URL('../../../www/lessons/content/en/', import.meta.url);
@@ -53,7 +54,7 @@ test('on a phone that is held sideways, the run stands beside the lesson', async
   // A click fails if another element lies over its target.
   await page.locator('#lesson-heading').click();
   await page.locator('[data-answer=yes]').click();
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   await page.locator('#lesson .outcome').click();
   await expect(page.locator('#stage')).toBeInViewport({ ratio: 1 });
   await page.locator('[data-action=lesson-next]').click();
@@ -144,7 +145,7 @@ test('on a phone, Next follows the three rules of OM(m), and does not cover them
   await page.setViewportSize(PHONES[0]);
   await page.goto('./#lesson=oral-messages.2');
   await page.locator('.answer').first().click();
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   const outcome = page.locator('.outcome');
   await expect(outcome.locator('li')).toHaveCount(3);
   const gap = await outcome.evaluate(
@@ -163,7 +164,7 @@ test('on a phone, Next is in view above a chart of runs, with the sign that ther
   await page.setViewportSize(PHONES[0]);
   await page.goto('./#lesson=lottery.3');
   await page.locator('.answer').first().click();
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   await expect(page.locator('.outcome')).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('[data-action=lesson-next]')).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('#lesson')).toHaveAttribute('data-more');

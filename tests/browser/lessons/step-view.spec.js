@@ -1,5 +1,6 @@
 // A step shows worlds, an inbox or another view. They follow the playhead, and work by keyboard.
 
+import { goToEnd } from '../support/panel.js';
 import { expect, test } from '../support/test.js';
 import { pack } from '../../../www/platform/packed-text.js';
 
@@ -166,7 +167,7 @@ test('a phone shows each of the 26 votes of the simpler rule', async ({ page }) 
   await page.goto('./#lesson=oral-messages.5');
   await page.locator('.answer').first().click();
   await expect(page.locator('[data-action=to-end]')).toBeInViewport();
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   await expect(page.locator('.inbox [data-value=a]')).toHaveCount(10);
   await expect(page.locator('.inbox [data-value=r]')).toHaveCount(16);
 });

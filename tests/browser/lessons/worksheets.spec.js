@@ -2,6 +2,7 @@
 // core. tests/page/lessons/worksheets.test.js checks their answers.
 
 import { outOfView } from '../support/out-of-view.js';
+import { goToEnd } from '../support/panel.js';
 import { expect, test } from '../support/test.js';
 
 /** @import { Locator, Page } from '@playwright/test' */
@@ -104,7 +105,7 @@ test('Learn begins with Practice, and a lesson ends with its exercise', async ({
   await page.goto('./#lesson=oral-messages.9');
   await page.locator('.number-answer input').fill('156');
   await page.keyboard.press('Enter');
-  await page.locator('[data-action=to-end]').click();
+  await goToEnd(page);
   await page.locator('[data-action=practise]').click();
   await expect(page.locator('#lesson-heading')).toHaveText('A tree of OM(2)');
   await page.getByRole('button', { name: 'Learn' }).click();

@@ -32,3 +32,13 @@ export async function* eachView(page) {
     yield name;
   }
 }
+
+/**
+ * Presses "Go to the end" in a lesson. On a slow machine, a short run can end first, and the link goes.
+ * @param {Page | import('@playwright/test').Locator} scope
+ */
+export async function goToEnd(scope) {
+  const link = scope.locator('[data-action=to-end]');
+  await scope.locator('[data-action=to-end]:visible, .outcome-head').first().waitFor();
+  await link.evaluateAll((/** @type {HTMLElement[]} */ links) => links[0]?.click());
+}
