@@ -19,12 +19,6 @@ const outcomeOf = (page) => page.locator('#lesson div[role=status]');
 const playhead = async (page) =>
   Number(await page.locator('#timeline [role=slider]').getAttribute('aria-valuenow'));
 
-/**
- * Moves to the end of the run.
- * @param {Page} page
- */
-const toEnd = (page) => goToEnd(page);
-
 test('on the first visit the reader guesses, and only then sees the run and its reason @main', async ({
   page,
 }) => {

@@ -43,7 +43,7 @@ async function revealAll(page) {
   }
 }
 
-/** @type {Record<keyof TASKS, (page: Page) => Promise<unknown>>} wrongly, where that is possible */
+/** @type {Record<keyof typeof TASKS, (page: Page) => Promise<unknown>>} wrongly, where that is possible */
 const DO = {
   question: ({ control }) => control.answer('2'),
   goal: ({ control }) => control.change(parseParams('n=4')),
@@ -55,7 +55,7 @@ const DO = {
   },
 };
 
-for (const [kind, body] of /** @type {[keyof TASKS, string][]} */ (Object.entries(TASKS))) {
+for (const [kind, body] of /** @type {[keyof typeof TASKS, string][]} */ (Object.entries(TASKS))) {
   test(`a ${kind} counts when it is done, but not when it is skipped or revealed`, async () => {
     const page = await openLesson(body, 'The end.');
     const { control } = page;
