@@ -203,3 +203,28 @@ test('a control is behind More controls unless the link sets it, whatever its va
   await more.click();
   await expect(values).toBeHidden();
 });
+
+test('on a laptop, the track has 300 px, the links share a line, and the Story does not repeat the headline', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  for (const run of [
+    'om&n=4&t=1',
+    'neighbours&n=8',
+    'lottery&n=4',
+    'lottery&n=8&t=1&strategy=private&power=0.4',
+  ]) {
+    await page.goto('about:blank');
+    await open(page, `v=2&alg=${run}&at=0s`);
+    const track = await page.locator('.track').boundingBox();
+    expect(track?.width, run).toBeGreaterThanOrEqual(300);
+    const middles = await page
+      .locator('.more-controls:visible, .control-links > button')
+      .evaluateAll((links) =>
+        links.map((link) => link.getBoundingClientRect()).map(({ y, height }) => y + height / 2),
+      );
+    expect(Math.max(...middles) - Math.min(...middles), run).toBeLessThan(2);
+    const headline = await page.locator('.narration p').first().innerText();
+    await expect(page.locator('.story-text').first()).not.toContainText(headline);
+  }
+});

@@ -182,6 +182,12 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
   ],
   ['too many nodes for a layout', neighbours, 'neighbours&n=2002&graph=regular&degree=3&rounds=1'],
   ['a node that has no turn for long', neighbours, 'neighbours&n=9&update=random&seed=2'],
+  [
+    'a two-faced voter',
+    neighbours,
+    'neighbours&n=4&graph=complete&faulty=1&strategy=split&update=sync&tie=own&rounds=2',
+    15_000,
+  ],
   ['a complete graph', neighbours, 'neighbours&n=12&graph=complete'],
   ['too many links to draw', lottery, 'lottery&n=20&graph=regular&degree=8&blocks=2'],
   ['a vote on many values', neighbours, 'neighbours&n=64&values=8&update=sync&rounds=3'],

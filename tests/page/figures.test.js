@@ -57,7 +57,7 @@ const ANSWERS = {
   'the votes in a tree': ({ text = '' }) => /^\d+ : \d+$/.test(text),
   'a set V': ({ text = '', data }) => text.startsWith('V =') || 'set' in data,
   'a broken seal': ({ style }) => style === 'seal-broken',
-  'an army': ({ text = '' }) => /^(attacks|retreats)$/.test(text),
+  'a decision in words': ({ text = '' }) => /^(attacks|retreats)$/.test(text),
   'the flag of a lieutenant': ({ style, data }) => /^flag\.[ar]/.test(style) && data.node > 0,
   'the counts of a round': ({ text = '' }) => /^\d+×[A-H]$/.test(text),
   'the end of a vote': ({ data }) => 'ending' in data,

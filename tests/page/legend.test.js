@@ -26,9 +26,9 @@ const NODES_MAX = 5;
 const meaningOf = ({ style }) => style.replace(/^lie.*/, 'lie').replace(/^(flag|trail)\./, 'dot.');
 
 /** @param {string} scenario */
-function needlessEntries(scenario) {
+function needlessEntries(scenario, size = { width: 874, height: 492 }) {
   const run = load(scenario);
-  const arrangement = layOut(sceneAt(run), { width: 874, height: 492 });
+  const arrangement = layOut(sceneAt(run), size);
   const ticks = new Set([0, run.trace.header.ticks, ...run.trace.events.time]);
   const frames = Array.from(ticks, (now) => buildFrame(sceneAt(run, { now }), arrangement));
   const unseen = new Map();
@@ -52,6 +52,24 @@ for (const [name, { randomScenario }] of Object.entries({ generals, lottery })) 
     }
   });
 }
+
+test('neighbours: the legend has the envelope, the shrug and the dashes as the stage draws them', () => {
+  for (const update of ['sync', 'in_place']) {
+    const scenario = `v=2&alg=neighbours&n=12&t=1&strategy=split&rounds=2&update=${update}`;
+    for (const size of [
+      { width: 874, height: 492 },
+      { width: 390, height: 271 },
+    ]) {
+      const scene = sceneAt(load(scenario));
+      const texts = stageLegend(buildFrame(scene, layOut(scene, size))).map(({ text }) => text);
+      assert.match(texts.join(), /a lie.*on its way/, scenario);
+      assert.equal(texts.includes('outvoted'), size.width > 390, scenario);
+      // A voter wears its mask, and the legend shows that mask on a disc.
+      const needless = needlessEntries(scenario, size).filter((text) => text !== 'liar');
+      assert.deepEqual(needless, [], scenario);
+    }
+  }
+});
 
 test('the single row of a lesson on a phone explains the red arrows, whatever they mean', () => {
   for (const faults of [

@@ -80,7 +80,7 @@ export function drawCrown(pen) {
  */
 export function drawMask(pen) {
   pen.shape(MASK_OUTLINE).paint('mask');
-  pen.shape(MASK_EYES).paint('ink');
+  pen.shape(MASK_EYES).paint('figure-ink');
   pen.shape(MASK_MOUTH).paint('mask-line');
 }
 

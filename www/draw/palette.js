@@ -28,6 +28,12 @@ export const LIGHT_PALETTE = Object.freeze({
   'value-h': '#7d4a2e',
   violated: '#b3202a',
   held: '#0d6b62',
+  // The page does not define these, because faces and masks are the same in both themes.
+  'figure-ink': '#211c30',
+  'figure-white': '#fffdf9',
+  skin: '#f7ead6',
+  beard: '#84664f',
+  brass: '#e6b64c',
   sans: 'system-ui, "Segoe UI", "Noto Sans", "DejaVu Sans", sans-serif',
   serif: '"Iowan Old Style", Palatino, Georgia, "DejaVu Serif", serif',
 });

@@ -22,6 +22,9 @@ import { valueStyle } from './values.js';
  * @property {string} [halo] the colour token of an outline that keeps text readable over lines
  */
 
+/** In place of a value's letter, this gives a style the red of adversaries. */
+export const RED = 'red';
+
 /** @type {Record<string, Style>} */
 const STYLES = {
   // Styles for backgrounds.
@@ -40,9 +43,10 @@ const STYLES = {
   mark: { fill: 'surface', stroke: 'ink', width: 1.4 },
   flag: { fill: 'value' },
   'flag-text': { fill: 'surface', weight: 700, anchor: 'middle' },
-  crown: { fill: 'gold' },
-  mask: { fill: 'surface', stroke: 'ink', width: 1.2 },
-  'mask-line': { stroke: 'ink', width: 1.2 },
+  crown: { fill: 'brass', stroke: 'figure-ink' },
+  mask: { fill: 'figure-white', stroke: 'figure-ink', width: 1.2 },
+  'mask-line': { stroke: 'figure-ink', width: 1.2 },
+  'figure-ink': { fill: 'figure-ink' },
   crashed: { stroke: 'violated', width: 3 },
   'may-crash': { stroke: 'violated', width: 1.4, dash: [1, 4] },
   'byzantine-ring': { stroke: 'ink', width: 1.3 },
@@ -63,7 +67,7 @@ const STYLES = {
   gate: { fill: 'ink-2' },
   cross: { stroke: 'gold', width: 1.8 },
   // Styles for messages and their routes.
-  route: { stroke: 'ink-2', opacity: 0.5 },
+  route: { stroke: 'ink-2', opacity: 0.7 },
   'route-strong': { stroke: 'ink-2', width: 1.6 },
   lie: { stroke: 'violated', width: 1.6, dash: [6, 4] },
   'lie-strong': { stroke: 'violated', width: 2.4, dash: [7, 4] },
@@ -93,6 +97,7 @@ const STYLES = {
     halo: 'paper',
   },
   'disc-name': { fill: 'ink', anchor: 'middle' },
+  'disc-name-inside': { fill: 'ink', weight: 600, anchor: 'middle' },
   badge: { fill: 'ink', stroke: 'paper' },
   'badge-tick': { stroke: 'paper' },
   'lie-faint': { stroke: 'violated', dash: [4, 5], opacity: 0.55 },
@@ -183,7 +188,7 @@ export const resolveStyle = memoize((name) => {
   const [base, value] = name.split('.');
   const style = STYLES[base];
   if (!style) throw new Error(`no style is called "${base}"`);
-  const token = value === undefined ? 'ink-2' : valueStyle(value).token;
+  const token = value === RED ? 'violated' : valueStyle(value ?? 'u').token;
   const resolveColour = (/** @type {string | undefined} */ colour) =>
     colour === 'value' ? token : colour;
   return {

@@ -206,6 +206,13 @@ export const stepShowsPart = ({ lesson }, part) =>
 export const allowsMoves = ({ lesson }) => lesson?.rules.phases.includes(lesson.phase) ?? false;
 
 /**
+ * Whether a lesson's step still waits for its answer or solution.
+ * @param {Pick<State, 'lesson'>} state
+ */
+export const isTaskOpen = ({ lesson }) =>
+  lesson?.phase === 'playing' ? !lesson.answer : (lesson?.phase ?? 'done') !== 'done';
+
+/**
  * How many moves a scenario leaves; negative if it needs too many. Moves are differences
  * from the step's run, so taking one back frees it.
  * @param {MoveLimit} limit

@@ -13,7 +13,7 @@ import { faultText } from '../ui/fault-menus.js';
 import { settingLabel, optionLabel } from '../store/setting-labels.js';
 import { nodesPhrase, nodePhrase, timeText } from '../ui/names.js';
 import { valueMarkup, plainText } from '../ui/values.js';
-import { firstSentence } from './story/headline.js';
+import { firstSentence } from './story/displayed.js';
 import { badges, summaryBadge } from './verdicts.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */

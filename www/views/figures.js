@@ -41,7 +41,13 @@ const COMPARISON_SIDE = { height: 400, line: 18 };
 function figureScene(run, state) {
   const selection = state.selection?.kind === 'node' ? state.selection : null;
   const stillState = { ...state, selection, hover: null, picked: null, playing: false };
-  return { ...buildScene(run, stillState), storyNode: null, editPreview: null, changedNodes: [] };
+  return {
+    ...buildScene(run, stillState),
+    hasPeople: false,
+    storyNode: null,
+    editPreview: null,
+    changedNodes: [],
+  };
 }
 
 /**

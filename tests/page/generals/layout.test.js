@@ -1,11 +1,10 @@
-// The map of the generals does not mislead: arrows pass other camps, attackers stand towards the
-// city, and the commander is visible among its riders.
+// The map of the generals does not mislead: arrows pass other camps, each general has the word for
+// its decision, and the commander is visible among its riders.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cross, range } from 'd3-array';
-import { placeArmies } from '../../../www/algorithms/generals/stage/armies.js';
-import { distanceBetween } from '../../../www/draw/points.js';
+import { placeActions } from '../../../www/algorithms/generals/stage/actions.js';
 import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 import { buildFrame, layOut } from '../../../www/views/stage/frame.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
@@ -26,7 +25,7 @@ for (const [n, size] of cross(range(3, 9), SIZES)) {
   const store = storeAt(scenario, 1);
   const scene = buildScene(store.run() ?? assert.fail(), store.state());
   const frame = /** @type {CampFrame} */ (buildFrame(scene, layOut(scene, size)));
-  const { nodes, scale, riderScale, route, city, scenery } = frame.layout;
+  const { nodes, scale, riderScale, route, scenery } = frame.layout;
   const tents = nodes.map(({ x, y }) =>
     boxAround({ x, y: y - 20 * scale }, 44 * scale, 20 * scale),
   );
@@ -43,16 +42,13 @@ for (const [n, size] of cross(range(3, 9), SIZES)) {
     assert.deepEqual(crossings, []);
   });
 
-  test(`attackers are nearer to the city than their camp, up to seven generals: ${where}`, () => {
-    const armies = placeArmies(frame, scenery);
-    if (n > 7) assert.deepEqual(armies, []);
-    // The arrows of five generals leave no room for armies.
-    else if (size === SIZES[0] && n !== 5) assert.equal(armies.length, n);
-    for (const { camp, x, y, width, height } of armies) {
-      const feet = { x: x + width / 2, y: y + height - 3 };
-      assert.ok(distanceBetween(feet, city) < distanceBetween(camp, city), `General ${camp.id}`);
-    }
-  });
+  if (size === SIZES[0] && n <= 7)
+    test(`each general has the word for its decision: ${where}`, () => {
+      assert.deepEqual(
+        placeActions(frame, scenery).map(({ id }) => id),
+        range(n),
+      );
+    });
 
   test(`no flag of a rider starts on the commander's tents: ${where}`, () => {
     const covering = range(1, n).filter((to) => {

@@ -192,6 +192,26 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
   });
 }
 
+test('no voter shrugs while a question or a puzzle is open', async () => {
+  /** @param {import('../../../www/store/state.js').State['lesson']} lesson */
+  function shrugging(lesson) {
+    const frame = draw(sceneAt(load(steps[0].scenario), { now: 15_000, lesson }));
+    const marks = marksOf((pen) => drawFrame(pen, frame));
+    return [...new Set(marks.flatMap(({ data }) => (data.mood === 'outvoted' ? data.node : [])))];
+  }
+  for (const step of [0, MINORITY]) {
+    const { store, control } = lessonPage();
+    await control.open('neighbours', step);
+    const { lesson } = store.state();
+    assert.ok(lesson);
+    for (const phase of /** @type {const} */ ([lesson.phase, 'checking', 'playing', 'trying']))
+      assert.deepEqual(shrugging({ ...lesson, phase }), [], phase);
+    // The answer to the first question is "0 and 4".
+    assert.deepEqual(shrugging({ ...lesson, phase: 'playing', answer: '1' }), [0, 4]);
+    assert.deepEqual(shrugging({ ...lesson, phase: 'done' }), [0, 4]);
+  }
+});
+
 test('on a phone, the first five steps show every vote and number, whichever edges are added', () => {
   const edited = subsetsOf(PAIRS, 3).map((moves) =>
     withParams(steps[GROUPS].scenario, { edges: edgesAfter(moves) }),
@@ -207,7 +227,7 @@ test('on a phone, the first five steps show every vote and number, whichever edg
       2 * edges.length,
       scenario,
     );
-    assert.equal(marks.filter(({ style }) => style === 'disc-name').length, n, scenario);
+    assert.equal(marks.filter(({ style }) => style.startsWith('disc-name')).length, n, scenario);
     assert.deepEqual(troublesOf(picture, AT_REST), [], scenario);
   }
 });

@@ -1,4 +1,4 @@
-// What a step shows: its worlds, the followed general, arrows and armies. The expected values are
+// What a step shows: its worlds, the followed general, arrows and decisions. The expected values are
 // those of Lamport, Shostak and Pease (1982, sections 2 and 3), and the numbers in the lessons'
 // texts.
 
@@ -207,7 +207,7 @@ test('a step hides ids unless it names them', () => {
   assert.deepEqual([has([]), has(['ids'])], [false, true]);
 });
 
-test('at the end the arrows stay, only loyal armies march, and the traitor has no flag', () => {
+test('at the end the arrows stay, only loyal generals act, and the traitor has no flag', () => {
   const run = load(`${OM}&n=3&t=1`);
   const words = (/** @type {object} */ state) => {
     const { text } = draw(sceneAt(run, state));

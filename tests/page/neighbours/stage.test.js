@@ -9,6 +9,7 @@ import { setInputs, toggleFaulty } from '../../../www/store/fault-schedule.js';
 import { drawFrame } from '../../../www/views/stage/frame.js';
 import { linkPath } from '../../../www/views/stage/links.js';
 import { bentRoute } from '../../../www/views/stage/route.js';
+import { hitTest } from '../../../www/views/stage/targets.js';
 import { marksOf } from '../claims/observe.js';
 import { parse } from '../support/core.js';
 import { byLevel } from '../support/level.js';
@@ -51,12 +52,71 @@ test('every node has its number, at the same place', () => {
     const scene = sceneAt(load(`v=2&alg=neighbours&rounds=1&${graph}`));
     for (const size of SIZES) {
       const { nodes, outline } = draw(scene, size).layout;
-      const names = marksOn(scene, size).filter(({ style }) => style === 'disc-name');
+      const names = marksOn(scene, size).filter(({ style }) => style.startsWith('disc-name'));
       assert.equal(names.length, nodes.length, graph);
-      for (const [id, { x, y }] of names.entries())
-        assert.ok(x > nodes[id].x + outline.rx / 2 && y < nodes[id].y - outline.ry / 4, graph);
+      // It is left of a voter's head, and on the right of a plain disc.
+      const side = names[0].style === 'disc-name' ? 1 : -1;
+      for (const [id, { x, y }] of names.entries()) {
+        const middle = y - (side > 0 ? 0 : 4);
+        assert.ok(side * (x - nodes[id].x) > outline.rx / 2, graph);
+        assert.ok(middle < nodes[id].y - outline.ry / 4, graph);
+      }
     }
   }
+});
+
+test('all nodes are people or none, for a whole run, and only if they have room', () => {
+  /** @type {(keys: string, size: typeof SIZES[0], changes?: object) => number[]} */
+  function countPeople(keys, size, changes) {
+    const run = load(`v=2&alg=${keys}`);
+    const counts = [0, 5000, 15_000, run.trace.header.ticks].map((now) => {
+      const marks = marksOn({ ...sceneAt(run, { now }), ...changes }, size);
+      return new Set(marks.filter(({ data }) => data.person).map(({ data }) => data.node)).size;
+    });
+    return [...new Set(counts)];
+  }
+  const [laptop, phone] = SIZES;
+  for (const size of SIZES)
+    assert.deepEqual(countPeople('neighbours&n=6&t=1&schedule=crash-1-at-9ms', size), [6]);
+  assert.deepEqual(countPeople('neighbours&n=12', laptop), [12]);
+  assert.deepEqual(countPeople('neighbours&n=12', phone), [0]);
+  assert.deepEqual(countPeople('neighbours&n=6', laptop, { hasPeople: false }), [0]);
+  for (const keys of ['neighbours&n=2&names=Ulm,Hof', 'ben-or&n=5'])
+    assert.deepEqual(countPeople(keys, laptop), [0]);
+});
+
+test('two envelopes pass each other, and have their letters only if there is room', () => {
+  const run = load('v=2&alg=neighbours&n=12&update=sync&jitter=0');
+  for (const [size, hasLetters] of /** @type {const} */ ([
+    [{ width: 832, height: 470 }, true],
+    [SIZES[1], false],
+  ])) {
+    const [width, height] = hasLetters ? [26, 21] : [14, 11];
+    for (let now = 500; now < 10_000; now += 500) {
+      const scene = sceneAt(run, { now });
+      const { messages } = draw(scene, size);
+      const { from, to } = run.trace.messages;
+      assert.equal(messages.length, 2 * run.trace.header.edges.length);
+      for (const { id, x, y } of messages) {
+        const other = messages.find((one) => from[one.id] === to[id] && to[one.id] === from[id]);
+        assert.ok(other);
+        assert.ok(Math.abs(other.x - x) >= width || Math.abs(other.y - y) >= height, `at ${now}`);
+      }
+      const letters = marksOn(scene, size).filter(({ data, text }) => 'message' in data && text);
+      assert.equal(letters.length, hasLetters ? messages.length : 0, `at ${now}`);
+    }
+  }
+});
+
+test('a click in the table selects its node, whether the table lies or stands upright', () => {
+  const scene = sceneAt(load(RING));
+  const axes = [SIZES[0], { width: 390, height: 420 }].map((size) => {
+    const cells = marksOn(scene, size).filter(({ style }) => style.startsWith('cell.'));
+    const hits = cells.map(({ x, y }) => hitTest(draw(scene, size), x, y)?.id);
+    assert.deepEqual(hits, [0, 1, 2, 3, 4, 5]);
+    return cells[0].x === cells[5].x ? 'upright' : 'lying';
+  });
+  assert.deepEqual(axes, ['upright', 'lying']);
 });
 
 test('in a small graph, no edge runs through a third node', () => {

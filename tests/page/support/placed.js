@@ -5,14 +5,14 @@ import assert from 'node:assert/strict';
 import { estimateTextWidth } from '../../../www/draw/pen.js';
 import { pointBetween } from '../../../www/draw/points.js';
 import { resolveStyle } from '../../../www/draw/styles.js';
-import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
+import { boxAround, boxCenter, overlaps } from '../../../www/draw/text-layout.js';
 
 /** @import { Picture } from '../../../www/ui/picture.js' */
 /** @import { Box, Pen, Point } from '../../../www/draw/pen.js' */
 
 /**
  * @typedef {'name' | 'label' | 'text' | 'letter' | 'peer' | 'messenger' | 'camp' | 'flag' | 'tag'
- *   | 'tally' | 'army' | 'horse' | 'arrow' | 'head'} Kind
+ *   | 'tally' | 'action' | 'horse' | 'arrow' | 'head' | 'face'} Kind
  */
 /** @typedef {Box & { kind: Kind, what: string, style?: string }} Part */
 
@@ -28,6 +28,7 @@ const KINDS = {
   name: 'name',
   'name-traitor': 'name',
   'disc-name': 'name',
+  'disc-name-inside': 'name',
   label: 'label',
   'label-lie': 'label',
   'disc-letter': 'letter',
@@ -41,7 +42,7 @@ const TEXTS = ['name', 'label', 'text', 'letter'];
  * @type {Clashes}
  */
 const IN_PASSING = {
-  name: ['name', 'label', 'text', 'peer', 'messenger'],
+  name: ['name', 'label', 'text', 'peer', 'messenger', 'face'],
   label: ['label', 'camp', 'peer'],
   text: ['text'],
   flag: ['flag', 'letter'],
@@ -51,15 +52,15 @@ const IN_PASSING = {
  * @type {Clashes}
  */
 export const AT_REST = {
-  name: [...TEXTS, 'peer', 'camp', 'head'],
+  name: [...TEXTS, 'peer', 'camp', 'head', 'face'],
   label: ['label', 'text', 'letter', 'camp', 'peer'],
   text: ['text', 'letter', 'camp', 'head'],
   letter: ['letter'],
   flag: ['flag', 'letter'],
   tag: [...TEXTS, 'tag', 'camp', 'head'],
   tally: [...TEXTS, 'tag', 'tally', 'camp', 'head'],
-  army: [...TEXTS, 'tag', 'tally', 'army', 'camp', 'head', 'arrow'],
-  horse: [...TEXTS, 'tag', 'tally', 'army', 'camp', 'head'],
+  action: [...TEXTS, 'tag', 'tally', 'action', 'camp', 'head', 'arrow'],
+  horse: [...TEXTS, 'tag', 'tally', 'action', 'camp', 'head'],
 };
 /** The flag of a message between peers. */
 const FLAG = { x: 0, y: 0, width: 28, height: 18 };
@@ -67,7 +68,10 @@ const FLAG = { x: 0, y: 0, width: 28, height: 18 };
 const TENTS = { x: -50, y: -44, width: 100, height: 50 };
 /** The flag or the mask above them. */
 const BANNER = { x: -30, y: -82, width: 62, height: 38 };
-const SOLDIER = { x: -6, y: -33, width: 11.9, height: 33 };
+/** A general in front of them, with the crown. */
+const GENERAL = { x: -22, y: -108, width: 44, height: 108 };
+/** The head of a voter, with its hair. */
+const FACE = { x: -11, y: -101, width: 22, height: 24 };
 
 /** @param {Point[]} points */
 function boundsOf(points) {
@@ -79,7 +83,7 @@ function boundsOf(points) {
 }
 
 /**
- * The methods of a pen that find the tags, tallies, armies and arrows of the generals.
+ * The methods of a pen that find the tags, tallies and arrows of the generals.
  * @param {(kind: Kind, what: string, box: Box) => void} add
  * @param {() => boolean} isArrow whether the pen is drawing an arrow between two generals
  */
@@ -102,7 +106,6 @@ function figureFinder(add, isArrow) {
     paint(style) {
       if (style.startsWith('tag.')) add('tag', 'a tag', boundsOf(path));
       else if (style.startsWith('brick.')) add('tally', 'a tally', boundsOf(path));
-      else if (style.startsWith('army.')) add('army', 'an army', SOLDIER);
       else if (isArrow() && path.length <= 4) add('head', 'the tip of an arrow', boundsOf(path));
       else if (isArrow()) for (const at of path) add('arrow', 'an arrow', boxAround(at, 0.5));
       path = [];
@@ -122,6 +125,8 @@ function partsOf(picture) {
   /** Whether what follows is a message between peers. */
   let flies = false;
   let isArrow = false;
+  /** Whether what follows is the word for a general's decision. */
+  let isAction = false;
   /**
    * The rectangle of a message that shows its kind.
    * @type {Box | null}
@@ -153,7 +158,7 @@ function partsOf(picture) {
       const size = ink?.size ?? style.size ?? 12;
       const width = WIDE * estimateTextWidth(text, size, style.weight);
       const left = { start: 0, middle: width / 2, end: width }[style.anchor ?? 'start'];
-      add(KINDS[name] ?? 'text', text, {
+      add(isAction ? 'action' : (KINDS[name] ?? 'text'), text, {
         style: name,
         x: x - left,
         y: y - HIGH * size,
@@ -174,10 +179,14 @@ function partsOf(picture) {
       flies ||= data?.message !== undefined;
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
       [radius, label] = [0, null];
-      // An army may stand on a faded arrow.
+      isAction = data?.action !== undefined;
+      if (['general', 'commander'].includes(String(data?.person)))
+        add('camp', 'a general', GENERAL);
+      // Such a word may stand on a faded arrow.
       if (data?.arrow) isArrow = opacity === 1;
       body(pen);
       if (data?.arrow) isArrow = false;
+      isAction = false;
       if (data?.node !== undefined && scale === 1) {
         add('peer', `peer ${data.node}`, {
           x: -radius,
@@ -192,6 +201,10 @@ function partsOf(picture) {
     },
     cached(key, box, body) {
       if (key.startsWith('rider')) add('messenger', 'a messenger', box);
+      // An envelope that is drawn before the nodes covers no name. Its box has room for an arrowhead.
+      if (key.startsWith('envelope') && parts.some(({ kind }) => kind === 'peer'))
+        add('messenger', 'a messenger', boxAround(boxCenter(box), box.width / 4.5));
+      if (key.includes(',voter,')) add('face', 'a face', FACE);
       if (key.includes('rider-home')) add('horse', 'a returning horse', box);
       if (key.startsWith('camp')) for (const part of [TENTS, BANNER]) add('camp', 'a camp', part);
       const flew = flies;
@@ -222,7 +235,7 @@ function straysOf(parts) {
   const peers = parts.filter(({ kind }) => kind === 'peer');
   return parts.filter((name, position) => {
     const own = parts[position - 1];
-    if (name.style !== 'disc-name' || own?.kind !== 'peer') return false;
+    if (!name.style?.startsWith('disc-name') || own?.kind !== 'peer') return false;
     const far = (/** @type {Part} */ { x, y, width, height }) => {
       const aside = Math.abs(x + width / 2 - name.x - name.width / 2) - name.width / 2;
       return Math.hypot(Math.max(0, aside), y + height / 2 - name.y - name.height / 2);
@@ -243,7 +256,7 @@ export function troublesOf(picture, clashes = IN_PASSING) {
   const clipped = parts
     .filter(
       ({ kind, x, y, ...box }) =>
-        [...TEXTS, 'tag', 'tally', 'army'].includes(kind) &&
+        [...TEXTS, 'tag', 'tally', 'action'].includes(kind) &&
         (x < -1 || y < -1 || x + box.width > width + 1 || y + box.height > height + 1),
     )
     .map(({ what }) => `“${what}” is clipped`);
@@ -253,7 +266,7 @@ export function troublesOf(picture, clashes = IN_PASSING) {
         (other, at) =>
           clashes[one.kind]?.includes(other.kind) &&
           !(one.kind === 'tag' && at === position + 1) && // Its own text.
-          !(one.style === 'disc-name' && at === position - 1) && // It sits on its own node's rim.
+          !(one.style?.startsWith('disc-name') && at === position - 1) && // It sits on its own node.
           overlaps(one, other) &&
           (other.kind !== one.kind || at > position),
       )

@@ -36,7 +36,7 @@ export function themed(svg) {
   const rule = (/** @type {(name: string) => string | undefined} */ colour) =>
     `:root{${used.map((name) => `--${name}:${colour(name)}`).join(';')}}`;
   const style = `<style>${rule((name) => LIGHT_PALETTE[name])}@media (prefers-color-scheme:dark){${rule(
-    (name) => dark.get(name),
+    (name) => dark.get(name) ?? LIGHT_PALETTE[name],
   )}}</style>`;
   return svg.replace(/^<svg[^>]*>/, (opening) => opening + style);
 }

@@ -279,7 +279,7 @@ stage-receipt =
        *[other] Quittung { $number }
     }
     .lost = { $name }: verloren
-stage-army =
+stage-action =
     .a = greift an
     .r = zieht ab
 stage-branch = Fahnen: Befehle von { $node } im OM({ $m })

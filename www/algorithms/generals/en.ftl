@@ -278,7 +278,7 @@ stage-receipt =
        *[other] receipt { $number }
     }
     .lost = { $name }: lost
-stage-army =
+stage-action =
     .a = attacks
     .r = retreats
 stage-branch = Flags: the orders of { $node } in its OM({ $m })

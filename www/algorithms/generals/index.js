@@ -73,7 +73,7 @@ export default {
         : null,
     world,
     worksheets,
-    // The armies appear after the last event, so a lesson plays on a little to show them.
+    // A lesson plays on a little after the last event, so that its remark on the decisions can be read.
     extraPlayTime: 0.25,
   },
 };

@@ -3,20 +3,18 @@
 import { addStyles } from '../../draw/styles.js';
 
 addStyles({
-  // Styles for the generals' camps, the vote counts beside them, and their armies.
+  // Styles for the generals' camps, and the vote counts and words beside them.
   canvas: { fill: 'surface', stroke: 'ink', width: 1.5 },
   furled: { stroke: 'ink-2', width: 2.6 },
   opening: { fill: 'ink', opacity: 0.82 },
   rope: { stroke: 'ink-2', width: 0.8 },
   'count-start': { fill: 'ink-2', halo: 'paper' },
   brick: { fill: 'value' },
-  army: { fill: 'value', stroke: 'paper', width: 0.8 },
-  spear: { stroke: 'ink', width: 1.1 },
   trail: { stroke: 'value', width: 1.8 },
   tag: { fill: 'surface', stroke: 'value', width: 1.3 },
   'tag-text': { fill: 'value', weight: 700, anchor: 'middle' },
   'tag-lost': { fill: 'violated', weight: 700, anchor: 'middle' },
-  'army-text': { fill: 'value', size: 13, weight: 700, anchor: 'middle', halo: 'paper' },
+  'order-text': { fill: 'value', weight: 700, anchor: 'middle', halo: 'paper' },
   'name-traitor': { fill: 'violated', weight: 600, anchor: 'middle', halo: 'paper' },
   'group-name': { fill: 'accent', weight: 600, anchor: 'middle' },
   'group-ring': { stroke: 'accent', width: 1.6 },

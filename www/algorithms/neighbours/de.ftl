@@ -160,6 +160,7 @@ votes-said = was ein Lügner zuletzt sagte; ≠: nicht allen dasselbe
 neighbours-node = Knoten
 neighbours-start = Anfang
 neighbours-round = Runde { $round }
+neighbours-rounds = Runde
 neighbours-agreement = Einigung
 neighbours-fixed-point = Fixpunkt
 neighbours-cycle = Zyklus der Periode 2
@@ -199,6 +200,8 @@ neighbours-resting =
         [on] erhaltene/eigene Stimme
        *[off] erhaltene Stimme
     }
+neighbours-travelling = unterwegs
+neighbours-outvoted = überstimmt
 neighbours-border = uneinig
 neighbours-turn = Runde { $round }, Zug { $turn }
 neighbours-skipped = schmal: kein Zug
@@ -316,6 +319,7 @@ votes-violation =
 
 reason-neighbours = Nachbarn: { $who }.
     .votes = Erhaltene Stimmen: { $votes }.
+    .outvoted = Er ist überstimmt.
 reason-vote =
     Runde { $round }: { $count ->
         [0] Er hört niemanden

@@ -162,6 +162,7 @@ votes-said = what a liar last said; ≠ if not the same to all
 neighbours-node = node
 neighbours-start = start
 neighbours-round = round { $round }
+neighbours-rounds = round
 neighbours-agreement = Agreement
 neighbours-fixed-point = Fixed point
 neighbours-cycle = Cycle of period 2
@@ -206,6 +207,8 @@ neighbours-resting =
         [on] received or own vote
        *[off] received vote
     }
+neighbours-travelling = on its way
+neighbours-outvoted = outvoted
 neighbours-border = disagree
 neighbours-turn = round { $round }, turn { $turn }
 neighbours-skipped = narrow: no turn
@@ -323,6 +326,7 @@ votes-violation =
 
 reason-neighbours = Neighbours: { $who }.
     .votes = Received votes: { $votes }.
+    .outvoted = It is outvoted.
 reason-vote =
     In round { $round }, { $count ->
         [0] it hears nobody

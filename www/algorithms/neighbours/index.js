@@ -14,11 +14,11 @@ import { neighbourStatesText } from './field/neighbour-panel.js';
 import { layOutInSlices } from './field/force-layout.js';
 import { networkRenderer } from './field/network.js';
 import { fieldRenderer } from './field/renderer.js';
-import { isSmallVote, isDrawnAsNetwork, isDrawnAsField } from './stage-choice.js';
+import { hasLocalRounds, isSmallVote, isDrawnAsNetwork, isDrawnAsField } from './stage-choice.js';
 import { manyRuns } from './many-runs.js';
-import { discRenderer, neighbourRenderer } from './stage/renderer.js';
+import { discRenderer, localRoundsRenderer, neighbourRenderer } from './stage/renderer.js';
 import { explainValue, surroundingsText } from './reason.js';
-import { hasRestingVotes } from './stage/resting-votes.js';
+import { hasRestingVotes, isOutvoted } from './stage/resting-votes.js';
 import { changesWithSize } from './resize.js';
 import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
@@ -69,7 +69,8 @@ export default {
   changesWithSize,
   renderer(scene) {
     if (isDrawnAsField(scene)) return isDrawnAsNetwork(scene) ? networkRenderer : fieldRenderer;
-    return isSmallVote(scene) ? neighbourRenderer : discRenderer;
+    if (!isSmallVote(scene)) return discRenderer;
+    return hasLocalRounds(scene) ? localRoundsRenderer : neighbourRenderer;
   },
   prepare: (run) => (isDrawnAsNetwork(run) ? layOutInSlices(run.trace.header) : []),
   timeText: turnText,
@@ -77,7 +78,11 @@ export default {
     if (isDrawnAsField(scene)) return describeVoter(scene, node, neighbourStatesText);
     const showsVotes = hasRestingVotes(scene) && isSmallVote(scene);
     return describeVoter(scene, node, (...moment) =>
-      joinSentences(explainValue(...moment), showsVotes && surroundingsText(...moment)),
+      joinSentences(
+        explainValue(...moment),
+        showsVotes && surroundingsText(...moment),
+        showsVotes && isOutvoted(scene, node) && t('reason-neighbours.outvoted'),
+      ),
     );
   },
   story,

@@ -1,6 +1,7 @@
 // Draws the table of a vote, with a column for each node and a row with the nodes' values after
 // each round. The table also says whether the run ends in agreement, in a fixed point or in a
-// cycle. The stage shows only the latest rounds, and the tab "Diagram" shows more.
+// cycle. The stage shows only the latest rounds, and the tab "Diagram" shows more. Beside a network
+// the table stands upright. Rows and columns are named as if it lay, and `pointAt` transposes them.
 
 import { range, sort } from 'd3-array';
 import { drawCross, addRect, addRoundedRect } from '../../draw/glyphs.js';
@@ -14,9 +15,9 @@ import { nodeLabel } from '../../ui/names.js';
 import { countValues } from '../../ui/values.js';
 import { highlightStyle } from '../../views/stage/scene.js';
 import { hasLocalRounds } from './stage-choice.js';
-import { lastSentValue, lastTurn, countFinishedRounds } from './turns.js';
+import { lastSentValues, lastTurn, countFinishedRounds, symbolFor } from './turns.js';
 
-/** @import { Box, Pen, Size } from '../../draw/pen.js' */
+/** @import { Box, Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
 /**
@@ -28,6 +29,7 @@ import { lastSentValue, lastTurn, countFinishedRounds } from './turns.js';
  * @property {number} top the y of the first cell, in px
  * @property {number} width the width of the whole picture
  * @property {boolean} hasCounts whether each row ends with the counts of its values
+ * @property {boolean} [isUpright] true if the nodes run down, and the rounds across
  * @property {boolean} [showsLater] true to also show the rounds after the playhead, faded
  */
 /** @typedef {ReturnType<typeof stateAfter> & { box: Box }} Cell */
@@ -52,6 +54,13 @@ const COLUMN_WIDTH = { min: 20, max: 56 };
 const LATER_OPACITY = 0.25;
 /** The table stands beside the network if the stage is this many times as wide as it is high. */
 const BESIDE_ASPECT_MIN = 2;
+/** The least width, in px, and the least aspect ratio of a stage with an upright table. */
+const UPRIGHT_STAGE_MIN = { width: 560, aspect: 1.45 };
+/**
+ * The measures of an upright table, in px: the width of a round and of the nodes' names, the least and
+ * the greatest height of a node, and the room above and below the cells.
+ */
+const UPRIGHT = { round: 34, name: 52, nodeMin: 15, nodeMax: 30, above: 34, below: 28 };
 /** The minimum stage height, in px, for rows of full height. */
 const HIGH_ROWS_HEIGHT_MIN = 480;
 /** Cells up to this width, in px, get a smaller gap. */
@@ -70,13 +79,58 @@ export const marksSkippedNodes = ({ trace: { header } }) =>
   header.settings.update === 'random' && header.has_messages;
 
 /**
- * Lays out the table on the stage: under the network, or beside it if the stage is flat.
+ * The point that is `across` px to the right of the first cell's corner and `down` px below it, while
+ * the table lies.
+ * @type {(table: Table, across: number, down: number) => Point}
+ */
+const pointAt = ({ left, top, isUpright }, across, down) =>
+  isUpright ? { x: left + down, y: top + across } : { x: left + across, y: top + down };
+
+/** @type {(table: Table, lying: Box) => Box} */
+const boxAt = (table, { x, y, width, height }) => ({
+  ...pointAt(table, x, y),
+  ...(table.isUpright ? { width: height, height: width } : { width, height }),
+});
+
+/**
+ * Lays out an upright table at the right of the stage; null if it does not fit.
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+function layOutUpright(scene, { width, height }) {
+  const { n } = scene.trace.header;
+  const { round, name, nodeMin, nodeMax, above, below } = UPRIGHT;
+  const cell = { width: Math.min(nodeMax, (height - above - below) / n), height: round };
+  const isWide = width >= Math.max(UPRIGHT_STAGE_MIN.width, UPRIGHT_STAGE_MIN.aspect * height);
+  if (hasLocalRounds(scene) || !isWide || cell.width < nodeMin) return null;
+  const rows = clamp(Math.floor(width / 6 / round), 3, 8);
+  const left = width - rows * round - 12;
+  const top = (height + above - below - n * cell.width) / 2;
+  const networkArea = { width: left - name, height };
+  return {
+    nodes: range(n),
+    rows,
+    cell,
+    left,
+    top,
+    hasCounts: false,
+    networkArea,
+    width,
+    isUpright: true,
+  };
+}
+
+/**
+ * Lays out the table on the stage: upright beside the network if that fits. Otherwise it lies under the
+ * network, or beside it if the stage is flat.
  * `networkArea` is the size that remains for the network.
  * @param {Scene} scene
  * @param {Size} size
  * @returns {Table & { networkArea: Size }}
  */
 export function layOutTable(scene, { width, height }) {
+  const upright = layOutUpright(scene, { width, height });
+  if (upright) return upright;
   const { n } = scene.trace.header;
   const { roundCount } = scene.index.votes;
   const label = labelWidth(roundCount);
@@ -145,9 +199,10 @@ function visibleRounds(scene, { nodes, rows, showsLater }) {
  * @param {number} y
  * @returns {number | null}
  */
-export function nodeInTable({ nodes, rows, cell, left, top }, x, y) {
-  const row = (y - top) / cell.height;
-  return row >= -1 && row < rows ? (nodes[Math.floor((x - left) / cell.width)] ?? null) : null;
+export function nodeInTable({ nodes, rows, cell, left, top, isUpright }, x, y) {
+  const [across, down] = isUpright ? [y - top, x - left] : [x - left, y - top];
+  const row = down / cell.height;
+  return row >= -1 && row < rows ? (nodes[Math.floor(across / cell.width)] ?? null) : null;
 }
 
 /**
@@ -177,11 +232,11 @@ export function drawTable(pen, scene, table, highlightedNode) {
   const finishedAtEnd = nodes.map((node) => finishedRounds(sceneAtEnd(scene), node));
   const cells = rounds.flatMap((round, row) =>
     nodes.map((node, column) => {
-      const box = {
-        x: left + cell.width * column + gap,
-        y: top + cell.height * row + gap,
+      const box = boxAt(table, {
+        x: cell.width * column + gap,
+        y: cell.height * row + gap,
         ...size,
-      };
+      });
       const isOver = round <= finished[column];
       const tick = Math.min(isOver ? scene.now : Infinity, scene.index.votes.roundEndTick(round));
       const isLater = !isOver && round <= finishedAtEnd[column];
@@ -195,18 +250,33 @@ export function drawTable(pen, scene, table, highlightedNode) {
   if (table.showsLater)
     pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, laterCells));
   rounds.forEach((round, row) => {
-    const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
-    const y = top + cell.height * (row + 0.5) + 4;
-    pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
+    const number = table.isUpright ? String(round) : t('neighbours-round', { round });
+    const at = pointAt(table, 0, cell.height * (row + 0.5));
+    drawHeading(pen, table, at, round === 0 ? t('neighbours-start') : number, round === current);
     const ofRound = cells.filter((one) => one.round === round);
     const honestCells = ofRound.filter(({ isHonest }) => isHonest);
     // Show the counts only once all nodes have finished the round. Partial counts could suggest a
     // false lead.
     if (table.hasCounts && ofRound.every(({ isOver }) => isOver))
-      drawCounts(pen, scene, honestCells, left + cell.width * nodes.length + 16, y);
+      drawCounts(pen, scene, honestCells, left + cell.width * nodes.length + 16, at.y + 4);
   });
+  if (table.isUpright && rounds.length > 1)
+    pen.text(t('neighbours-rounds'), left + cell.height * 1.5, top - 21, 'axis-text');
   drawColumns(pen, scene, table, rounds.length, highlightedNode);
   (hasLocalRounds(scene) ? drawCellLegend : drawEnding)(pen, scene, table, rounds);
+}
+
+/**
+ * Writes a heading for a point on the upper or the left border of the cells.
+ * @param {Pen} pen
+ * @param {Table} table
+ * @param {Point} at
+ * @param {string} text
+ * @param {boolean} [isStrong]
+ */
+function drawHeading(pen, { top }, { x, y }, text, isStrong) {
+  if (y === top) pen.text(text, x, y - 5, isStrong ? 'label-strong' : 'axis-text');
+  else pen.text(text, x - 6, y + 4, isStrong ? 'axis-end-strong' : 'axis-end');
 }
 
 /**
@@ -227,7 +297,7 @@ function stateAfter({ run, index: { votes, faults, decision } }, node, round, ti
     value:
       decided ??
       (hasLocalRounds(run) ? votes.valueAfterRound(round, node) : votes.heldValue(tick, node)),
-    sentValue: isLiar ? lastSentValue(run, tick, node) : null,
+    sentValue: isLiar ? symbolFor(lastSentValues(run, tick, node)) : null,
     hasDecided: decided !== null,
     isTossed: votes.coinToss(round, node) !== null,
     isSkipped: marksSkippedNodes(run) && (lastTurn(run, tick, node)?.round ?? 0) < round,
@@ -287,21 +357,25 @@ function drawCounts(pen, scene, cells, x, y) {
  * @param {number} rows the number of filled rows
  * @param {number} [highlightedNode] the node whose column is highlighted
  */
-function drawColumns(pen, scene, { nodes, cell, left, top }, rows, highlightedNode) {
+function drawColumns(pen, scene, table, rows, highlightedNode) {
+  const { nodes, cell, left, top, isUpright } = table;
+  const room = isUpright ? UPRIGHT.name : cell.width;
   // A name that is too wide for its column is shortened, or else replaced by the node's id.
   const names = nodes.map((node) => {
-    const name = shortenToFit(nodeLabel(scene.names, node), cell.width - 5, FONT_SIZE_MIN);
-    return estimateTextWidth(name, FONT_SIZE_MIN) + 5 <= cell.width ? name : String(node);
+    const name = shortenToFit(nodeLabel(scene.names, node), room - 5, FONT_SIZE_MIN);
+    return estimateTextWidth(name, FONT_SIZE_MIN) + 5 <= room ? name : String(node);
   });
   const widest = Math.max(...names.map((name) => estimateTextWidth(name, FONT_SIZE_MIN)));
-  const stride = Math.ceil((widest + 5) / cell.width);
+  const stride = Math.ceil((widest + 5) / room);
+  const heading = isUpright ? widest + 11 : 18;
   pen.text(t('neighbours-node'), left - 6, top - 5, 'axis-end');
   nodes.forEach((node, column) => {
-    const x = left + cell.width * column;
-    if (column % stride === 0) pen.text(names[column], x + cell.width / 2, top - 5, 'axis-text');
+    const x = cell.width * column;
+    if (column % stride === 0)
+      drawHeading(pen, table, pointAt(table, x + cell.width / 2, 0), names[column]);
     const style = node === highlightedNode ? 'row-chosen' : highlightStyle(scene, 'node', node);
-    const box = { x, y: top - 18, width: cell.width, height: 19 + rows * cell.height };
-    if (style) addRoundedRect(pen, box, Math.min(4, box.width / 4)).paint(style);
+    const box = { x, y: -heading, width: cell.width, height: heading + 1 + rows * cell.height };
+    if (style) addRoundedRect(pen, boxAt(table, box), Math.min(4, box.width / 4)).paint(style);
   });
 }
 
@@ -338,21 +412,26 @@ function classifyEnding({ run, trace, index, now }) {
  * @param {Table} table
  * @param {number[]} rounds the visible rounds
  */
-function drawEnding(pen, scene, { nodes, cell, left, top }, rounds) {
+function drawEnding(pen, scene, table, rounds) {
   const ending = classifyEnding(scene);
   if (!ending) return;
   const { id, since } = ending;
-  const x = left + cell.width * nodes.length + 4;
-  const row = clamp(since - rounds[0], 0, rounds.length - 1);
-  const from = top + cell.height * row;
-  const to = top + cell.height * rounds.length;
-  pen
-    .move(x, from + 2)
-    .line(x + 6, from + 2)
-    .line(x + 6, to - 2)
-    .line(x, to - 2)
-    .paint('route-strong');
-  pen.group({ x: left, y: to + 15, data: { ending: id } }, () =>
-    pen.text(t(`neighbours-${id}`), 0, 0, 'remark-strong'),
+  const { nodes, cell, isUpright } = table;
+  const side = cell.width * nodes.length + 4;
+  const from = cell.height * clamp(since - rounds[0], 0, rounds.length - 1) + 2;
+  const to = cell.height * rounds.length - 2;
+  const corners = [
+    pointAt(table, side, from),
+    pointAt(table, side + 6, from),
+    pointAt(table, side + 6, to),
+    pointAt(table, side, to),
+  ];
+  corners.forEach(({ x, y }, i) => (i === 0 ? pen.move(x, y) : pen.line(x, y)));
+  pen.paint('route-strong');
+  const text = t(`neighbours-${id}`);
+  const { x, y } = isUpright ? pointAt(table, side + 22, 0) : pointAt(table, 0, to + 17);
+  const xMax = table.width - estimateTextWidth(text, 14, 650);
+  pen.group({ x: Math.min(x, xMax), y, data: { ending: id } }, () =>
+    pen.text(text, 0, 0, 'remark-strong'),
   );
 }

@@ -193,18 +193,23 @@ const messagesBySender = memoizeWeak((/** @type {Run} */ { trace, index }) => {
 });
 
 /**
- * The value in the last messages that a node sent up to a tick. The stage shows this for a liar
+ * The values in the last messages that a node sent up to a tick. The stage shows these for a liar
  * instead of its own value.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
- * @returns {string | null} the name of a value, or `MIXED_VALUES_SYMBOL`; null if it has been
- *   silent
+ * @returns {string[]} their names, in alphabetical order
  */
-export function lastSentValue(run, tick, node) {
+export function lastSentValues(run, tick, node) {
   const { header, messages } = run.trace;
   const ids = itemsUpTo(messagesBySender(run), node, messages.queued, tick);
   const latest = ids.filter((id) => messages.queued[id] === messages.queued[ids[ids.length - 1]]);
-  const [value, ...others] = new Set(Array.from(latest, (id) => messages.value[id]));
-  return others.length > 0 ? MIXED_VALUES_SYMBOL : valueName(header, value);
+  const values = new Set(Array.from(latest, (id) => messages.value[id]));
+  return [...values].flatMap((value) => valueName(header, value) ?? []).sort();
 }
+
+/**
+ * One symbol for several values: the only one, or else `MIXED_VALUES_SYMBOL`.
+ * @param {string[]} values
+ */
+export const symbolFor = (values) => (values.length > 1 ? MIXED_VALUES_SYMBOL : values.at(0));

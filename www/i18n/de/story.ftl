@@ -30,6 +30,7 @@ story-moment =
         [0] Start
        *[other] Runde { $round }
     }
+story-begins = Der Lauf beginnt.
 story-messages =
     Der ganze Lauf hat { $count ->
         [one] 1 Nachricht

@@ -36,6 +36,7 @@ story-moment =
         [0] start
        *[other] round { $round }
     }
+story-begins = The run begins.
 story-messages =
     The whole run has { $count ->
         [one] 1 message

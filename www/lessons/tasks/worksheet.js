@@ -70,6 +70,7 @@ const finalScene = (run) => ({
   ...buildScene(run, { ...INITIAL_STATE, now: run.trace.header.ticks }),
   storyNode: null,
   isWorksheet: true,
+  hasPeople: false,
 });
 
 /** @type {(query: string, run: Run) => Exercise | string} */

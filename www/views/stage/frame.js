@@ -125,13 +125,16 @@ function drawOutages(pen, frame) {
   const { nodes, centers = nodes, outline } = frame.layout;
   const size = Math.min(0.9 * outline.rx, 30);
   const width = Math.min(3, size / 2);
+  const { y, r } = frame.layout.cross ?? { y: 0, r: size };
   centers.forEach((at, id) => {
     if (isOffline(frame, id))
       pen.group({ ...at, data: { offline: id } }, () =>
         addSlash(pen, size).paint('strike', { width }),
       );
     else if (isCrashed(frame, id) && !frame.renderer.showsCrashes)
-      pen.group({ ...at, data: { crashed: id } }, () => drawCross(pen, size, 'crashed', { width }));
+      pen.group({ x: at.x, y: at.y + y, data: { crashed: id } }, () =>
+        drawCross(pen, r, 'crashed', { width }),
+      );
   });
 }
 

@@ -296,4 +296,4 @@ function paintDots(pen, alike, style, r) {
  * @param {number} id
  */
 export const routeOf = ({ trace: { messages } }, layout, id) =>
-  layout.route(messages.from[id], messages.to[id]);
+  layout.messageRoute?.(id) ?? layout.route(messages.from[id], messages.to[id]);

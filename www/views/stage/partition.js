@@ -69,7 +69,12 @@ export function drawGroupTints(pen, frame) {
  * @param {Frame['layout']} layout
  * @param {number} id
  */
-export function numeralBox({ nodes, centers = nodes, outline, orbit = 0 }, id) {
+export function numeralBox({ nodes, centers = nodes, outline, orbit = 0, numeralOffset }, id) {
+  if (numeralOffset)
+    return boxAround(
+      { x: nodes[id].x + numeralOffset.x, y: nodes[id].y + numeralOffset.y },
+      MARK_RADIUS,
+    );
   const { x, y } = centers[id];
   const cornerFactor = outline.isBox ? 1 : 0.8;
   const clearance = outline.isBox ? 0 : outline.rx + orbit + MARK_RADIUS;

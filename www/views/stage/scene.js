@@ -4,6 +4,7 @@
 
 import {
   followedNode,
+  isTaskOpen,
   showsOnlyFollowedNode,
   stepShowsPart,
   remarkedNode,
@@ -30,10 +31,14 @@ import { shownEntry } from '../story/displayed.js';
  * @property {{rx: number, ry: number, isBox?: boolean}} outline the outline of a node
  * @property {Point[]} [centers] the centres of the outlines, if they differ from `nodes`
  * @property {(from: number, to: number) => Route} route
+ * @property {(message: number) => Route} [messageRoute] if a message does not simply follow `route`
+ * @property {{y: number, r: number}} [cross] the place and half the width of a crashed node's cross,
+ *   if it does not cover the whole node
  * @property {(from: Point, to: Point) => Point | undefined} [bendOf] the control point of the link
  *   between two of `nodes`, if that link is not straight
  * @property {(message: number) => number | undefined} [cutFraction] how far along its route a
  *   message gets if its link is cut
+ * @property {Point} [numeralOffset] from a node to its partition's numeral, if the usual corner is taken
  * @property {number} [orbit] the width of a ring around each node that other marks keep free, in px
  * @property {boolean} nodesOnly true if the renderer draws only the nodes, without the usual links
  *   and messages
@@ -136,6 +141,10 @@ export function buildScene(run, state) {
     hasAnswers: true,
     /** A worksheet's picture has no tables to fill in, because its blanks are in the lesson. */
     isWorksheet: false,
+    /** False in worksheets and printable figures, which keep discs and tiles. */
+    hasPeople: true,
+    /** False while a lesson's question or puzzle is open, because a face could give away the answer. */
+    hasExpressions: !isTaskOpen(state),
     /** Only the stage itself allows any, so figures and side-by-side runs have no controls. */
     gestures: /** @type {GestureKind[]} */ ([]),
     changedNodes: state.changedResults?.nodes ?? [],

@@ -25,6 +25,11 @@ import { violationTexts } from './entries.js';
 const NO_STORY = [];
 /** The codes of counterexample steps that are not about one particular node. */
 const GLOBAL_STEP_CODES = ['inputs', 'byzantines', 'no_faults'];
+/** Matches the boundary between two sentences, except inside the markup of a value. */
+const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}\d“„{])(?![^{]*\})/u;
+
+/** @param {string} text */
+export const firstSentence = (text) => text.split(SENTENCE_END, 1)[0];
 
 /**
  * The story to display for the current state. Repeated calls return the same array.

@@ -13,7 +13,7 @@ import { faultEditText } from '../../ui/fault-menus.js';
 import { defineView } from '../../ui/view.js';
 import { resultWithoutRun } from '../placeholder.js';
 import { entryText } from './list.js';
-import { shownEntry } from './displayed.js';
+import { firstSentence, shownEntry } from './displayed.js';
 
 /** @import { Entry } from './entries.js' */
 /** @import { Headline, State } from '../../store/state.js' */
@@ -25,11 +25,6 @@ import { shownEntry } from './displayed.js';
 
 /** How many notices are read aloud. A bad link may cause hundreds. */
 const ANNOUNCED_NOTICES_MAX = 4;
-/** Matches the boundary between two sentences, except inside the markup of a value. */
-const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}\d“„{])(?![^{]*\})/u;
-
-/** @param {string} text */
-export const firstSentence = (text) => text.split(SENTENCE_END, 1)[0];
 
 /**
  * The headline of a Story entry. A lesson's remark is shown in full, because the page shows it

@@ -8,7 +8,7 @@ import { hasOnlyRounds, isLockstep } from '../../trace/lockstep.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { defineView, isHovered } from '../../ui/view.js';
-import { currentEntryIndex, listedEntries, displayedStory } from './displayed.js';
+import { currentEntryIndex, firstSentence, listedEntries, displayedStory } from './displayed.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Entry } from './entries.js' */
@@ -73,6 +73,15 @@ export function storyList(store, story, gapBefore = () => 0) {
 export const messagesText = ({ trace, report }) =>
   trace.header.has_messages ? t('story-messages', { count: report.messages.sent }) : '';
 
+/**
+ * The first entry while the headline shows it: the Story would otherwise begin with the same words.
+ * @param {Entry} entry
+ */
+function withoutHeadline(entry) {
+  const rest = entry.text.slice(firstSentence(entry.text).length).trim();
+  return { ...entry, text: rest || t('story-begins') };
+}
+
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store }, { commands }) => {
   // Entries that the user has already seen remain listed when the playhead moves back.
@@ -86,7 +95,9 @@ export const mount = defineView(({ el, store }, { commands }) => {
       const story = shownStory();
       const count = currentEntryIndex(state, story) + 1;
       if (story !== seenEntries.story || count > seenEntries.count) seenEntries = { story, count };
-      return html`${storyList(store, story.slice(0, seenEntries.count))}
+      const entries = story.slice(0, seenEntries.count);
+      if (count === 1) entries[0] = withoutHeadline(entries[0]);
+      return html`${storyList(store, entries)}
         ${state.now >= state.ticks ? run.ui.nextSteps?.(run, state, commands) : nothing}
         <button class="plain link story-events" id="view-events"
           @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>

@@ -1,7 +1,9 @@
-// The drawings for the stage of the generals: tents, banner, messenger, army and city. Each is
-// drawn at scale 1 with its base at the origin; the caller moves it into position with `pen.group`.
+// The drawings for the stage of the generals: general, tents, banner, messenger and city. Each
+// is drawn at scale 1 with its base at the origin; the caller moves it into position with `pen.group`.
 
+import { drawPerson, FACE_HEIGHT } from '../../../draw/cast.js';
 import { drawFlag } from '../../../draw/glyphs.js';
+import { RED } from '../../../draw/styles.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 
@@ -22,11 +24,28 @@ const HORSEMAN =
   'M -6 -28 C -8 -36 -6 -44 -1 -49 C 3 -51 7 -49 8 -45 L 14 -38 L 13 -35.5 L 6 -40 ' +
   'C 6 -35 7 -31 9 -27 L 7 -17 L 3.5 -17 L 3 -26 Z ' +
   'M -3 -47 C -10 -44 -15 -38 -22 -37 C -17 -34 -10 -33 -5 -36 Z';
-const SOLDIER =
-  'M -3 -19 L 3 -19 L 6.5 -14 L 3 -13 L 3 -9 L 6 0 L 2.5 0 L 0 -6.5 L -3.5 0 L -7 0 L -3.5 -9 Z';
+
+/** A general stands at this place of its camp, and is this much smaller than a person of the cast. */
+const GENERAL = { x: -30, y: 7, scale: 0.75 };
+/** The centre of its face. */
+export const FACE = { x: GENERAL.x, y: GENERAL.y - FACE_HEIGHT * GENERAL.scale };
+/** A smaller camp has no general, but a crown or a mask as a mark. */
+export const GENERAL_SCALE_MIN = 0.56;
 
 /**
- * Draws a camp's tents: three for the form `drawTents`, and one for `drawTent`.
+ * Draws a general in front of its tent.
+ * @param {Pen} pen
+ * @param {{ id: number, isCommander: boolean, isTraitor: boolean, isCrashed?: boolean }} general
+ */
+export function drawGeneral(pen, { id, isCommander, isTraitor, isCrashed }) {
+  const role = isCommander ? 'commander' : 'general';
+  pen.group(GENERAL, () =>
+    drawPerson(pen, { id, role, coat: isTraitor ? RED : 'u', isMasked: isTraitor, isCrashed }),
+  );
+}
+
+/**
+ * Draws a camp's tents: three, or only one.
  * @param {Pen} pen
  * @param {'tents' | 'tent'} form
  */
@@ -68,20 +87,6 @@ export function drawBanner(pen, value, scale) {
  */
 export function drawRider(pen, style) {
   pen.shape(HORSE).shape(HORSEMAN).ellipse(4, -54.5, 5.2).paint(style);
-}
-
-/**
- * Four soldiers who march to the right.
- * @param {Pen} pen
- * @param {string} value the value whose colour they have
- */
-export function drawSoldiers(pen, value) {
-  for (const x of [-18, -6, 6, 18]) {
-    pen.group({ x }, () => {
-      pen.move(3, -8).line(8, -33).paint('spear');
-      pen.shape(SOLDIER).ellipse(0.6, -23, 3.3).paint(`army.${value}`);
-    });
-  }
 }
 
 const DOME = 'M -15 -52 C -15 -74 -6 -76 0 -80 C 6 -76 15 -74 15 -52 Z';

@@ -3,15 +3,23 @@
 import { range } from 'd3-array';
 import {
   FLAG_LEGIBLE_SCALE,
+  drawCenteredText,
   drawCrown,
   drawValueSymbol,
   drawFlag,
   drawMask,
 } from '../../../draw/glyphs.js';
 import { clamp } from '../../../trace/clamp.js';
-import { drawBanner, drawCity, drawRider, drawTents } from './glyphs.js';
+import {
+  drawBanner,
+  drawCity,
+  drawGeneral,
+  drawRider,
+  drawTents,
+  GENERAL_SCALE_MIN,
+} from './glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
-import { shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
+import { boxCenter, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { displayOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { nodePhrase, roundText } from '../../../ui/names.js';
@@ -26,13 +34,14 @@ import {
   hasByzantine,
   highlightStyle,
   isByzantine,
+  isCrashed,
   nodeOpacity,
 } from '../../../views/stage/scene.js';
 import { orderInBranch, selectedBranch } from '../branch.js';
 import { COMMANDER, hasRelays, hasTree, isOral, isSigned, heldOrder, roleName } from '../orders.js';
 import { forgedSigner, forgeryEvents, orderName } from '../signatures.js';
 import { votesOf } from '../votes.js';
-import { drawArmy, placeArmies } from './armies.js';
+import { placeActions } from './actions.js';
 import {
   ALL_ARROWS_GENERALS_MAX,
   buildArrows,
@@ -111,15 +120,18 @@ function layOut(scene, size) {
   const { nodes, city, scale, figure } = arrangement;
   // In lockstep, a whole round rides at once, so the riders of a larger army are smaller.
   const riderScale = clamp(isLockstep(header) ? 4 / header.n : 1, 0.55, arrangement.riderScale);
+  const hasPeople = scene.hasPeople && scale >= GENERAL_SCALE_MIN;
   const names = layOutNames(scene, arrangement);
   const nameBoxes = names.map(nameBox);
   return {
     ...arrangement,
+    hasPeople,
+    numeralOffset: hasPeople ? { x: 45 * scale, y: -54 * scale } : undefined,
     riderScale,
     size,
     names,
     nameBoxes,
-    /** What tags, armies and labels must not cover: the city, the camps and their names. */
+    /** What tags and labels must not cover: the city, the camps and their names. */
     scenery: [
       glyphBox(city, city.scale, 190, 94, city.scale >= CITY_NAME_SCALE_MIN ? 22 / city.scale : 4),
       ...nodes.flatMap(({ boxes }) => boxes),
@@ -212,7 +224,7 @@ export function drawBackground(pen, { layout }) {
 function drawNodes(pen, frame) {
   const { layout } = frame;
   const arrows = buildArrows(frame);
-  const { tags, receipts, armies, note } = placeAnnotations(frame);
+  const { tags, receipts, actions, note } = placeAnnotations(frame);
   for (const { id } of layout.nodes) {
     // A solid ring would look like a traitor's, so a selected general gets the disc of a followed one.
     const highlight = id !== frame.followedNode && highlightStyle(frame, 'node', id);
@@ -233,7 +245,10 @@ function drawNodes(pen, frame) {
       pen.group({ data: { set: camp.id } }, () => drawOrderSet(pen, frame, layout, camp));
     pen.group({ data: { queue: camp.id } }, () => drawQueue(pen, frame, layout, camp));
   }
-  for (const one of armies) drawArmy(pen, one, layout);
+  for (const { id, text, value, size, ...box } of actions)
+    pen.group({ data: { action: id } }, () =>
+      drawCenteredText(pen, text, boxCenter(box), `order-text.${value}`, size),
+    );
   drawReceipts(pen, receipts);
   if (note) drawCommanderNote(pen, note);
   for (const { at, tag, size, data, isControl } of tags)
@@ -242,7 +257,7 @@ function drawNodes(pen, frame) {
     );
 }
 
-/** Places the labels of the arrows, and then the armies in the room that is left. */
+/** Places the labels of the arrows, and then the words for the decisions in the room that is left. */
 const placeAnnotations = memoizeWeak((/** @type {CampFrame} */ frame) => {
   const { scale, size, scenery } = frame.layout;
   const tags = placeArrowTags(frame);
@@ -250,8 +265,8 @@ const placeAnnotations = memoizeWeak((/** @type {CampFrame} */ frame) => {
   const occupiedBoxes = [...scenery, ...tags, ...receipts, roundLabel(frame).box];
   const note = placeCommanderNote(frame, occupiedBoxes);
   if (note) occupiedBoxes.push(note);
-  const armies = selectedBranch(frame) ? [] : placeArmies(frame, occupiedBoxes);
-  return { tags, receipts, armies, note, occupiedBoxes: [...occupiedBoxes, ...armies] };
+  const actions = selectedBranch(frame) ? [] : placeActions(frame, occupiedBoxes);
+  return { tags, receipts, actions, note, occupiedBoxes: [...occupiedBoxes, ...actions] };
 });
 
 /** @param {CampFrame} frame */
@@ -316,33 +331,40 @@ function drawCamp(pen, frame, { id, x, y }) {
   pen.group({ x, y, scale, opacity, data: { node: id } }, () => {
     // A mask that can be clicked is drawn by its target, which has a minimum size.
     const hasMask = isTraitor && !hasRoleTargets(frame);
-    drawCampGlyph(pen, frame.layout, { isCommander, value, isTraitor, hasMask });
+    drawCampGlyph(pen, frame.layout, {
+      id,
+      isCommander,
+      value,
+      isTraitor,
+      hasMask,
+      isCrashed: isCrashed(frame, id),
+    });
   });
 }
 
 /**
  * Draws a camp at the origin, at scale 1.
  * @param {Pen} pen
- * @param {Ring} layout
- * @param {{ isCommander: boolean, value: string | null, isTraitor: boolean, hasMask?: boolean }} camp
+ * @param {Ring & { hasPeople?: boolean }} layout
+ * @param {Parameters<typeof drawGeneral>[1] & { value: string | null, hasMask?: boolean }} camp
  */
-export function drawCampGlyph(
-  pen,
-  { scale, figure },
-  { isCommander, value, isTraitor, hasMask = isTraitor },
-) {
+export function drawCampGlyph(pen, { scale, figure, hasPeople }, camp) {
+  const { isCommander, value, isTraitor, hasMask = isTraitor } = camp;
   if (figure === 'disc') {
     drawDisc(pen, scale, value, isTraitor);
     if (isCommander) pen.group({ y: -8 / scale, scale: 0.6 / scale }, drawCrown);
     return;
   }
-  pen.cached(`camp ${figure} ${value} ${isCommander} ${isTraitor} ${hasMask}`, CAMP_BOX, (pen) => {
-    if (isTraitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
+  const key = `camp ${figure} ${value} ${hasPeople || [isCommander, isTraitor, hasMask]}`;
+  pen.cached(key, CAMP_BOX, (pen) => {
+    if (isTraitor && !hasPeople)
+      pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
     drawTents(pen, figure);
     drawBanner(pen, value, scale);
-    if (isCommander) pen.group({ y: -85 }, drawCrown);
-    if (hasMask) pen.group({ x: -17, y: -66 }, drawMask);
+    if (isCommander && !hasPeople) pen.group({ y: -85 }, drawCrown);
+    if (hasMask && !hasPeople) pen.group({ x: -17, y: -66 }, drawMask);
   });
+  if (hasPeople) drawGeneral(pen, camp);
 }
 
 /**

@@ -29,7 +29,7 @@ export function resultWithoutRun(parsed) {
           const isTraitor = faulty.includes(id);
           const value = id === COMMANDER && !isTraitor ? order : result.decisions[id];
           pen.group({ x, y, scale: layout.scale }, () =>
-            drawCampGlyph(pen, layout, { isCommander: id === COMMANDER, value, isTraitor }),
+            drawCampGlyph(pen, layout, { id, isCommander: id === COMMANDER, value, isTraitor }),
           );
         }
       },

@@ -35,7 +35,7 @@ export function drawSeal(pen, isBroken = false) {
 export function drawOrderSet(pen, { trace, now }, { scale, setForm }, { id, x, y, tally }) {
   const orders = ordersAt(trace, now, id);
   if (setForm) {
-    const style = orders.length === 1 ? `army-text.${orders[0]}` : 'count-strong';
+    const style = orders.length === 1 ? `order-text.${orders[0]}` : 'count-strong';
     const size = textSize(scale);
     pen.text(orderSetText(orders, setForm === 'words'), x, y + setBaseline(scale), style, { size });
   } else

@@ -21,7 +21,7 @@ const NUMBERS_SCALE_MIN = 0.5;
 /** Below this scale, counts with two digits would touch their own tents. */
 const LONG_NUMBERS_SCALE_MIN = 0.62;
 /** Where the scrolls lie, relative to the foot of their camp, in px at scale 1. */
-const QUEUE_OFFSET = { x: 46, y: -40 };
+const QUEUE_OFFSET = { x: 46, xAtGeneral: -10, y: -44 };
 /** The box around five scrolls, at scale 1. */
 const QUEUE_BOX = { x: -9, y: -32, width: 18, height: 34 };
 const BRICK = { width: 14, height: 4.4, gap: 1.3 };
@@ -50,7 +50,11 @@ export function drawTally(pen, scene, { scale, gap }, { id, tally: { x: middle, 
   const hasDecided = scene.index.decision(scene.now, id) !== null;
   const order = displayOrder(values);
   const step = (BRICK.width + 4) * scale;
-  const foot = y - 15;
+  const room = 2 * (gap - CAMP_DIMENSIONS.half * scale - tallyOffset(scale));
+  const fittingSize = room / estimateTextWidth(`${most} < ${most}`, 1, 700);
+  const size =
+    most < 10 ? clamp(Math.min(24 * scale, fittingSize), FONT_SIZE_MIN, 18) : FONT_SIZE_MIN;
+  const foot = y - 3 - size;
   order.forEach((value, i) => {
     if (counts[value] === 0) return;
     const at = middle + (i - 0.5) * step;
@@ -63,14 +67,14 @@ export function drawTally(pen, scene, { scale, gap }, { id, tally: { x: middle, 
     drawValueSymbol(pen, values[value], at, foot + 5.5, 2.8);
   });
   // If the numbers would touch the next camp, only a highlighted camp shows them.
-  const room = 2 * (gap - CAMP_DIMENSIONS.half * scale - tallyOffset(scale));
   const fits =
-    scale >= (most < 10 ? NUMBERS_SCALE_MIN : LONG_NUMBERS_SCALE_MIN) &&
-    estimateTextWidth(`${most} < ${most}`, FONT_SIZE_MIN, 700) <= room;
+    scale >= (most < 10 ? NUMBERS_SCALE_MIN : LONG_NUMBERS_SCALE_MIN) && size <= fittingSize;
   if (!fits && !highlightStyle(scene, 'node', id)) return;
   const [first, second] = order.map((value) => counts[value]);
   const sign = !hasDecided ? '·' : first > second ? '>' : first < second ? '<' : '=';
-  pen.text(`${first} ${sign} ${second}`, middle, foot + 20, hasDecided ? 'count-strong' : 'count');
+  pen.text(`${first} ${sign} ${second}`, middle, y + 5, hasDecided ? 'count-strong' : 'count', {
+    size,
+  });
 }
 
 /**
@@ -95,13 +99,13 @@ function drawColumn(pen, style, { x, y, scale }, bricks) {
  * scrolls beside the flag, and the number of a longer queue.
  * @param {Pen} pen
  * @param {Scene} scene
- * @param {Ring} layout
+ * @param {Ring & { hasPeople: boolean }} layout
  * @param {Camp} camp
  */
-export function drawQueue(pen, scene, { scale }, camp) {
+export function drawQueue(pen, scene, { scale, hasPeople }, camp) {
   const count = scene.index.queuedAtSender(scene.now, camp.id).length;
   if (count === 0) return;
-  const x = camp.x + QUEUE_OFFSET.x * scale;
+  const x = camp.x + (hasPeople ? QUEUE_OFFSET.xAtGeneral : QUEUE_OFFSET.x) * scale;
   const y = camp.y + QUEUE_OFFSET.y * scale;
   const shownCount = Math.min(count, 5);
   pen.group({ x, y, scale: Math.max(0.5, scale) }, () =>

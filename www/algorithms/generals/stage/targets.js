@@ -1,5 +1,5 @@
 // What a click changes among the generals: a traitor's message by its tag, who is a traitor by the
-// masks, and the order by the commander's flag.
+// heads or masks, and the order by the commander's flag.
 
 import { drawMask, FLAG_LEGIBLE_SCALE } from '../../../draw/glyphs.js';
 import { boxAround, overlaps } from '../../../draw/text-layout.js';
@@ -12,6 +12,7 @@ import { TARGET_SIZE_MIN } from '../../../views/stage/targets.js';
 import { selectedBranch } from '../branch.js';
 import { COMMANDER, hasRelays } from '../orders.js';
 import { tagOutline } from './arrows.js';
+import { FACE } from './glyphs.js';
 
 /** @import { Edit } from '../../../store/fault-schedule.js' */
 /** @import { StageTarget } from '../../../views/stage/targets.js' */
@@ -25,21 +26,25 @@ function flipOrder({ scenario, parsed }) {
 }
 
 /**
- * The room of a mask that can be clicked, to the left of the flagpole.
+ * The target around a general's head, or around a small camp's mask, to the left of the flagpole.
  * @param {Camp} camp
- * @param {number} scale
+ * @param {CampFrame['layout']} layout
  */
-function maskBox({ x, y }, scale) {
+function maskBox({ x, y }, { scale, hasPeople }) {
   const r = Math.max(16 * scale, TARGET_SIZE_MIN / 2);
-  return boxAround({ x: x - r - 6, y: y - 54 * scale - r }, r);
+  return hasPeople
+    ? boxAround({ x: x + FACE.x * scale, y: y + FACE.y * scale }, r)
+    : boxAround({ x: x - r - 6, y: y - 54 * scale - r }, r);
 }
 
 /** Whether masks of that size would cover neither their own tent nor a general's name. */
 const hasRoomForMasks = memoizeWeak(
-  (/** @type {CampFrame['layout']} */ { figure, nodes, scale, nameBoxes }) =>
-    figure === 'tents' &&
-    nodes.every((camp) =>
-      nameBoxes.every((name, id) => id === camp.id || !overlaps(name, maskBox(camp, scale))),
+  (/** @type {CampFrame['layout']} */ layout) =>
+    layout.figure === 'tents' &&
+    layout.nodes.every((camp) =>
+      layout.nameBoxes.every(
+        (name, id) => id === camp.id || !overlaps(name, maskBox(camp, layout)),
+      ),
     ),
 );
 
@@ -54,7 +59,7 @@ export const hasRoleTargets = (frame) =>
   hasRoomForMasks(frame.layout);
 
 /**
- * A traitor's mask, or a faint one with a plus for a loyal general.
+ * A general's head, with a plus if it is loyal. A small camp has a mask instead, which is faint then.
  * @param {CampFrame} frame
  * @param {Camp} camp
  * @returns {StageTarget}
@@ -62,7 +67,7 @@ export const hasRoleTargets = (frame) =>
 function maskTarget(frame, camp) {
   const { id } = camp;
   const isTraitor = isByzantine(frame, id);
-  const box = maskBox(camp, frame.layout.scale);
+  const box = maskBox(camp, frame.layout);
   return {
     gesture: 'roles',
     name: `mask-${id}`,
@@ -70,7 +75,8 @@ function maskTarget(frame, camp) {
     hint: t(`generals-fault-make.${isTraitor ? 'honest' : 'faulty'}`),
     edit: (moment) => toggleRole(moment, id),
     draw(pen) {
-      pen.group({ scale: box.width / 32, opacity: isTraitor ? 1 : 0.4 }, drawMask);
+      if (!frame.layout.hasPeople)
+        pen.group({ scale: box.width / 32, opacity: isTraitor ? 1 : 0.4 }, drawMask);
       if (isTraitor) return;
       const x = -box.width / 2 - 2;
       pen.ellipse(x, 0, 7).paint('role');

@@ -12,7 +12,13 @@ import {
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
 import { transitProgress } from '../../../views/stage/messages.js';
 import { orderName } from '../signatures.js';
-import { drawBanner, drawRider, drawTents } from '../stage/glyphs.js';
+import {
+  drawBanner,
+  drawGeneral,
+  drawRider,
+  drawTents,
+  GENERAL_SCALE_MIN,
+} from '../stage/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { FONT_SIZE_MIN, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
@@ -156,7 +162,7 @@ export function drawTriangle(pen, moment, size) {
       corners.forEach((_, i) => drawGroup(pen, triangle, i)),
     );
   }
-  nodes.forEach((_, id) => drawGeneral(pen, triangle, id));
+  nodes.forEach((_, id) => drawCamp(pen, triangle, id));
   const inFlight = moment.tick === 0 ? [] : moment.run.index.inFlight(moment.tick);
   for (const id of inFlight) drawMessage(pen, triangle, id);
 }
@@ -233,20 +239,19 @@ function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corne
  * @param {Triangle} triangle
  * @param {number} id
  */
-function drawGeneral(
-  pen,
-  { run, tick, nodes, scale, text, hasWords, groupSize, mergeProgress },
-  id,
-) {
+function drawCamp(pen, { run, tick, nodes, scale, text, hasWords, groupSize, mergeProgress }, id) {
   const { x, y } = nodes[id];
   const isTraitor = run.index.faults.isByzantine(tick, id);
   const value = id === 0 ? heldOrder(run, tick, id) : run.index.decision(tick, id);
-  pen.group({ x, y, scale, data: { node: id } }, () => {
+  const hasGeneral = groupSize === 1 && scale >= GENERAL_SCALE_MIN;
+  pen.group({ x: hasGeneral ? x + 8 * scale : x, y, scale, data: { node: id } }, () => {
     drawTents(pen, 'tent');
-    if (isTraitor) pen.group({ y: -62, scale: 1.5 }, drawMask);
     // Of the generals that together act as the commander, only the real commander has a flag,
     // because that group just gives the order.
-    else if (id === 0 || id >= groupSize) drawBanner(pen, valueAsOrder(run, value), scale);
+    if (!isTraitor && (id === 0 || id >= groupSize))
+      drawBanner(pen, valueAsOrder(run, value), scale);
+    if (hasGeneral) return drawGeneral(pen, { id, isCommander: id === 0, isTraitor });
+    if (isTraitor) pen.group({ y: -62, scale: 1.5 }, drawMask);
     if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, drawCrown);
   });
   // A merged group has one shared name, which `drawGroup` draws.

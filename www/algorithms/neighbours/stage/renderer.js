@@ -1,32 +1,48 @@
 // The renderer for a small vote: the network, drawn as in views/stage/dots/, and the table of nodes
-// by rounds. Among neighbours, votes rest where they arrive. A sampled vote instead shows the draws of
-// one node and their result, in a speech bubble.
+// by rounds. Among neighbours, nodes are people if there is room (voters.js), and votes travel as
+// envelopes and rest where they arrive. A sampled vote instead shows the draws of one node and their
+// result, in a speech bubble.
 
-import { greatest } from 'd3-array';
+import { greatest, sort } from 'd3-array';
 import { addPath } from '../../../draw/arrow.js';
-import { addRoundedRect } from '../../../draw/glyphs.js';
+import { drawPart } from '../../../draw/cast.js';
+import { addRect, addRoundedRect, drawCenteredText } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
-import { pointBeside } from '../../../draw/points.js';
-import { boxAround, boxesBeside, boxCenter, placeLabel } from '../../../draw/text-layout.js';
+import {
+  boxAround,
+  boxesBeside,
+  boxCenter,
+  FONT_SIZE_MIN,
+  placeLabel,
+} from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { findFlaw, lastSentValue, lastTurn, MIXED_VALUES_SYMBOL } from '../turns.js';
+import { findFlaw, lastSentValues, lastTurn, MIXED_VALUES_SYMBOL, symbolFor } from '../turns.js';
 import { runningHonestNodes, valueName } from '../../../trace/votes.js';
 import { nodeLabel } from '../../../ui/names.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
+import { drawNodes as drawDiscs } from '../../../views/stage/dots/nodes.js';
 import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
 import { legendEntry, lineSymbol, translatedEntry } from '../../../views/stage/legend.js';
 import { drawLinks, linkPath, linkStyle } from '../../../views/stage/links.js';
-import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
+import { drawDots } from '../../../views/stage/messages.js';
 import { highlightStyle, isByzantine } from '../../../views/stage/scene.js';
-import { isSmallVote } from '../stage-choice.js';
+import { hasLocalRounds, isSmallVote } from '../stage-choice.js';
 import { drawTable, layOutTable, marksSkippedNodes, nodeInTable } from '../table.js';
 import { edgeTargets, inputTargets, moveTargets } from '../targets.js';
 import { borderStyle, hasBorders } from './borders.js';
+import { drawEnvelope, envelopePart, layOutEnvelopes } from './envelopes.js';
 import { drawVote } from './glyphs.js';
-import { drawRestingVotes, hasRestingVotes, layOutVotes, VOTE_RADIUS } from './resting-votes.js';
+import {
+  drawRestingVotes,
+  hasRestingVotes,
+  layOutVotes,
+  restingVotes,
+  VOTE_RADIUS,
+} from './resting-votes.js';
+import { drawBust, layOutVoters, VOTER_LOOK, voterRadiusMin } from './voters.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
@@ -39,6 +55,8 @@ import { drawRestingVotes, hasRestingVotes, layOutVotes, VOTE_RADIUS } from './r
 const TABLE_NODES_MAX = 20;
 /** If the table would leave the network less room than this, in px, it is left out. */
 const NETWORK_HEIGHT_MIN = { withEdges: 200, withoutEdges: 100 };
+/** Up to this many false votes have bold or faint dashes on their edges. More would hide the graph. */
+const MARKED_LIES_MAX = { bold: 16, faint: 60 };
 /** The distance between two votes in the bubble, in px. */
 const BUBBLE_PITCH = 24;
 /** The distances from its node at which the bubble is tried, in px. */
@@ -54,22 +72,27 @@ export const discRenderer = {
   messageFilter,
   drawLinks: drawEdges,
   drawNodes,
+  drawForeground(pen, frame) {
+    // The votes lie above the outline of the selected node, which would cross their letters.
+    for (const node of nodesWithVotes(frame)) drawRestingVotes(pen, frame, node);
+    dotsRenderer.drawForeground?.(pen, frame);
+  },
   legend,
   targets: inputTargets,
 };
 
-/** @type {typeof discRenderer} */
-export const neighbourRenderer = {
+/**
+ * The renderer for a small run of Ben-Or, whose votes travel as discs.
+ * @type {typeof discRenderer}
+ */
+export const localRoundsRenderer = {
   ...discRenderer,
   obstacles: (frame) => nodeBoxes(frame.layout).concat(layOutBubble(frame)?.box ?? []),
   reservedBoxes: (_, layout) => (layout.votes.showsAll ? ownBoxes(layout) : nodeBoxes(layout)),
   drawLinks(pen, frame) {
-    const { clickedEdge, edge: draggedEdge } = frame.editPreview ?? {};
-    const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : draggedEdge;
     // Only false votes get a line of their own. More lines would hide the edges.
     const messages = frame.messages.filter(({ carriesFalseValue }) => carriesFalseValue);
     drawEdges(pen, { ...frame, messages });
-    if (edge) addPath(pen, edge).paint('relay-path');
   },
   drawNodes(pen, frame) {
     const bubble = layOutBubble(frame);
@@ -77,7 +100,7 @@ export const neighbourRenderer = {
     if (bubble)
       addPath(pen, { from: nodes[bubble.node], to: boxCenter(bubble.box) }).paint('link-related');
     drawNodes(pen, frame);
-    drawLiarsLastVotes(pen, frame);
+    if (!frame.layout.hasVoters) drawLiarsLastVotes(pen, frame);
   },
   messageBox: (_scene, _layout, message) => boxAround(message, 0.7 * VOTE_RADIUS.max),
   drawMessage(pen, _frame, { x, y, value, carriesFalseValue, isHighlighted }) {
@@ -87,20 +110,23 @@ export const neighbourRenderer = {
   drawForeground(pen, frame) {
     const bubble = layOutBubble(frame);
     if (frame.layout.table) drawTable(pen, frame, frame.layout.table, chooseFocus(frame)?.node);
-    dotsRenderer.drawForeground?.(pen, frame);
+    discRenderer.drawForeground?.(pen, frame);
     if (bubble) drawBubble(pen, frame, bubble);
   },
   legend(frame) {
-    const mixed = translatedEntry(frame.trace.header, 'votes-said', (pen) =>
-      drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8),
-    );
+    const mixed = translatedEntry(frame.trace.header, 'votes-said', (pen) => {
+      if (hasLocalRounds(frame)) return drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8);
+      pen.rect(-9, -7, 18, 14).paint('cell-faulty');
+      pen.text(MIXED_VALUES_SYMBOL, 0, 4, 'cell-text-faulty');
+    });
     const skipped =
       frame.layout.table !== null &&
       marksSkippedNodes(frame) &&
       legendEntry(t('neighbours-skipped'), (pen) => pen.rect(-4, -7, 8, 14).paint('cell.u'), {
         width: 8,
       });
-    return legend(frame, [frame.index.lies.length > 0 && mixed, skipped]);
+    const hasSymbol = hasLocalRounds(frame) || frame.layout.table !== null;
+    return legend(frame, [frame.index.lies.length > 0 && hasSymbol && mixed, skipped]);
   },
   targets(frame) {
     const { table, size } = frame.layout;
@@ -116,6 +142,29 @@ export const neighbourRenderer = {
   },
 };
 
+/** @type {typeof discRenderer} */
+export const neighbourRenderer = {
+  ...localRoundsRenderer,
+  drawLinks(pen, frame) {
+    const { clickedEdge, edge: draggedEdge } = frame.editPreview ?? {};
+    const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : draggedEdge;
+    drawEdges(pen, { ...frame, messages: [] });
+    drawLyingEdges(pen, frame);
+    if (edge) addPath(pen, edge).paint('relay-path');
+  },
+  messageBox: (_scene, layout, message) =>
+    boxAround(message, 0.7 * Number(layout.halfWidthOf?.(message.id))),
+  drawMessage(pen, { layout }, message) {
+    if (message.isHighlighted) pen.ellipse(message.x, message.y, 22).paint('halo');
+    drawEnvelope(pen, message, layout.halfWidthOf?.(message.id));
+  },
+  drawDots(pen, frame) {
+    if (frame.form !== 'figures') return drawDots(pen, frame);
+    for (const message of frame.messages.filter(({ box }) => !box))
+      pen.group({ data: { message: message.id } }, () => drawEnvelope(pen, message));
+  },
+};
+
 /**
  * @param {NeighbourFrame} frame
  * @param {(Entry | false)[]} [details] entries for the marks that only a small vote has
@@ -127,17 +176,33 @@ function legend(frame, details = []) {
   const omission = algorithm === 'neighbours' && complete && t('field-caption.complete');
   const asked =
     Boolean(settings.sample) && legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
-  const { showsAll, radius } = frame.layout.votes;
+  const {
+    hasVoters,
+    votes: { showsAll },
+  } = frame.layout;
   const resting =
     hasRestingVotes(frame) &&
     (showsAll || chooseFocus(frame) !== null) &&
     legendEntry(t('neighbours-resting', { own: settings.own_vote }), (pen) =>
-      drawVote(pen, 'a', 0, 0, radius),
+      drawVote(pen, 'a', 0, 0, VOTE_RADIUS.max),
+    );
+  const envelope = envelopePart(frame.layout.halfWidthOf?.(frame.trace.messages.length - 1));
+  const travelling =
+    showsAll &&
+    legendEntry(t('neighbours-travelling'), (pen) =>
+      pen.group({ scale: 0.6 }, () => drawPart(pen, envelope, 'a')),
+    );
+  const outvoted =
+    hasRestingVotes(frame) &&
+    hasVoters &&
+    frame.hasExpressions &&
+    legendEntry(t('neighbours-outvoted'), (pen) =>
+      drawBust(pen, 13, { id: 1, coat: 'a', mood: 'outvoted' }),
     );
   const border =
     hasBorders(frame) && legendEntry(t('neighbours-border'), lineSymbol('link-border', 9));
   return {
-    entries: [resting, ...entries, asked, ...details, border],
+    entries: [resting, ...entries, travelling, outvoted, asked, ...details, border],
     omissions: [omission],
   };
 }
@@ -164,22 +229,57 @@ function drawEdges(pen, frame) {
 }
 
 /**
- * Draws the nodes with their votes. It marks the node of a turn, and the edges to those that it has
+ * The nodes whose resting votes are drawn.
+ * @param {NeighbourFrame} frame
+ */
+function nodesWithVotes(frame) {
+  if (frame.layout.votes.showsAll) return [...frame.layout.nodes.keys()];
+  const focus = chooseFocus(frame);
+  return focus && hasRestingVotes(frame) ? [focus.node] : [];
+}
+
+/**
+ * Draws red dashes on each edge on which a false vote is shown: travelling, resting or asked for.
+ * @param {Pen} pen
+ * @param {NeighbourFrame} frame
+ */
+function drawLyingEdges(pen, frame) {
+  const { trace, index, now, layout } = frame;
+  if (index.falseMessages.length === 0) return;
+  const resting = nodesWithVotes(frame).flatMap(restingVotes(frame));
+  const asked = (trace.header.settings.sample && chooseFocus(frame)?.turn?.heard) || [];
+  const links = [...frame.messages, ...resting]
+    .map(({ id }) => id)
+    .concat(asked)
+    .filter((id) => id >= 0 && index.carriesFalseValue(id))
+    // With sorted ends, the dashes of both directions coincide.
+    .map((id) => sort([trace.messages.from[id], trace.messages.to[id]]))
+    .filter(([one, other]) => !index.faults.isCut(now, one, other));
+  if (links.length > MARKED_LIES_MAX.faint) return;
+  // `flag-rim` hides the plain edge.
+  for (const style of links.length > MARKED_LIES_MAX.bold
+    ? ['lie-faint']
+    : ['flag-rim', 'lie-strong']) {
+    for (const ends of links) addPath(pen, linkPath(layout, ends));
+    pen.paint(style);
+  }
+}
+
+/**
+ * Draws the nodes. It marks the node of a turn, and the edges to those that it has
  * asked.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  */
 function drawNodes(pen, frame) {
-  const { nodes, r, votes } = frame.layout;
+  const { nodes, r, hasVoters } = frame.layout;
   const focus = chooseFocus(frame);
   if (focus) {
     for (const asked of new Set(focus.turn?.asked))
       addPath(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
     pen.ellipse(nodes[focus.node].x, nodes[focus.node].y, r + 4).paint('selected');
   }
-  dotsRenderer.drawNodes(pen, frame);
-  if (votes.showsAll) for (const node of nodes.keys()) drawRestingVotes(pen, frame, node);
-  else if (focus && hasRestingVotes(frame)) drawRestingVotes(pen, frame, focus.node);
+  drawDiscs(pen, frame, hasVoters ? VOTER_LOOK : undefined);
 }
 
 /**
@@ -188,7 +288,7 @@ function drawNodes(pen, frame) {
  */
 function layOut(scene, size) {
   const fullTable = layOutTable(scene, size);
-  const { n, algorithm, complete } = scene.trace.header;
+  const { n, algorithm } = scene.trace.header;
   // This does not depend on `complete`, because no node may move when the user removes an edge.
   const hasEdges = algorithm === 'neighbours';
   const heightMin = hasEdges ? NETWORK_HEIGHT_MIN.withEdges : NETWORK_HEIGHT_MIN.withoutEdges;
@@ -198,25 +298,19 @@ function layOut(scene, size) {
   const table = !scene.isWorksheet && (fits || (isSmall && !scene.hasAnswers)) ? fullTable : null;
   // Without readable edges or the table, only the bar with the counts shows which value leads.
   const hasTally = !(hasEdges && isSmall) && !table;
-  const network = layOutDots(scene, table?.networkArea ?? size, hasTally, hasRestingVotes(scene));
+  const hasEnvelopes = isSmall && !hasLocalRounds(scene);
+  const radiusMin = hasEnvelopes ? voterRadiusMin(scene) : Infinity;
+  const area = table?.networkArea ?? size;
+  const discs = layOutDots(scene, area, hasTally, hasRestingVotes(scene), radiusMin);
+  const voters = discs.r >= radiusMin ? layOutVoters(scene, discs) : null;
+  const network = { ...discs, ...voters, hasVoters: voters !== null };
   const networkArea = { width: network.size.width, height: network.tally.nodesBottom };
   const votes = layOutVotes(scene, network);
-  const { nodes, bendOf } = network;
-  // A vote starts at the centre of its sender. Its route bends sideways, so that it does not
-  // overlap the vote that travels in the opposite direction.
-  const alongEdge = cacheRoutes(nodes, (from, to) => {
-    const place = votes.showsAll && votes.placesAt(nodes.indexOf(to)).get(nodes.indexOf(from));
-    return bentRoute(
-      from,
-      bendOf(from, to) ?? pointBeside(from, to, 2 * VOTE_RADIUS.max),
-      place || to,
-    );
-  });
-  const route = votes.showsAll || (isSmall && !complete) ? alongEdge : network.route;
+  const envelopes = hasEnvelopes ? layOutEnvelopes(scene, network, votes) : null;
   // Votes are smaller than the flags for which the network has made room.
   const figuresMax = (votes.showsAll ? 2 : 1) * network.figuresMax;
   const orbit = votes.showsAll ? 2 * votes.radius : 0;
-  return { ...network, orbit, figuresMax, route, size, networkArea, table, votes };
+  return { ...network, ...envelopes, orbit, figuresMax, size, networkArea, table, votes };
 }
 
 /**
@@ -272,16 +366,28 @@ const chooseFocus = memoizeWeak((/** @type {Scene} */ scene) => {
 const valueNameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
 
 /**
- * Draws the value that each liar last sent, next to its mask.
+ * Draws what each liar last sent next to its mask. Ben-Or has one symbol for it. Among neighbours, it
+ * is the two halves of a voter's coat, which are square so that they do not look like resting votes.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  */
 function drawLiarsLastVotes(pen, frame) {
   const { nodes, r } = frame.layout;
+  const side = 0.9 * r;
   nodes.forEach(({ x, y }, node) => {
-    const sentValue = isByzantine(frame, node) && lastSentValue(frame.run, frame.now, node);
-    if (!sentValue) return;
-    pen.group({ data: { node } }, () => drawVote(pen, sentValue, x + 0.8 * r, y + 0.8 * r, r / 2));
+    if (!isByzantine(frame, node)) return;
+    const values = lastSentValues(frame.run, frame.now, node);
+    const symbol = symbolFor(values);
+    if (!symbol) return;
+    pen.group({ data: { node } }, () => {
+      if (hasLocalRounds(frame)) return drawVote(pen, symbol, x + 0.8 * r, y + 0.8 * r, r / 2);
+      values.slice(0, 2).forEach((value, i, { length }) => {
+        const at = { x: x + side * (i - (length - 1) / 2), y: y + side };
+        addRect(pen, boxAround(at, side / 2, 0.4 * side + 1)).paint(`dot.${value}`);
+        if (side >= FONT_SIZE_MIN)
+          drawCenteredText(pen, valueStyle(value).letter, at, 'disc-letter');
+      });
+    });
   });
 }
 

@@ -1,14 +1,15 @@
 // The votes that have arrived. They rest around their receiver, each at the edge on which it came, so
 // a node shows what it would count now. If there is no room for all, the stage shows those of one node.
 
-import { extent, range, sort } from 'd3-array';
+import { extent, max, range, rollup, sort } from 'd3-array';
 import { distanceToSegment } from '../../../draw/arrow.js';
 import { angleBetween, minDistance, pointAround } from '../../../draw/points.js';
 import { boxAround, boxCenter } from '../../../draw/text-layout.js';
 import { clamp } from '../../../trace/clamp.js';
-import { memoize } from '../../../trace/memoize.js';
-import { listEdges } from '../../../trace/run.js';
+import { memoize, memoizeWeak } from '../../../trace/memoize.js';
+import { listNeighbours } from '../../../trace/run.js';
 import { sentValue, valueName } from '../../../trace/votes.js';
+import { heldValueName } from '../../../views/stage/dots/nodes.js';
 import { isByzantine, isCrashed } from '../../../views/stage/scene.js';
 import { votesToCount } from '../turns.js';
 import { drawVote } from './glyphs.js';
@@ -17,8 +18,10 @@ import { drawVote } from './glyphs.js';
 /** @import { DotLayout } from '../../../views/stage/dots/layout.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
+/** @typedef {Point & { r: number }} Place the circle of a vote */
+
 /** The radius of a vote, in px. Below `readable`, only one node has its votes. */
-export const VOTE_RADIUS = { min: 3, readable: 7, max: 8 };
+export const VOTE_RADIUS = { min: 3, readable: 7, max: 8, besidePerson: 11 };
 /** With more nodes, or more neighbours on average, only one node has its votes. */
 const NODES_MAX = 20;
 const MEAN_DEGREE_MAX = 5;
@@ -35,6 +38,53 @@ export const hasRestingVotes = ({ trace: { header }, hasAnswers, isWorksheet }) 
 export const isSparse = ({ trace: { header } }) =>
   (header.complete ? header.n - 1 : (2 * header.edges.length) / header.n) <= MEAN_DEGREE_MAX;
 
+/** The nodes whose votes a node counts, in the order of counting. */
+const sendersTo = memoizeWeak((/** @type {Scene['trace']} */ { header }) =>
+  memoize((/** @type {number} */ node) =>
+    listNeighbours(header, node).concat(header.settings.own_vote === 'on' ? node : []),
+  ),
+);
+
+/**
+ * The votes at each node, unless it lies, is down or has decided. `id` is that of the message, or -1
+ * for the own vote.
+ */
+export const restingVotes = memoizeWeak((/** @type {Scene} */ scene) =>
+  memoize((/** @type {number} */ node) => {
+    const { run, trace, index, now } = scene;
+    if (isByzantine(scene, node) || isCrashed(scene, node) || index.decision(now, node) !== null)
+      return [];
+    const { own, messageFrom } = votesToCount(run, now, node);
+    return sendersTo(trace)(node).flatMap((sender) => {
+      const id = messageFrom(sender);
+      const value =
+        sender === node ? valueName(trace.header, own) : id >= 0 && sentValue(trace, id);
+      return value ? { sender, id, value } : [];
+    });
+  }),
+);
+
+/**
+ * Whether a node shows that its resting votes would now make it change. The rules are those of
+ * `VoteCounts::winner` in the core. If a coin may let it keep its value, it is not outvoted.
+ * @param {Scene} scene
+ * @param {number} node
+ */
+export function isOutvoted(scene, node) {
+  if (!scene.hasExpressions || !hasRestingVotes(scene)) return false;
+  const { rule, tie } = scene.trace.header.settings;
+  const votes = restingVotes(scene)(node).map(({ value }) => value);
+  const counts = rollup(votes, ({ length }) => length, String);
+  const most = max(counts.values()) ?? 0;
+  if (rule === 'strict' && 2 * most <= votes.length) return false;
+  if (rule === 'two_thirds' && 3 * most < 2 * votes.length) return false;
+  const leaders = [...counts.keys()].filter((value) => counts.get(value) === most);
+  if (most === 0 || (tie === 'own' && leaders.length > 1)) return false;
+  if (tie === 'lowest') leaders.sort();
+  const winners = tie === 'random' ? leaders : [leaders[0]];
+  return !winners.includes(heldValueName(scene, node) ?? '');
+}
+
 /**
  * Lays out the resting votes. `placesAt` gives the circles around a node, by the id of the sender.
  * @param {Scene} scene
@@ -50,12 +100,11 @@ export function layOutVotes(scene, network) {
     isSparse(scene) &&
     header.n <= NODES_MAX &&
     room >= VOTE_RADIUS.readable;
-  const radius = clamp(showsAll ? room : 2 * room, VOTE_RADIUS.min, VOTE_RADIUS.max);
-  const placesAt = memoize((/** @type {number} */ node) => {
-    const senders = listEdges(header).flatMap(([a, b]) => (a === node ? b : b === node ? a : []));
-    if (header.settings.own_vote === 'on') senders.push(node);
-    return placeAround(network, node, senders, radius);
-  });
+  const radiusMax = clamp(r / 4, VOTE_RADIUS.max, VOTE_RADIUS.besidePerson);
+  const radius = clamp(showsAll ? room : 2 * room, VOTE_RADIUS.min, radiusMax);
+  const placesAt = memoize((/** @type {number} */ node) =>
+    placeAround(network, node, sendersTo(scene.trace)(node), radius),
+  );
   return { showsAll, radius, placesAt };
 }
 
@@ -66,7 +115,7 @@ export function layOutVotes(scene, network) {
  * @param {number} node
  * @param {number[]} senders
  * @param {number} radius
- * @returns {Map<number, Point & { r: number }>}
+ * @returns {Map<number, Place>}
  */
 function placeAround({ nodes, names, r, bendOf }, node, senders, radius) {
   const center = nodes[node];
@@ -77,7 +126,9 @@ function placeAround({ nodes, names, r, bendOf }, node, senders, radius) {
   // All angles are counted from the name.
   const zero = angleBetween(center, { x, y });
   const pointAt = (/** @type {number} */ angle) => pointAround(center, zero + angle, orbit);
-  const free = range(0, FULL_TURN, 0.03).filter(
+  // The first vote keeps clear of the last one, even if the name lies inside the disc.
+  const margin = (1.1 * radius) / orbit;
+  const free = range(margin, FULL_TURN - margin, 0.03).filter(
     (angle) => distanceToSegment({ from, to }, pointAt(angle)) >= radius + height / 2 - 1,
   );
   const [first = 0, last = 0] = extent(free);
@@ -102,21 +153,15 @@ function placeAround({ nodes, names, r, bendOf }, node, senders, radius) {
 }
 
 /**
- * Draws the votes of a node, unless it lies, is down or has decided.
+ * Draws the votes of a node.
  * @param {Pen} pen
  * @param {Scene & { layout: { votes: ReturnType<typeof layOutVotes> } }} frame
  * @param {number} node
  */
 export function drawRestingVotes(pen, frame, node) {
-  const { run, trace, index, now, layout } = frame;
-  if (isByzantine(frame, node) || isCrashed(frame, node) || index.decision(now, node) !== null)
-    return;
-  const { own, messageFrom } = votesToCount(run, now, node);
-  for (const [sender, { x, y, r }] of layout.votes.placesAt(node)) {
-    const id = messageFrom(sender);
-    const value = sender === node ? valueName(trace.header, own) : id >= 0 && sentValue(trace, id);
-    if (!value) continue;
-    const isFalse = id >= 0 && index.carriesFalseValue(id);
+  for (const { sender, id, value } of restingVotes(frame)(node)) {
+    const { x, y, r } = /** @type {Place} */ (frame.layout.votes.placesAt(node).get(sender));
+    const isFalse = id >= 0 && frame.index.carriesFalseValue(id);
     pen.group({ data: { vote: `${sender}-${node}` } }, () =>
       pen.cached(`vote ${value} ${r.toFixed(1)} ${isFalse}`, boxAround({ x, y }, r + 3), (pen) =>
         drawVote(pen, value, x, y, r, isFalse),

@@ -11,7 +11,7 @@ import { clamp } from '../../../trace/clamp.js';
 /** @import { Box, Point } from '../../../draw/pen.js' */
 /** @import { Header } from '../../../pkg/types.js' */
 
-/** @typedef {{nodes: Point[], r: number}} Arrangement the positions and the radius of the nodes */
+/** @typedef {{nodes: Point[], r: number, isLarge?: boolean}} Arrangement the positions and the radius of the nodes */
 
 const RADIUS_MIN = 4;
 /** The smallest radius at which a node shows its name and its letter. */
@@ -63,7 +63,8 @@ export function computePositions({ n, edges, settings: { graph, positions } }) {
  * Computes node positions from the network's links once, and returns a function that fits them into
  * an area. A circular layout is stretched less than other shapes.
  * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
- * @returns {(area: Box) => Arrangement}
+ * @returns {(area: Box, largeRadiusMin?: number) => Arrangement} the nodes are large enough for a
+ *   person if they can have that radius
  */
 export function arrangeByLinks(header) {
   const all = computePositions(header).map((at) => at / COORDINATE_CENTER - 1);
@@ -73,9 +74,9 @@ export function arrangeByLinks(header) {
   }));
   const isCircle = unitPoints.every(({ x, y }) => Math.abs(Math.hypot(x, y) - 1) < 0.01);
   const [maxWidthRatio, maxHeightRatio] = isCircle ? [1.7, 1.3] : [2.4, 1.5];
-  return (area) => {
-    const maxRadius = Math.min(28, area.width / 17, area.height / 11);
-    const margin = maxRadius + 12;
+  /** @type {(area: Box, maxRadius: number, gap: number) => Arrangement} */
+  function fit(area, maxRadius, gap) {
+    const margin = maxRadius + gap;
     const halfWidth = Math.max(20, area.width / 2 - margin - 4);
     const halfHeight = Math.max(20, area.height / 2 - margin);
     const rx = Math.min(halfWidth, halfHeight * maxWidthRatio);
@@ -83,6 +84,11 @@ export function arrangeByLinks(header) {
     const center = boxCenter(area);
     const nodes = unitPoints.map(({ x, y }) => ({ x: center.x + rx * x, y: center.y + ry * y }));
     return { nodes, r: radiusFor(nodes, maxRadius) };
+  }
+  return (area, largeRadiusMin = Infinity) => {
+    const large = fit(area, Math.min(60, area.width / 13.5, area.height / 7.1), 3);
+    if (large.r >= largeRadiusMin) return { ...large, isLarge: true };
+    return fit(area, Math.min(28, area.width / 17, area.height / 11), 12);
   };
 }
 

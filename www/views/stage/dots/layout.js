@@ -31,6 +31,8 @@ import { layOutTally } from './tally.js';
 
 /** With more nodes than this, each is drawn as a small square instead of a disc. */
 const DISCS_MAX = 300;
+/** A disc shrinks to this share of its radius, to leave room around it. */
+const ORBIT_SHRINKAGE = 0.82;
 /** A disc does not shrink below this radius, in px, to leave room around it. */
 const ORBIT_RADIUS_MIN = 14;
 const FLAGS_MAX = 100;
@@ -52,8 +54,9 @@ const LINK_CLEARANCE = 1.35;
  * @param {Size} size
  * @param {boolean} [hasTally]
  * @param {boolean} [hasOrbit] true to leave room around each disc, at the ends of its links
+ * @param {number} [largeRadiusMin] if the graph has room for this radius, its discs grow with the stage
  */
-export function layOut(scene, size, hasTally = true, hasOrbit = false) {
+export function layOut(scene, size, hasTally = true, hasOrbit = false, largeRadiusMin = Infinity) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;
   const tally = layOutTally(size, hasTally);
   const margin = nodesOnly ? 18 : 0;
@@ -65,12 +68,13 @@ export function layOut(scene, size, hasTally = true, hasOrbit = false) {
   };
   const arrangement = nodesOnly
     ? arrangeAsSquares(scene.trace.header.n, area)
-    : cachedArranger(scene.trace)(area);
+    : cachedArranger(scene.trace)(area, largeRadiusMin / ORBIT_SHRINKAGE);
   const { nodes } = arrangement;
   const { bendOf, r: fullRadius } = bendLinks(scene.trace.header.edges, arrangement, area);
-  const r = hasOrbit
-    ? Math.max(0.82 * fullRadius, Math.min(fullRadius, ORBIT_RADIUS_MIN))
-    : fullRadius;
+  const r =
+    hasOrbit || arrangement.isLarge
+      ? Math.max(ORBIT_SHRINKAGE * fullRadius, Math.min(fullRadius, ORBIT_RADIUS_MIN))
+      : fullRadius;
   const center = boxCenter(area);
   return {
     nodes,
@@ -137,7 +141,8 @@ function bendLinks(edges, { nodes, r }, area) {
  * @param {Arrangement} arrangement
  * @param {Box} area
  * @param {boolean} hasOrbit if true, an id sits lower, between a level link and a diagonal one
- * @returns {(Box & { text: string, fits: boolean })[]}
+ * @returns {(Box & { text: string, fits: boolean, size?: number })[]} a renderer that moves a name
+ *   into its disc gives it a font `size`, and the name then has no plate
  */
 function layOutNames({ names, hasIds }, { nodes, r }, area, hasOrbit) {
   /** @type {Box[]} */

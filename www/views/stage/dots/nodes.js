@@ -13,6 +13,7 @@ import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { FONT_SIZE_MIN, boxAround, boxCenter } from '../../../draw/text-layout.js';
 import { fitValueText, valueStyle } from '../../../draw/values.js';
+import { clamp } from '../../../trace/clamp.js';
 import { valueName } from '../../../trace/votes.js';
 import { faultKind, highlightStyle, isByzantine, isCrashed, nodeOpacity } from '../scene.js';
 import { LABEL_RADIUS_MIN } from './arrangements.js';
@@ -27,10 +28,11 @@ const CRASH_RING_RADIUS = 1.24;
 const LETTER_HALF_WIDTH_MIN = 7.5;
 
 /**
- * Functions that draw a node that is not Byzantine. An algorithm's UI can pass its own to
- * `drawNodes`, to show something other than the node's value.
+ * Functions that draw a node. An algorithm's UI can pass its own to `drawNodes`, to show something
+ * other than the node's value.
  * @typedef {object} NodeLook
  * @property {(pen: Pen, frame: DotFrame, id: number) => void} disc
+ * @property {boolean} [showsMasks] true if `disc` also draws the Byzantine nodes
  * @property {(pen: Pen, frame: DotFrame, id: number) => void} marks draws marks around the disc
  * @property {(scene: Scene, id: number) => string} square the style name of the node when drawn as
  *   a square
@@ -48,7 +50,7 @@ export const heldValueName = ({ trace, index, now }, id) =>
  * The default look: a node shows the value that it holds, and whether it has decided.
  * @type {NodeLook}
  */
-const DEFAULT_LOOK = {
+export const DEFAULT_LOOK = {
   disc: (pen, frame, id) => drawDisc(pen, frame.layout.r, heldValueName(frame, id)),
   marks(pen, frame, id) {
     if (!isByzantine(frame, id) && frame.index.decision(frame.now, id) !== null)
@@ -79,15 +81,16 @@ function drawDiscs(pen, frame, look) {
     const isUp = !isCrashed(frame, id);
     pen.group({ x, y, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
       if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
-      if (fault === 'byzantine') drawMaskedDisc(pen, r);
+      if (fault === 'byzantine' && !look.showsMasks) drawMaskedDisc(pen, r);
       else look.disc(pen, frame, id);
       if (isUp && fault === 'crash') pen.ellipse(0, 0, r * CRASH_RING_RADIUS).paint('may-crash');
       look.marks(pen, frame, id);
     });
     const name = names[id];
     if (!name.fits && !highlight) return;
-    addRoundedRect(pen, name).paint('label-plate');
-    drawCenteredText(pen, name.text, boxCenter(name), 'disc-name');
+    if (!name.size) addRoundedRect(pen, name).paint('label-plate');
+    const style = name.size ? 'disc-name-inside' : 'disc-name';
+    drawCenteredText(pen, name.text, boxCenter(name), style, name.size);
   });
 }
 
@@ -112,7 +115,7 @@ export function drawDisc(pen, r, value, isSquare = false) {
  * @param {Pen} pen
  * @param {number} r the radius of the node's disc
  */
-const drawDecidedMark = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
+const drawDecidedMark = (pen, r) => drawCheck(pen, clamp(r * 0.42, 4, 12), r * 0.78);
 
 /**
  * Draws a disc with the mask of a Byzantine node.

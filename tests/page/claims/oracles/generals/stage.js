@@ -1,4 +1,4 @@
-// The stage of OM(m): camps, riders, arrows and armies.
+// The stage of OM(m): camps, generals, riders and arrows.
 
 import { colourOf, fact, labels, sentence, take } from '../oracle.js';
 import { falsehoodOf, isFalse } from '../shared/stage.js';
@@ -58,16 +58,24 @@ export const oracles = [
       for (const node of run.nodes) {
         const own = pictures.stage.filter(({ data }) => data.node === node);
         const isTraitor = run.isByzantine(tick, node);
+        const has = (/** @type {string} */ wanted) => own.some(({ style }) => style === wanted);
+        const isPerson = own.some(({ data }) => data.person);
+        const isOutline = isPerson && run.isCrashed(tick, node);
         expect(
-          own.some(({ style }) => style === 'byzantine-ring'),
-          isTraitor,
-          `the mask of general ${node}`,
+          isPerson,
+          pictures.stage.some(({ data }) => data.person),
+          `general ${node}`,
         );
-        expect(
-          own.some(({ style }) => style === 'crown'),
-          node === (branch?.at(-1) ?? COMMANDER),
-          `the crown of general ${node}`,
-        );
+        expect(has('figure-outline.u'), isOutline, `the outline of general ${node}`);
+        expect(has('byzantine-ring'), isTraitor && !isPerson, `the ring of general ${node}`);
+        if (isPerson) {
+          expect(has('mask'), isTraitor && !isOutline, `the mask of general ${node}`);
+          const coat = isOutline ? '' : isTraitor ? 'red' : 'u';
+          expect(valueIn(take(own, /^coat\./)), coat, `the coat of general ${node}`);
+          take(own, /./, ({ data }) => 'person' in data);
+        }
+        const isCommander = node === (branch?.at(-1) ?? COMMANDER);
+        expect(has('crown'), isCommander && !isOutline, `the crown of general ${node}`);
         const isOutside = Boolean(branch?.slice(0, -1).includes(node));
         expect(own[0].opacity < 1, isOutside || run.isDown(tick, node), `faded general ${node}`);
         const flag = branch
@@ -84,15 +92,19 @@ export const oracles = [
     },
   ),
   fact(
-    'a mask that can be clicked is solid at a traitor, and faint at a selected loyal general',
+    'a small camp has a solid mask if it is a traitor, and a selected loyal general has a plus',
     ({ pictures, tick, selection }, run, expect) => {
       const masks = pictures.stage.filter(({ data }) => data.target?.startsWith('mask'));
+      const hasPeople = pictures.stage.some(({ data }) => data.person);
       for (const node of masks.length > 0 ? run.nodes : []) {
-        const opacity = masks.find(({ data }) => data.target === `mask-${node}`)?.opacity;
+        const opacity = masks.find(
+          ({ data, style }) => data.target === `mask-${node}` && style === 'mask',
+        )?.opacity;
         const isSelected = selection?.kind === 'node' && selection.id === node;
+        const mask = run.isByzantine(tick, node) ? 'solid' : isSelected ? 'faint' : undefined;
         expect(
           opacity && (opacity === 1 ? 'solid' : 'faint'),
-          run.isByzantine(tick, node) ? 'solid' : isSelected ? 'faint' : undefined,
+          hasPeople ? undefined : mask,
           `general ${node}`,
         );
         const plus = take(
@@ -202,24 +214,24 @@ export const oracles = [
     },
   ),
   fact(
-    'the armies of the loyal generals march at the end, by their decisions',
-    ({ pictures, nodes, tick }, run, expect) => {
-      const marks = take(pictures.stage, /^army/, ({ data }) => !('set' in data));
+    'at the end, a word at each loyal general says what it does',
+    ({ pictures, tick }, run, expect) => {
+      const marks = take(pictures.stage, /./, ({ data }) => 'action' in data);
       if (marks.length === 0) return;
       const expected = run.correct.flatMap((node) => {
         const value = node === COMMANDER ? orderOf(run) : decisionOf(run, tick, node);
-        return value ? `${node} ${value}` : [];
+        return value ? `${node} ${value} ${value === 'a' ? 'attacks' : 'retreats'}` : [];
       });
       expect(tick, run.end);
-      const armies = [...new Set(marks.map(({ data }) => data.army))].map((node) => {
-        const own = marks.filter(({ data }) => data.army === node);
-        const value = valueIn(own.map((mark) => ({ ...mark, text: mark.text?.[0] })));
-        // Like a camp, an army is where it touches the ground: between its two middle soldiers.
-        const [one, other] = own.slice(1).map(({ points }) => points[0]);
-        const middle = { x: (one.x + other.x) / 2, y: one.y };
-        return `${nearest(nodes, middle)} ${value}`;
-      });
-      expect(armies, expected);
+      // A flagpole begins in the middle of its camp.
+      const camps = pictures.stage.filter(({ style }) => style === 'pole');
+      const middles = run.nodes.map(
+        (node) => camps.find(({ data }) => data.node === node)?.points[0] ?? marks[0],
+      );
+      expect(
+        marks.map((mark) => `${nearest(middles, mark)} ${colourOf(mark)} ${mark.text}`),
+        expected,
+      );
     },
   ),
   fact(

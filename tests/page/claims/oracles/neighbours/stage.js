@@ -8,23 +8,50 @@ import {
   decisionAt,
   flawOf,
   lastDraw,
-  lastSaid,
+  isOutvoted,
   lastTurn,
+  lastValues,
   neighboursOf,
   runningAt,
-  valueAt,
   valuesAt,
+  votesAt,
 } from './vote.js';
 
 /** @import { Mark, Moment } from '../../observe.js' */
+/** @import { RunRecord } from '../../record.js' */
 
 /** With more nodes, a liar has only its mask. */
 const TABLE_NODES_MAX = 60;
+/** More false votes have no dashes, which would hide the graph. */
+const MARKED_LIES_MAX = 60;
 
 /** @type {(marks: Mark[]) => (string | undefined)[]} the values of their colours and letters */
 const valuesIn = (marks) => [
   ...new Set(marks.map((mark) => mark.text?.toLowerCase() ?? colourOf(mark))),
 ];
+
+/**
+ * Checks a node that is drawn as a person.
+ * @param {(style: RegExp) => Mark[]} own takes the marks of the node
+ * @param {{ run: RunRecord, tick: number, node: number, values: string[] }} state
+ * @param {import('../oracle.js').Expect} expect
+ */
+function checkVoter(own, { run, tick, node, values }, expect) {
+  const isUp = !run.isCrashed(tick, node);
+  const isLiar = run.isByzantine(tick, node);
+  expect(own(/^figure-outline/).length > 0, !isUp, `the empty outline of node ${node}`);
+  if (!isUp) return expect(own(/^(coat|voter|disc-letter)/), [], `the coat of node ${node}`);
+  const colour = isLiar ? 'red' : (values[0] ?? 'u');
+  expect(valuesIn(own(/^voter-/)), [colour], `the disc of node ${node}`);
+  expect(valuesIn(own(/^disc-letter/)), values, `the letters of node ${node}`);
+  // The right half is drawn first. A split coat has a grey collar, and each mask a red ribbon.
+  const coat = values.length > 1 ? [...values.toReversed(), 'u', 'red'] : [colour];
+  expect(valuesIn(own(/^coat\./)), coat, `the coat of node ${node}`);
+  expect(own(/^mask$/).length > 0, isLiar, `the mask of node ${node}`);
+  // These styles are the same for all values.
+  const [{ data }] = own(/^(linen|skin|lips|hair|beard|eyes|figure-)/);
+  expect(data.mood === 'outvoted', isOutvoted(run, tick, node), `the shrug of node ${node}`);
+}
 
 const discs = fact('a disc has the state of its node', (moment, run, expect) => {
   if (isField(moment)) return;
@@ -33,11 +60,16 @@ const discs = fact('a disc has the state of its node', (moment, run, expect) => 
     /** @param {RegExp} style */
     const own = (style) => take(pictures.stage, style, ({ data }) => data.node === node);
     const isLiar = run.isByzantine(tick, node);
-    const said = run.nodes.length <= TABLE_NODES_MAX ? lastSaid(run, tick, node) : undefined;
-    const value = isLiar ? said?.toLowerCase() : valueAt(run, tick, node);
-    const shown = valuesIn(own(/^(dot\.|decided\.|disc-letter)/));
-    expect(shown.filter((one) => one !== 'u').join(), value ?? '', `the value of node ${node}`);
-    expect(own(/^disc-faulty/).length > 0, isLiar, `the mask of node ${node}`);
+    const said = run.nodes.length <= TABLE_NODES_MAX ? lastValues(run, tick, node) : [];
+    // A coat has two halves.
+    const values = isLiar ? said.slice(0, 2) : valuesAt(run, tick, [node]);
+    if (own(/^(coat|figure-outline)/).length > 0)
+      checkVoter(own, { run, tick, node, values }, expect);
+    else {
+      const shown = valuesIn(own(/^(dot\.|decided\.|disc-letter)/)).filter((one) => one !== 'u');
+      expect(shown, values, `the value of node ${node}`);
+      expect(own(/^disc-faulty/).length > 0, isLiar, `the mask of node ${node}`);
+    }
     const hasDecided = !isLiar && Boolean(decisionAt(run, tick, node));
     expect(own(/^badge$/).length > 0, hasDecided, `the check mark of node ${node}`);
     const isUp = !run.isCrashed(tick, node);
@@ -53,17 +85,24 @@ const discs = fact('a disc has the state of its node', (moment, run, expect) => 
 });
 
 const messages = fact(
-  'a flag, a disc or a dot has the value of a message',
+  'a flag, an envelope or a dot has the value of a message',
   (moment, run, expect) => {
     const flying = run.inFlight(moment.tick);
     /** @param {Mark} mark */
     const isMessage = ({ data, isTaken }) => !isTaken && data.node === undefined;
-    const styles = /^(flag\.|flag-text|decided\.|disc-letter|dot\.|dot-lie)/;
+    const styles =
+      /^(flag\.|flag-text|flag-rim\.|decided\.|dot\.|dot-lie|message\.|.*ride\.|value-text)/;
     for (const mark of take(moment.pictures.stage, styles, isMessage)) {
       const meant = flying.filter(({ id }) => id === (mark.data.message ?? id));
       const [value] = valuesIn([mark]);
       const fitting = meant.filter((one) => one.value === value);
       expect(fitting.length > 0, true, `${mark.style} of message ${mark.data.message}`);
+      if (/^(message|decided)/.test(mark.style)) {
+        const hasFrame = moment.pictures.stage.some(
+          ({ style, data }) => style === 'flag-lie' && data.message === mark.data.message,
+        );
+        expect([hasFrame], fitting.map(isFalse), `the frame of message ${mark.data.message}`);
+      }
       if (!mark.style.startsWith('dot')) continue;
       const isMarked = mark.style.startsWith('dot-lie');
       const fits = fitting.some((one) => isFalse(one) === isMarked);
@@ -96,6 +135,35 @@ const edges = fact(
     );
     const drawn = [...new Set(lastDraw(run, moment.tick, node)?.asked)].map((from) => [from, node]);
     expect(ends, drawn, `the draws of node ${node}`);
+  },
+);
+
+const lies = fact(
+  'red dashes mark the edges of the false votes that are shown',
+  (moment, run, expect) => {
+    const {
+      pictures: { stage },
+      nodes,
+      tick,
+      travelling = [],
+    } = moment;
+    if (run.nodes.length > TABLE_NODES_MAX) return;
+    /** @type {(edges: number[][]) => string[]} */
+    const unique = (edges) => [...new Set(edges.map((ends) => ends.toSorted().join('-')))].sort();
+    const ends = take(stage, /^lie-/)
+      .flatMap(({ points }) => points)
+      .map((end) => nodes.findIndex(({ x, y }) => x === end.x && y === end.y));
+    const receivers = new Set(stage.flatMap(({ data }) => data.vote?.split('-')[1] ?? []));
+    const isAsking = stage.some(({ style }) => style === 'link-asked');
+    const shown = [
+      ...travelling.map((id) => run.messages[id]),
+      ...[...receivers].flatMap((node) => votesAt(run, tick, Number(node)).votes),
+      ...((isAsking && lastDraw(run, tick, explainedNode(moment))?.votes) || []),
+    ].filter((vote) => isFalse(vote) && !run.areSeparated(tick, vote.from, vote.to));
+    expect(
+      unique(ends.flatMap((end, i) => (i % 2 ? [[ends[i - 1], end]] : []))),
+      shown.length > MARKED_LIES_MAX ? [] : unique(shown.map(({ from, to }) => [from, to])),
+    );
   },
 );
 
@@ -147,12 +215,14 @@ export const oracles = [
   ),
   discs,
   edges,
+  lies,
   bubble,
   tally,
   messages,
   sentence('decided', ({ run, view }) => view === 'legend' && run.all('decide').length > 0),
   sentence('Byzantine', ({ run, tick }) => run.nodes.some((node) => run.isByzantine(tick, node))),
-  ...labels('what a liar last said; ≠ if not the same to all'),
+  sentence('It is outvoted[.|,|]', ({ run, tick, node = -1 }) => isOutvoted(run, tick, node)),
+  ...labels('on its way', 'outvoted', 'what a liar last said; ≠ if not the same to all'),
   sentence('values of the {number} honest node[s|][ still running|]', ({ run, tick }, count) => {
     return count === runningAt(run, tick).length;
   }),

@@ -28,26 +28,38 @@ const BASELINE = 4;
 const LABEL_DEPTH = 32;
 
 /**
- * The rows of the table in a picture, each with the marks of its cells by node.
+ * The rounds of the table in a picture, each with the marks of its cells by node. They are its rows,
+ * or its columns if it stands upright.
  * @param {Mark[]} marks
  */
 function rowsIn(marks) {
   const [corner] = take(marks, /^axis-end$/, ({ text }) => text === 'node');
   if (!corner) return [];
-  const columns = take(marks, /^axis-text$/, ({ y }) => y === corner.y);
+  const above = take(marks, /^(axis-text|label-strong)$/, ({ y }) => y === corner.y);
+  const beside = take(marks, /^axis-end/, ({ x, y }) => x === corner.x && y > corner.y);
+  const isUpright = above[0]?.text !== '0';
+  const [columns, rounds] = isUpright ? [beside, above] : [above, beside];
+  const [across, down] = /** @type {('x' | 'y')[]} */ (isUpright ? ['y', 'x'] : ['x', 'y']);
   const [first, last] = [columns[0], columns[columns.length - 1]];
-  const step = (last.x - first.x) / Number(last.text) || Infinity;
-  return take(marks, /^axis-end/, ({ x, y }) => x === corner.x && y > corner.y).map((label) => {
+  const step = (last[across] - first[across]) / Number(last.text) || Infinity;
+  return rounds.map((label) => {
     /** @param {Mark} mark */
-    const isInRow = ({ x, y }) => x > label.x && Math.abs(y - label.y + BASELINE / 2) <= BASELINE;
+    const isInRow = (mark) =>
+      mark[across] > label[across] && Math.abs(mark[down] - label[down] + BASELINE / 2) <= BASELINE;
     /** @type {Map<number, Mark[]>} */
     const cells = new Map();
-    for (const mark of take(marks, /^(cell|crashed|decision)/, isInRow)) {
-      const node = Math.abs(Math.round((mark.x - first.x) / step));
+    for (const mark of take(
+      marks,
+      /^(cell|crashed|decision)/,
+      (one) => isInRow(one) && !('crashed' in one.data),
+    )) {
+      const node = Math.abs(Math.round((mark[across] - first[across]) / step));
       cells.set(node, [...(cells.get(node) ?? []), mark]);
     }
     const round = Number(label.text?.match(/\d+/) ?? 0);
-    return { round, label, cells, step, counts: take(marks, /^share-text/, isInRow) };
+    // A cell of an upright table is as wide as a round.
+    const width = isUpright && step < Infinity ? rounds[1]?.x - rounds[0].x || Infinity : step;
+    return { round, label, cells, width, counts: take(marks, /^share-text/, isInRow) };
   });
 }
 
@@ -83,17 +95,17 @@ const turns = fact('a cell is narrow if chance gave its node no turn', (moment, 
     const rows = rowsIn(moment.pictures[view] ?? []);
     // A wide table has only every k-th node.
     const stride = Math.min(...rows.flatMap(({ cells }) => [...cells.keys()].filter(Boolean)));
-    for (const { round, cells, step } of rows) {
+    for (const { round, cells, width } of rows) {
       for (const [node, [{ style, points }]] of cells) {
         // A single column has no other to compare its width with.
-        if (!style.startsWith('cell.') || step === Infinity) continue;
+        if (!style.startsWith('cell.') || width === Infinity) continue;
         const isSkipped =
           hasRandomTurns(run) &&
           round > 0 &&
           !roundsWithTurn[node].includes(round) &&
           !decisionAt(run, endOf(run, round), node);
         expect(
-          points[1].x - points[0].x < (stride * step) / 2,
+          points[1].x - points[0].x < (stride * width) / 2,
           isSkipped,
           `${view}, round ${round}, node ${node}`,
         );
@@ -173,6 +185,7 @@ const bands = fact(
 
 export const oracles = [
   ...labels(
+    'round',
     'The value of each node after each round[, and how many honest nodes hold the most common values|].',
   ),
   sentence('A cell without a colour shows what a liar last said, not its value.', ({ run }) =>

@@ -129,10 +129,10 @@ export function lookOf(run, tick, node) {
 }
 
 /**
- * What a node said when it last sent anything: a letter, or `≠` if that differed by receiver.
- * @type {(run: RunRecord, tick: number, node: number) => string | undefined}
+ * The values that a node sent when it last sent anything, in alphabetical order.
+ * @type {(run: RunRecord, tick: number, node: number) => string[]}
  */
-export function lastSaid(run, tick, node) {
+export function lastValues(run, tick, node) {
   const sent = run.messages.filter(
     ({ from, faults, events: [first] }) =>
       from === node &&
@@ -141,8 +141,16 @@ export function lastSaid(run, tick, node) {
       !faults.some((kind) => ['inject', 'duplicate'].includes(kind)),
   );
   const last = sent.filter(({ events }) => events[0].tick === sent.at(-1)?.events[0].tick);
-  const values = new Set(last.map(({ value }) => value.toUpperCase()));
-  return values.size > 1 ? '≠' : [...values][0];
+  return [...new Set(last.map(({ value }) => value))].sort();
+}
+
+/**
+ * What a node said when it last sent anything: a letter, or `≠` if that differed by receiver.
+ * @type {(run: RunRecord, tick: number, node: number) => string | undefined}
+ */
+export function lastSaid(run, tick, node) {
+  const values = lastValues(run, tick, node);
+  return values.length > 1 ? '≠' : values[0]?.toUpperCase();
 }
 
 /** @type {(run: RunRecord, node: number) => number[]} ascending */
@@ -306,6 +314,19 @@ export function followsRule(run, turn) {
   const isTie = rule === 'plurality' && leadersOf(turn.values).length > 1;
   if (isTie) return isTieBroken(run, turn, tie);
   return turn.after === (winnerOf(rule, turn.values) ?? turn.before);
+}
+
+/**
+ * Whether the rule would not let a node keep its value, if it counted the votes that it has.
+ * @type {(run: RunRecord, tick: number, node: number) => boolean}
+ */
+export function isOutvoted(run, tick, node) {
+  const isVoter = runningAt(run, tick).includes(node) && !decisionAt(run, tick, node);
+  if (!isVoter || run.algorithm !== 'neighbours' || run.settings.sample) return false;
+  const { votes, own } = votesAt(run, tick, node);
+  const values = [...votes.map(({ value }) => value), ...(countsOwnVote(run) && own ? [own] : [])];
+  const held = valueAt(run, tick, node);
+  return !followsRule(run, /** @type {Turn} */ ({ values, before: held, after: held }));
 }
 
 /**

@@ -1,0 +1,49 @@
+// The word at each loyal general's camp at the end of a run: "attacks" or "retreats".
+
+import { least } from 'd3-array';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { distanceBetween } from '../../../draw/points.js';
+import { boxCenter, boxesBeside, placeLabel } from '../../../draw/text-layout.js';
+import { t } from '../../../i18n/index.js';
+import { clamp } from '../../../trace/clamp.js';
+import { COMMANDER, heldOrder } from '../orders.js';
+import { arrowBoxes } from './arrows.js';
+
+/** @import { Box } from '../../../draw/pen.js' */
+/** @import { CampFrame } from './renderer.js' */
+
+/** Among more generals, a word could be read with the name of the next one. */
+const GENERALS_MAX = 7;
+/** The distances from its camp at which a word is tried, in px. */
+const DISTANCES = [0, 8, 18];
+
+/**
+ * Places the words once the run has ended. If one has no room, none is written: the flags show the
+ * same decisions.
+ * @param {CampFrame} frame
+ * @param {Box[]} obstacles what a word must not cover, apart from the arrows
+ */
+export function placeActions(frame, obstacles) {
+  const { trace, index, layout, now } = frame;
+  const { n, ticks, values, faulty } = trace.header;
+  if (!frame.hasAnswers || now < ticks || layout.figure !== 'tents' || n > GENERALS_MAX) return [];
+  const size = clamp(19 * layout.scale, 13, 17);
+  const occupiedBoxes = [...obstacles, ...arrowBoxes(frame)];
+  const words = layout.nodes.flatMap((camp) => {
+    const { id } = camp;
+    const order = id === COMMANDER ? heldOrder(frame.run, now, id) : index.decision(now, id);
+    if (order === null || faulty.includes(id)) return [];
+    const value = values[order];
+    const text = t(`stage-action.${value}`);
+    const room = { width: estimateTextWidth(text, size, 700) + 4, height: size + 2 };
+    const boxes = boxesBeside(camp.boxes[0], room, layout.size, DISTANCES).filter(
+      (box) =>
+        least(layout.nodes, (other) =>
+          distanceBetween(boxCenter(other.boxes[0]), boxCenter(box)),
+        ) === camp,
+    );
+    const box = placeLabel(boxes, occupiedBoxes, layout.size);
+    return box && { ...box, id, value, text, size };
+  });
+  return words.every((word) => word !== undefined) ? words : [];
+}
