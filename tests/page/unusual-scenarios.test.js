@@ -22,7 +22,7 @@ function drawn(keys, share) {
 
 test('a draw that ignores the power shows equal shares, and says so', () => {
   const keys = 'lottery&n=2&t=1&strategy=honest&draw=normal&power=9,1';
-  assert.match(drawn(keys, 0), / 0 Miner 1 Miner · 50\s%/);
+  assert.match(drawn(keys, 0), / 0 1 50\s% power/);
   assert.equal(parse(`v=2&alg=${keys}`).notices[0].key, 'power');
 });
 

@@ -182,7 +182,7 @@ const STUDENTS = {
       const ending = `block ${subjectOf(screen)} is ${answer === 'stale' ? 'not ' : ''}in it.`;
       assert.ok(reason.includes(`The longest chain is ${chain.join(', ')}, and ${ending}`), reason);
     },
-    styles: /^(link-honest|plate|cell-text|selected)/,
+    styles: /^(link-pale|ring-(pale|hole)|plate|block-(face|edge)|title-honest|cell-text|selected)/,
     texts: /^(\d[a-z]?|genesis|(by|miner) \d)$/,
   },
 };

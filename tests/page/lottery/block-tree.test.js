@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { entryHeadline } from '../../../www/views/story/headline.js';
-import { estimateTextWidth } from '../../../www/draw/pen.js';
 import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 import { minersOf } from '../../../www/algorithms/lottery/miners.js';
 import { placeTree } from '../../../www/algorithms/lottery/stage/layout.js';
 import { drawFrame } from '../../../www/views/stage/frame.js';
+import { withoutAnswers } from '../../../www/views/stage/scene.js';
 import { hitTest } from '../../../www/views/stage/targets.js';
 import { marksOf } from '../claims/observe.js';
 import { lessonOf } from '../support/lessons.js';
@@ -15,6 +15,9 @@ import { scenarios } from '../support/scenarios.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
 import { chainOf } from '../../../www/algorithms/lottery/chain.js';
+
+/** @import { Scene } from '../../../www/views/stage/scene.js' */
+/** @import { Mark } from '../claims/observe.js' */
 
 const ALL = 'v=2&alg=lottery&graph=complete&gossip=flood&block_time=1s&until=1000s';
 const SELFISH =
@@ -29,6 +32,7 @@ const RUNS = {
   'a miner that withholds': `${ALL}&n=4&faulty=3&client=none&blocks=15`,
   'honest forks': scenarios().get('lottery-forks') ?? '',
 };
+const LAPTOP = { width: 832, height: 470 };
 const SIZES = [
   { width: 940, height: 600 },
   { width: 720, height: 204 },
@@ -45,9 +49,8 @@ for (const [name, text] of Object.entries(RUNS)) {
       const tick = Math.round((ticks * i) / 12);
       const size = SIZES[i % SIZES.length];
       const frame = draw(sceneAt(run, { now: tick }), size);
-      const { blocks: shown, tipGroups, grid } = placeTree(/** @type {any} */ (frame));
+      const { blocks: shown, grid } = placeTree(/** @type {any} */ (frame));
       assert.doesNotMatch(frame.text, /NaN|undefined/);
-      assert.ok(Math.abs(tipGroups.reduce((sum, { share }) => sum + share, -1)) < 1e-9);
       const boxes = [...shown.values()].map((at) =>
         boxAround(at, grid.block.width / 2, grid.block.height / 2),
       );
@@ -70,8 +73,6 @@ for (const [name, text] of Object.entries(RUNS)) {
   });
 }
 
-/** Each text is there twice: as its halo, and on it. */
-const SHARES = /"true">(\d+)\s% build on it/g;
 const FOUR = 'v=2&alg=lottery&n=4&power=40,30,20,10';
 /** Miner 1 wins at 4,393 ms, miner 3 at 4,424 ms, and miner 0 on the branch of miner 3. */
 const FORK = `${FOUR}&blocks=4&delay=400ms&seed=206`;
@@ -96,16 +97,9 @@ test('a new block travels to each other miner', () => {
   assert.deepEqual(travelling, ['3a', '3a', '3a', '3b', '3b', '3b']);
 });
 
-test('the shares at the tips add up to 100 %, also with three tips in two lanes', () => {
-  assert.deepEqual(drawnAt(FORK, 4500, SHARES), ['30', '10', '60']);
-  const shares = drawnAt(FORK, 4900, SHARES).map(Number);
-  assert.equal(shares.length, 3);
-  assert.equal(shares[0] + shares[1] + shares[2], 100);
-});
-
 test('the stage says who builds on what during a fork, but not while one block travels', () => {
-  const count = (/** @type {number} */ ms) => drawnAt(FORK, ms, /(data-builds|data-tip)/g).length;
-  assert.deepEqual([0, 4400, 4500, 60_000].map(count), [0, 0, 4 + 3, 0], FORK);
+  const count = (/** @type {number} */ ms) => drawnAt(FORK, ms, /(data-builds)/g).length;
+  assert.deepEqual([0, 4400, 4500, 60_000].map(count), [0, 0, 4, 0], FORK);
 });
 
 test('the share of a selfish miner is the one that the core measures', () => {
@@ -130,9 +124,9 @@ test('the last headline is about a selfish miner’s share, also after a confirm
   assert.ok(text.startsWith(`Attackers mined ${run.report.measures.faulty_blocks} of 100`), text);
 });
 
-test('beyond eight miners they are dots, with one colour for each branch', () => {
+test('beyond eight miners the coats have one colour for each branch', () => {
   const split = 'v=2&alg=lottery&n=10&schedule=isolate-0-1-2-3-4-at-0ms';
-  const fills = drawnAt(split, 15_000, /data-node="\d"><path d="[^"]*" fill="(#\w+)"/g);
+  const fills = drawnAt(split, 15_000, /data-person="miner"[^>]*><path d="[^"]*" fill="(#\w+)"/g);
   assert.deepEqual(fills, [...Array(5).fill(fills[0]), ...Array(5).fill(fills[5])]);
   assert.notEqual(fills[0], fills[5]);
 });
@@ -146,26 +140,60 @@ test('a double spend stays in the picture, up to the block that has reversed the
   assert.match(frame.text, /same coin/);
 });
 
-test('no share crosses the link to the attacker’s first block', () => {
-  const scene = sceneAt(load(DOUBLE_SPEND), { now: 0 });
-  for (let height = 240; height < 700; height += 20) {
-    const frame = draw(scene, { width: 940, height });
-    const [from, to] = placeTree(/** @type {any} */ (frame)).blocks.values();
-    const link = boxAround(
-      { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 },
-      1,
-      (to.y - from.y) / 2,
-    );
-    const shares = marksOf((pen) => drawFrame(pen, frame)).filter(
-      ({ style }) => style === 'remark',
-    );
-    assert.equal(shares.length, 2, `at a height of ${height}`);
-    for (const { text = '', x, y } of shares)
-      assert.ok(
-        !overlaps(link, { x, y: y - 11, width: estimateTextWidth(text, 13), height: 12 }),
-        text,
-      );
+/**
+ * @param {Scene} scene
+ * @param {{ width: number, height: number }} size
+ */
+const marksAt = (scene, size = LAPTOP) => marksOf((pen) => drawFrame(pen, draw(scene, size)));
+
+/** @param {Mark[]} marks */
+const peopleIn = (marks) => new Set(marks.flatMap(({ data }) => data.person ?? []));
+
+test('miners are people of 45 to 80 px, unless the stage is small or has no people', () => {
+  const scene = sceneAt(load(DOUBLE_SPEND));
+  for (const size of [{ width: 390, height: 303 }, LAPTOP, { width: 1900, height: 1000 }]) {
+    const height = 2 * draw(scene, size).layout.outline.ry;
+    assert.ok(height >= 45 && height <= 80, `${height} px at ${size.width}`);
+    assert.deepEqual(peopleIn(marksAt(scene, size)), new Set(['merchant', 'miner']));
   }
+  for (const size of [SIZES[1], { width: 290, height: 400 }])
+    assert.equal(peopleIn(marksAt(scene, size)).size, 0, `at ${size.width}`);
+  assert.equal(peopleIn(marksAt({ ...scene, hasPeople: false })).size, 0);
+});
+
+test('the cheated merchant stays calm while a question is open', () => {
+  const run = load(DOUBLE_SPEND);
+  const scene = sceneAt(run, { now: run.trace.header.ticks });
+  const moodWith = (/** @type {boolean} */ hasExpressions) =>
+    marksAt({ ...scene, hasExpressions }).find(({ data }) => data.person === 'merchant')?.data.mood;
+  assert.deepEqual([true, false].map(moodWith), ['cheated', 'calm']);
+});
+
+test('without answers, nothing tells the longest chain or a stale block', () => {
+  const scene = sceneAt(load(FORK), { now: 60_000_000 });
+  const tells = (/** @type {Mark} */ { style, text }) => /bold|stale/.test(`${style} ${text}`);
+  assert.deepEqual(
+    [scene, withoutAnswers(scene)].map((one) => marksAt(one).some(tells)),
+    [true, false],
+  );
+});
+
+test('resting dice all look alike, and they tumble during playback', () => {
+  const looksAt = (/** @type {boolean} */ isPaused) => {
+    const { text } = draw({ ...sceneAt(load(FOUR)), isPaused });
+    const panels = text
+      .split('data-dice')
+      .slice(1)
+      .map((panel) => panel.split('data-miner')[0]);
+    return new Set(panels.join().match(/(?<=d=")[^"]*(?="[^>]*stroke-width="2.4")/g)).size;
+  };
+  assert.deepEqual([true, false].map(looksAt), [1, 2]);
+});
+
+test('in the middle of a double spend, the blocks use the width', () => {
+  const marks = marksAt(sceneAt(load(DOUBLE_SPEND), { now: 1_500_000 }));
+  const points = marks.flatMap(({ data, points }) => ('block' in data ? points : []));
+  assert.ok(Math.max(...points.map(({ x }) => x)) > 0.6 * LAPTOP.width);
 });
 
 test('the lesson asks about no more blocks than its stage shows', () => {

@@ -14,7 +14,7 @@ import { boxAround, boxCenter, overlaps } from '../../../www/draw/text-layout.js
  * @typedef {'name' | 'label' | 'text' | 'letter' | 'peer' | 'messenger' | 'camp' | 'flag' | 'tag'
  *   | 'tally' | 'action' | 'horse' | 'arrow' | 'head' | 'face'} Kind
  */
-/** @typedef {Box & { kind: Kind, what: string, style?: string }} Part */
+/** @typedef {Box & { kind: Kind, what: string, style?: string, owner?: string }} Part */
 
 /** Estimated widths are a little too wide, and lines may stand close. */
 const [WIDE, HIGH] = [0.95, 0.8];
@@ -62,6 +62,10 @@ export const AT_REST = {
   action: [...TEXTS, 'tag', 'tally', 'action', 'camp', 'head', 'arrow'],
   horse: [...TEXTS, 'tag', 'tally', 'action', 'camp', 'head'],
 };
+/** The style of the parts that are a block, a miner or the stall, and the boxes of the last two. */
+const LOTTERY_THING = 'lottery';
+const MINER = { x: -23, y: -104, width: 46, height: 104, style: LOTTERY_THING };
+const STALL = { x: -47, y: -91, width: 94, height: 91, style: LOTTERY_THING };
 /** The flag of a message between peers. */
 const FLAG = { x: 0, y: 0, width: 28, height: 18 };
 /** The tents of a camp. */
@@ -122,6 +126,8 @@ function partsOf(picture) {
   const parts = [];
   let now = { x: 0, y: 0, scale: 1 };
   let radius = 0;
+  /** The block, miner or message of a lottery to which what follows belongs. */
+  let owner = '';
   /** Whether what follows is a message between peers. */
   let flies = false;
   let isArrow = false;
@@ -142,6 +148,7 @@ function partsOf(picture) {
       style: box.style,
       kind,
       what,
+      owner,
       x: now.x + box.x * now.scale,
       y: now.y + box.y * now.scale,
       width: box.width * now.scale,
@@ -167,6 +174,9 @@ function partsOf(picture) {
       });
     },
     rect(x, y, width, height) {
+      // The first rectangle of a block is its front.
+      if (owner.startsWith('block') && !label)
+        add('peer', owner, { x, y, width, height, style: LOTTERY_THING });
       label = { x, y, width, height };
       figures.move(x, y);
       figures.line(x + width, y + height);
@@ -176,6 +186,10 @@ function partsOf(picture) {
     },
     group({ x = 0, y = 0, scale = 1, opacity = 1, data }, body) {
       const [before, flew, outer] = [now, flies, radius];
+      const outerOwner = owner;
+      if (data?.block !== undefined) owner = `block ${data.block}`;
+      if (data?.miner !== undefined) owner = `miner ${data.miner}`;
+      if (data?.message !== undefined) owner = 'a message';
       flies ||= data?.message !== undefined;
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
       [radius, label] = [0, null];
@@ -195,7 +209,9 @@ function partsOf(picture) {
           height: 2 * radius,
         });
       }
-      [now, flies] = [before, flew];
+      if (data?.person === 'miner') add('peer', owner, MINER);
+      if (data?.stall !== undefined) add('peer', 'the stall', STALL);
+      [now, flies, owner] = [before, flew, outerOwner];
       // A mark around a disc does not make the disc larger.
       if (data?.node === undefined) radius = outer;
     },
@@ -245,6 +261,30 @@ function straysOf(parts) {
 }
 
 /**
+ * What covers a block, a miner or the stall of a lottery, or sticks out of its own block. The number
+ * of a confirmation sits on the corner of a block.
+ * @param {Part[]} parts
+ * @param {import('../../../www/draw/pen.js').Size} size
+ */
+function coveredInLottery(parts, { width, height }) {
+  const things = parts.filter(({ style }) => style === LOTTERY_THING);
+  const texts = parts.filter(({ kind, style }) => kind === 'text' && style !== 'title-merchant');
+  /** @type {(inner: Box, outer: Box) => boolean} */
+  const isInside = (inner, outer) =>
+    inner.x >= outer.x - 1 &&
+    inner.y >= outer.y - 1 &&
+    inner.x + inner.width <= outer.x + outer.width + 1 &&
+    inner.y + inner.height <= outer.y + outer.height + 1;
+  return things.flatMap((thing) => [
+    ...(isInside(thing, { x: 0, y: 0, width, height }) ? [] : [`“${thing.what}” is clipped`]),
+    ...[...things, ...texts]
+      .filter((other) => other !== thing && other.owner !== 'a message' && overlaps(thing, other))
+      .filter((other) => other.owner !== thing.what || !isInside(other, thing))
+      .map(({ what }) => `“${what}” and “${thing.what}”`),
+  ]);
+}
+
+/**
  * @param {Picture} picture
  * @param {Clashes} [clashes]
  * @returns {string[]} the texts that lie on each other or beyond the picture, the names that
@@ -273,7 +313,9 @@ export function troublesOf(picture, clashes = IN_PASSING) {
       .map(({ what }) => `“${one.what}” and “${what}”`),
   );
   const strays = straysOf(parts).map(({ what }) => `“${what}” is at another peer`);
-  return [...new Set([...clipped, ...covered, ...strays])];
+  return [
+    ...new Set([...clipped, ...covered, ...strays, ...coveredInLottery(parts, picture.size)]),
+  ];
 }
 
 /**

@@ -221,9 +221,9 @@ export function solveForks(marks) {
     /^\d+[a-z]*$/.test(text),
   );
   const parents = new Map(
-    styled(marks, /^link-/).map(({ points: [from, to] }) => [
-      nearest(blocks, to),
-      nearest(blocks, from),
+    styled(marks, /^link-/).map(({ points }) => [
+      nearest(blocks, points[points.length - 1]),
+      nearest(blocks, points[0]),
     ]),
   );
   /** @type {(block?: Label) => Label[]} */

@@ -56,11 +56,15 @@ control-confirmations = Bestätigungen
 blocks-genesis = Genesis
 blocks-by = von { $name }
 blocks-more = +{ $count }
+    .long =
+        { $count } { $count ->
+            [one] weiterer Block
+           *[other] weitere Blöcke
+        }
 blocks-version = Version { $letter }
     .only = Zahlung
 blocks-pool = Pool
 blocks-builds = baut auf
-    .share = { $percent } bauen darauf
 blocks-payment = Zahlung { $name }:
 payments-view-tree = Blockbaum
 worksheet-stale = Ist Block { $block } verwaist?
@@ -89,6 +93,7 @@ blocks-legend = Die längste Kette zählt.
     .summary = Rote Blöcke sind vom Angreifer. Die unteren gehören nicht zur Kette.
     .win = letzter Gewinner
     .dice = mehr Leistung, mehr Würfel
+    .split = Netz teilen
     .dot = Miner, nach Zweig gefärbt
     .secret = geheim
     .merchant = zahlt an Händler
@@ -96,7 +101,7 @@ blocks-legend = Die längste Kette zählt.
     .confirmation = Bestätigung
     .stale = verwaist
     .hidden = Nachrichten sind nicht gezeichnet.
-blocks-role = Miner
+blocks-power = { $percent } Leistung
 blocks-miner =
     hat { $share } der Rechenleistung{ $isMining ->
         [true] , schürft auf { $secret ->
@@ -130,8 +135,10 @@ blocks-race =
     .equal = Geheime Kette: so lang wie die öffentliche
     .ahead = Geheime Kette: Vorsprung { $count }
     .behind = Geheime Kette: Rückstand { $count }
+    .past = Im Geheimen geschürft
 blocks-twice = dasselbe Geld
 blocks-merchant =
+    .name = Der Händler ({ $miner })
     .waits = Wartet: { $depth } von { $needed }
     .shipped = Geliefert
     .down = Geschlossen

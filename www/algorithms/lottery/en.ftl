@@ -55,11 +55,15 @@ control-confirmations = Confirmations
 blocks-genesis = genesis
 blocks-by = by { $name }
 blocks-more = +{ $count }
+    .long =
+        { $count } more { $count ->
+            [one] block
+           *[other] blocks
+        }
 blocks-version = version { $letter }
     .only = payment
 blocks-pool = pool
 blocks-builds = builds on
-    .share = { $percent } build on it
 blocks-payment = Payment { $name }:
 payments-view-tree = Block tree
 worksheet-stale = Is block { $block } stale?
@@ -87,6 +91,7 @@ blocks-legend = The longest chain counts.
     .summary = Red blocks are the attacker’s. Those below the chain are not in it.
     .win = newest winner
     .dice = more power, more dice
+    .split = split the network
     .dot = miner, coloured by branch
     .secret = secret
     .merchant = pays the merchant
@@ -94,7 +99,7 @@ blocks-legend = The longest chain counts.
     .confirmation = confirmation
     .stale = stale
     .hidden = Messages are not drawn.
-blocks-role = Miner
+blocks-power = { $percent } power
 blocks-miner =
     has { $share } of the computing power{ $isMining ->
         [true] , mines on { $secret ->
@@ -128,8 +133,10 @@ blocks-race =
     .equal = Secret chain: as long as the public one
     .ahead = Secret chain: leads by { $count }
     .behind = Secret chain: trails by { $count }
+    .past = Mined in secret
 blocks-twice = same coin
 blocks-merchant =
+    .name = The merchant ({ $miner })
     .waits = Waiting: { $depth } of { $needed }
     .shipped = Shipped
     .down = Closed

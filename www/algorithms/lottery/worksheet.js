@@ -47,14 +47,14 @@ function staleBlocks(scene) {
         const layout = { size, grid: layOutGrid(shown, size, Infinity) };
         const frame = /** @type {LotteryFrame} */ ({ ...shown, layout });
         const picture = treePicture(frame);
-        const center = placeTree(frame).blocks.get(rivals[position]?.position);
-        const { block } = layout.grid;
+        const { blocks, grid } = placeTree(frame);
+        const center = blocks.get(rivals[position]?.position);
         return {
           size: picture.size,
           draw(pen) {
             picture.draw(pen);
             if (!center) return;
-            const box = boxAround(center, block.width / 2 + 4, block.height / 2 + 4);
+            const box = boxAround(center, grid.block.width / 2 + 4, grid.block.height / 2 + 4);
             addRoundedRect(pen, box, 9).paint('selected');
           },
         };

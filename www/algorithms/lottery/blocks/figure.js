@@ -65,7 +65,7 @@ export async function blocksFigure({ run, now, options }, commands) {
         if (!parent) return;
         // The link runs from the parent's hash to the line of this card that repeats it.
         pen.move(card.x - GAP, parent.y + 5.8 * LINE_HEIGHT);
-        pen.line(card.x, card.y + 2.8 * LINE_HEIGHT).paint('link-honest');
+        pen.line(card.x, card.y + 2.8 * LINE_HEIGHT).paint('ink-line');
       });
       caption.forEach((line, i) => pen.text(line, 1, bottom + (i + 1.3) * LINE_HEIGHT, 'note'));
     },

@@ -1,17 +1,33 @@
 // Draws blocks: full size in the block tree, and as small chips at a miner or in transit.
 
-import { drawValueSymbol, drawMask, addRoundedRect } from '../../../draw/glyphs.js';
+import { sort } from 'd3-array';
+import { addPath } from '../../../draw/arrow.js';
+import { drawPart } from '../../../draw/cast.js';
+import {
+  addRect,
+  addRoundedRect,
+  drawCenteredText,
+  drawMask,
+  drawValueSymbol,
+} from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN, pointBetween } from '../../../draw/points.js';
-import { boxAround, boxCenter, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
+import {
+  boxAround,
+  boxCenter,
+  shortenToFit,
+  wrapText,
+  FONT_SIZE_MIN,
+} from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { nodePhrase } from '../../../ui/names.js';
+import { bentRoute } from '../../../views/stage/route.js';
 import { GENESIS_POSITION } from '../chain.js';
 import { versionLetter } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
-import { drawShop } from './glyphs.js';
+import { drawChain, linkBox } from './glyphs.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Block } from '../chain.js' */
@@ -22,8 +38,12 @@ import { drawShop } from './glyphs.js';
  * come last, because their colours already mark the two versions of a payment.
  */
 const MINER_HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
-/** The least height in px at which a block has a second line below its name. */
-const TWO_LINES_HEIGHT_MIN = 30;
+/** The least height in px at which a block has a footer below its name. */
+const FOOTER_BLOCK_HEIGHT_MIN = 30;
+/** The least height in px of a stale block's face that has the word "stale" below the name. */
+const TWO_LINES_HEIGHT_MIN = 33;
+/** The height of a line of the smallest text, in px. */
+const LINE_HEIGHT = 14;
 /** The distance between the symbols of two payments in a block, in px. */
 const SYMBOL_SPACING = 11;
 
@@ -37,6 +57,16 @@ export const minerHue = ({ scene }, miner) =>
   scene.trace.header.byzantine.length > 0 ? MINER_HUES[0] : MINER_HUES[miner % MINER_HUES.length];
 
 /**
+ * Returns the letter of the value whose colour marks a block's branch.
+ * @param {PlacedTree} tree
+ * @param {number} position
+ */
+export const branchHue = ({ lanes }, position) =>
+  position === GENESIS_POSITION
+    ? 'u'
+    : (MINER_HUES.at(lanes.of(position) % MINER_HUES.length) ?? 'u');
+
+/**
  * The styles of a block. It has its miner's colour, or its branch's colour when miners are drawn as
  * dots.
  * @param {PlacedTree} tree
@@ -46,11 +76,9 @@ export const minerHue = ({ scene }, miner) =>
 export function blockStyles(tree, position) {
   const kind = classifyBlock(tree, position);
   if (kind !== 'honest') return { plate: `block-${kind}`, ink: `title-${kind}` };
-  if (position === GENESIS_POSITION) return { plate: 'plate.u', ink: 'cell-text' };
-  const branchHue = MINER_HUES.at(tree.lanes.of(position) % MINER_HUES.length);
   const hue =
-    tree.scene.layout.form === 'dots'
-      ? branchHue
+    position === GENESIS_POSITION || tree.scene.layout.form === 'dots'
+      ? branchHue(tree, position)
       : minerHue(tree, tree.chain.blocks[position].miner);
   return { plate: `plate.${hue}`, ink: 'cell-text' };
 }
@@ -93,111 +121,185 @@ export function classifyBlock({ chain, isStale, isSecret }, position) {
 }
 
 /**
- * @param {Pen} pen
- * @param {Point} from
- * @param {Point} to
- * @param {number} half half the width of a block
+ * The box of a block's front.
+ * @param {PlacedTree} tree
+ * @param {Point} center
  */
-function traceLink(pen, from, to, half) {
-  const start = from.x + half;
-  const end = to.x - half;
-  const middle = (start + end) / 2;
-  return pen.move(start, from.y).curve(middle, from.y, middle, to.y, end, to.y);
+export const blockBox = ({ grid: { block } }, center) =>
+  boxAround(center, block.width / 2, block.height / 2);
+
+/**
+ * The route of the link between two blocks. A link to another lane leaves through the top or the
+ * bottom of the earlier block, unless a third block is in its way.
+ * @param {PlacedTree} tree
+ * @param {Point} from the centre of the earlier block
+ * @param {Point} at the centre of the later block
+ */
+function linkRoute({ grid: { block, depth }, blocks }, from, at) {
+  const to = { x: at.x - block.width / 2, y: at.y };
+  const side = Math.sign(at.y - from.y);
+  const isInTheWay = (/** @type {Point} */ { x, y }) =>
+    x === from.x && side * y > side * from.y && side * y <= side * at.y;
+  if (side !== 0 && ![...blocks.values()].some(isInTheWay))
+    return bentRoute({ ...from, y: from.y + (side * block.height) / 2 }, { ...from, y: at.y }, to);
+  const start = { ...from, x: from.x + block.width / 2 + depth };
+  return bentRoute(start, pointBetween(start, to, 0.5), to);
 }
 
 /**
- * Draws the block tree. Each block is linked to its nearest visible ancestor, and a number counts
- * any hidden blocks between them.
+ * Counts the hidden blocks of a gap above its link, in words if they fit.
  * @param {Pen} pen
  * @param {PlacedTree} tree
- * @returns {Box[]} the bounding boxes of the links and of their numbers
+ * @param {import('../../../views/stage/route.js').Route} route
+ * @param {number} count
+ */
+function drawHiddenCount(pen, { grid: { block, pitch } }, { from, to }, count) {
+  const width = Math.min(to.x - from.x, 1.5 * pitch);
+  const words = wrapText(t('blocks-more.long', { count }), width, LINE_HEIGHT - 1);
+  const fits = words.length * LINE_HEIGHT <= 0.72 * block.height;
+  const lines = fits ? words : [t('blocks-more', { count })];
+  const x = to.x - (fits ? width : 1.5 * pitch - block.width) / 2;
+  // A low lane has no room above its link.
+  const bottom = to.y + (block.height < LINE_HEIGHT ? 4 : -6);
+  lines.forEach((text, i) =>
+    pen.text(text, x, bottom - (lines.length - 1 - i) * LINE_HEIGHT, 'count-strong'),
+  );
+}
+
+/**
+ * Draws the block tree. Each block is linked to its nearest visible ancestor, with a dashed line if
+ * blocks between them are hidden. The links of the longest public chain are bold. Low lanes have no room
+ * for rings.
+ * @param {Pen} pen
+ * @param {PlacedTree} tree
+ * @returns {Box[]} the bounding boxes of the links
  */
 export function drawTree(pen, tree) {
   const { chain, grid } = tree;
-  const half = grid.block.width / 2;
   const latestFirst = [...tree.blocks].reverse();
   const boxes = [];
-  for (const [position, at] of tree.blocks) {
+  // Bold links are drawn last, so that no pale one covers them.
+  for (const [position, at] of sort(tree.blocks, ([one]) => tree.isInLongest(one))) {
     if (position === GENESIS_POSITION) continue;
     const [earlier, from] = latestFirst.find(
       ([other]) => other !== position && chain.isAncestorOrSelf(other, position),
     ) ?? [null, { x: at.x - 1.5 * grid.pitch, y: at.y }];
-    const skippedBlocks =
-      chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS_POSITION) - 1;
-    const isGap = skippedBlocks > 0 || earlier === null;
-    traceLink(pen, from, at, half).paint(
-      isGap ? 'block-gap' : `link-${classifyBlock(tree, position)}`,
-    );
-    const middle = pointBetween(from, at, 0.5);
-    boxes.push(boxAround(middle, middle.x - from.x - half, Math.abs(middle.y - from.y)));
-    if (skippedBlocks === 0 || earlier === null) continue;
-    const x = at.x - 0.75 * grid.pitch;
-    const more = t('blocks-more', { count: skippedBlocks });
-    const y = at.y - Math.min(6, grid.block.height / 2);
-    pen.text(more, x, y, 'count');
-    boxes.push(boxAround({ x, y: y - 5 }, estimateTextWidth(more, FONT_SIZE_MIN) / 2, 5));
-  }
-  for (const [position, at] of tree.blocks) {
-    // If the rest of a branch is hidden, draw a dotted stub, so that the branch does not seem to
+    const route = linkRoute(tree, from, at);
+    boxes.push(linkBox(route));
+    const weight = tree.isInLongest(position) ? 'bold' : 'pale';
+    const count = chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS_POSITION) - 1;
+    pen.group({ data: { link: chain.nameOf(position) } }, () => {
+      const isGap = earlier === null || count > 0;
+      if (!isGap && grid.block.height >= LINE_HEIGHT) drawChain(pen, route, weight);
+      else addPath(pen, route).paint(`${isGap ? 'block-gap' : 'link'}-${weight}`);
+      if (earlier !== null && count > 0) drawHiddenCount(pen, tree, route, count);
+    });
+    // If the rest of a branch is hidden, draw a dashed stub, so that the branch does not seem to
     // end here.
     const isLastShown =
       latestFirst.find(([other]) => chain.isAncestorOrSelf(position, other))?.[0] === position;
-    if (
-      isLastShown &&
-      position !== GENESIS_POSITION &&
-      tree.mined.some(({ parent }) => parent === position)
-    )
+    if (isLastShown && tree.mined.some(({ parent }) => parent === position))
       pen
-        .move(at.x + half, at.y)
-        .line(at.x + grid.pitch / 2, at.y)
-        .paint('block-gap');
-    drawBlock(pen, tree, position, at);
+        .move(at.x + grid.block.width / 2, at.y)
+        .line(at.x + 0.6 * grid.pitch, at.y)
+        .paint('block-gap-pale');
+  }
+  for (const [position, at] of tree.blocks) {
+    const id = chain.blocks[position]?.id ?? 'genesis';
+    const data = { block: id, kind: classifyBlock(tree, position) };
+    pen.group({ ...at, data }, () => drawBlock(pen, tree, position));
   }
   return boxes;
 }
 
 /**
+ * Draws a block without its texts. One that counts has a light face above a coloured footer, and
+ * stale and secret ones are plain.
+ * @param {Pen} pen
+ * @param {Box} front
+ * @param {{ plate: string, depth: number, faceHeight: number, isPlain: boolean }} look
+ */
+function drawCuboid(pen, front, { plate, depth, faceHeight, isPlain }) {
+  const { x, y, width, height } = front;
+  const right = x + width;
+  const addBack = () =>
+    pen
+      .move(x, y)
+      .line(x + depth, y - depth)
+      .line(right + depth, y - depth)
+      .line(right + depth, y + height - depth)
+      .line(right, y + height)
+      .line(right, y);
+  addRect(pen, front).paint(plate);
+  if (depth > 0) addBack().paint(plate);
+  if (isPlain) return;
+  if (depth > 0) addBack().paint('block-side');
+  pen.rect(x, y, width, faceHeight).paint('block-face');
+  if (depth > 0) addBack().line(right + depth, y - depth);
+  addRect(pen, front).paint('block-edge');
+}
+
+/**
+ * Draws a block around the pen's origin: its name, and in its footer its payments or its miner.
  * @param {Pen} pen
  * @param {PlacedTree} tree
  * @param {number} position
- * @param {Point} at
  */
-function drawBlock(pen, tree, position, at) {
-  const { chain } = tree;
-  const { width, height } = tree.grid.block;
-  const kind = classifyBlock(tree, position);
+function drawBlock(pen, tree, position) {
+  const { chain, grid } = tree;
+  const front = blockBox(tree, ORIGIN);
+  const { width, height } = front;
   /** @type {Block | undefined} undefined for the genesis block */
   const block = chain.blocks[position];
   const { plate, ink } = blockStyles(tree, position);
-  const name = chain.nameOf(position);
-  const subtitle = subtitleCandidates(tree, block).find(
-    (text) => estimateTextWidth(text, FONT_SIZE_MIN) <= width,
+  if (height < FONT_SIZE_MIN) return addRect(pen, front).paint(plate);
+  const isStale = tree.isStale(position);
+  const isPlain = isStale || tree.isSecret(position);
+  const hasFooter = height >= FOOTER_BLOCK_HEIGHT_MIN;
+  const footerHeight = hasFooter ? clamp(0.32 * height, 15, 26) : 0;
+  const faceHeight = height - footerHeight;
+  // A block without a footer keeps its colour on its face.
+  const look = { plate, depth: grid.depth, faceHeight: hasFooter ? faceHeight : 0, isPlain };
+  const bounds = boxAround(ORIGIN, width / 2 + grid.depth + 1, height / 2 + grid.depth + 1);
+  pen.cached(`block ${plate} ${width} ${height} ${grid.depth}`, bounds, (pen) =>
+    drawCuboid(pen, front, look),
   );
-  const hasSecondLine =
-    height >= TWO_LINES_HEIGHT_MIN && Boolean(subtitle || block?.payments.length);
-  const size = clamp(Math.min(0.38 * height, (1.3 * width) / name.length), FONT_SIZE_MIN, 30);
-  pen.group({ ...at, data: block ? { block: block.id, kind } : {} }, () => {
-    addRoundedRect(pen, boxAround(ORIGIN, width / 2, height / 2), Math.min(6, height / 3)).paint(
-      plate,
-    );
-    if (height < FONT_SIZE_MIN) return;
-    pen.text(name, 0, 0.36 * size - (hasSecondLine ? 0.21 * height : 0), ink, { size });
-    if (!hasSecondLine) return;
-    const lower = { x: 2 - width / 2, y: 1, width: width - 4, height: height / 2 - 3 };
-    if (block?.payments.length) drawPayments(pen, tree, block, lower);
-    else pen.text(subtitle ?? '', 0, height / 4 + 3, ink);
-  });
+
+  const footerSize = Math.max(
+    FONT_SIZE_MIN,
+    Math.floor(Math.min(0.64 * footerHeight, width / 5.5)),
+  );
+  const fits = (/** @type {string} */ text) => estimateTextWidth(text, footerSize, 700) <= width;
+  const remarks = isStale ? [t('blocks-legend.stale')].filter(fits) : [];
+  const remark = faceHeight >= TWO_LINES_HEIGHT_MIN && remarks.pop();
+  const nameHeight = faceHeight - (remark ? LINE_HEIGHT : 0);
+  const name = chain.nameOf(position);
+  const size = clamp(
+    Math.min((remark ? 0.82 : 0.72) * nameHeight, (1.3 * width) / name.length),
+    FONT_SIZE_MIN,
+    34,
+  );
+  const nameStyle = isPlain || !hasFooter ? ink : 'title-honest';
+  drawCenteredText(pen, name, { x: 0, y: front.y + nameHeight / 2 + 0.5 }, nameStyle, size);
+  if (remark) pen.text(remark, 0, front.y + faceHeight - 3, 'title-honest');
+  if (!hasFooter) return;
+
+  const footer = { ...front, y: front.y + faceHeight, height: footerHeight };
+  if (block?.payments.length) return drawPayments(pen, tree, block, footer);
+  const subtitle = [...remarks, ...subtitleCandidates(tree, footerSize, block)].find(fits);
+  if (subtitle) drawCenteredText(pen, subtitle, boxCenter(footer), ink, footerSize);
 }
 
 /**
  * @param {PlacedTree} tree
+ * @param {number} size the font size
  * @param {Block} [block]
- * @returns {string[]} the candidate texts for a block's second line, from long to short
+ * @returns {string[]} the candidate texts for a block's footer, from long to short
  */
-function subtitleCandidates({ scene, grid }, block) {
+function subtitleCandidates({ scene, grid }, size, block) {
   if (!block) return [t('blocks-genesis')];
   const customName = scene.names[block.miner];
-  if (customName) return [shortenToFit(customName, grid.block.width, FONT_SIZE_MIN)];
+  if (customName) return [shortenToFit(customName, grid.block.width, size, 700)];
   return [
     nodePhrase(scene.trace.header, block.miner),
     t('blocks-by', { name: String(block.miner) }),
@@ -212,7 +314,7 @@ function subtitleCandidates({ scene, grid }, block) {
 export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === 'private';
 
 /**
- * Draws the payments in a block. In a double spend it shows the payee; otherwise a symbol for each
+ * Draws the payments in a block. In a double spend it shows the coin and its payee; otherwise a symbol for each
  * payment's version.
  * @param {Pen} pen
  * @param {PlacedTree} tree
@@ -222,12 +324,13 @@ export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === '
 function drawPayments(pen, { purchase, scene }, { payments }, box) {
   const middle = boxCenter(box).y;
   const followedPayment = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
-  addRoundedRect(pen, box, 4).paint('surface');
+  addRect(pen, box).paint('scroll');
   if (followedPayment && isDoubleSpend(scene) && payments.length === 1) {
-    const scale = Math.min(box.width, box.height) / 26;
-    return pen.group({ y: middle, scale }, () =>
-      drawPayee(pen, followedPayment.value === VERSION.a),
-    );
+    const scale = Math.min(box.width / 52, box.height / 19);
+    return pen.group({ y: middle, scale }, () => {
+      pen.group({ x: -16 }, () => drawPart(pen, 'paidCoin'));
+      pen.group({ x: 13 }, () => drawPayee(pen, followedPayment.value === VERSION.a));
+    });
   }
   if (payments.length === 1) {
     const value = versionLetter(payments[0].value) ?? 'u';
@@ -238,7 +341,7 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
     const text = estimateTextWidth(long, FONT_SIZE_MIN, 700) <= box.width ? long : letter;
     return pen.text(text, 0, middle + 4, `value-text.${value}`);
   }
-  const capacity = Math.max(1, Math.floor(box.width / SYMBOL_SPACING));
+  const capacity = Math.max(1, Math.floor((box.width - 4) / SYMBOL_SPACING));
   const shown = payments.slice(
     0,
     payments.length > capacity ? Math.max(0, capacity - 2) : capacity,
@@ -261,11 +364,11 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
 }
 
 /**
- * Draws the symbol of a payee: a shop for the merchant, or a mask for the attacker.
+ * Draws the symbol of a payee: a stall for the merchant, or a mask for the attacker.
  * @param {Pen} pen
  * @param {boolean} isMerchant
  */
 export function drawPayee(pen, isMerchant) {
-  if (isMerchant) pen.group({ y: 10, scale: 0.42 }, drawShop);
-  else drawMask(pen);
+  if (isMerchant) drawPart(pen, 'stallSymbol');
+  else pen.group({ scale: 0.8 }, drawMask);
 }

@@ -1,41 +1,73 @@
-// The small figures on the lottery's stage: die, wall, scissors and shop.
+// The small figures on the lottery's stage: die, chain, wall and scissors.
 
-import { addRoundedRect } from '../../../draw/glyphs.js';
-import { ORIGIN } from '../../../draw/points.js';
+import { drawPart } from '../../../draw/cast.js';
+import { distanceBetween, ORIGIN, pointAround, pointBetween } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Route } from '../../../views/stage/route.js' */
 
-/** The pips of each face of a die, as cells of a grid of three by three. */
-const DIE_FACES = [[4], [0, 8], [0, 4, 8], [0, 2, 6, 8], [0, 2, 4, 6, 8], [0, 2, 3, 5, 6, 8]];
-const STAR =
-  'M 0 -8 L 2 -2.6 L 7.6 -2.4 L 3.2 1.1 L 4.7 6.6 L 0 3.4 L -4.7 6.6 L -3.2 1.1 L -7.6 -2.4 L -2 -2.6 Z';
 /** The side of a die at scale 1, in px. */
-export const DIE_SIDE = 20;
+export const DIE_SIDE = 22;
+/** The distance between two rings of a chain, half the length of a ring's straight part, and how far a
+ * ring sticks out of its route, in px. */
+const RING = { spacing: 24, half: 4.5, margin: 6 };
 
 /**
  * Draws a die at the pen's origin.
  * @param {Pen} pen
- * @param {number | 'win'} face any non-negative integer selects one of the six faces; `win` draws a
- *   star
+ * @param {'resting' | 'rolling' | 'winning'} state
  */
-export function drawDie(pen, face) {
-  const shown = face === 'win' ? face : face % DIE_FACES.length;
-  pen.cached(`die ${shown}`, boxAround(ORIGIN, DIE_SIDE / 2 + 1), (pen) => drawFace(pen, shown));
+export function drawDie(pen, state) {
+  pen.cached(state, boxAround(ORIGIN, DIE_SIDE / 2 + 1), (pen) => drawPart(pen, `${state}Die`));
 }
 
 /**
- * @param {Pen} pen
- * @param {number | 'win'} face
+ * The bounding box of a route that leads to the right.
+ * @param {Route} route
  */
-function drawFace(pen, face) {
-  addRoundedRect(pen, boxAround(ORIGIN, DIE_SIDE / 2), 4).paint(
-    face === 'win' ? 'die-won' : 'scroll',
+export const linkBox = ({ from, to }, margin = 0) =>
+  boxAround(
+    pointBetween(from, to, 0.5),
+    (to.x - from.x) / 2 + margin,
+    Math.abs(to.y - from.y) / 2 + margin,
   );
-  if (face === 'win') return pen.shape(STAR).paint('surface');
-  for (const cell of DIE_FACES[face])
-    pen.ellipse(5 * (cell % 3) - 5, 5 * Math.floor(cell / 3) - 5, 1.7);
-  pen.paint('gate');
+
+/**
+ * Draws a chain along a route that leads to the right.
+ * @param {Pen} pen
+ * @param {Route} route
+ * @param {'bold' | 'pale'} weight
+ */
+export function drawChain(pen, route, weight) {
+  const { from, bend, to } = route;
+  const shape = [to.x - from.x, to.y - from.y, bend.x - from.x].map(Math.round);
+  pen.cached(`chain ${weight} ${shape}`, linkBox(route, RING.margin), (pen) =>
+    drawRings(pen, route, weight),
+  );
+}
+
+/**
+ * A ring is a short, thick stroke with a thinner one on it. Lines join the rings.
+ * @param {Pen} pen
+ * @param {Route} route
+ * @param {'bold' | 'pale'} weight
+ */
+function drawRings(pen, { from, to, at }, weight) {
+  const length = distanceBetween(from, at(0.5)) + distanceBetween(at(0.5), to);
+  const count = Math.max(1, Math.floor(length / RING.spacing));
+  const half = Math.min(RING.half, length / 10);
+  const rings = Array.from({ length: count }, (_, i) => {
+    const center = at((i + 0.5) / count);
+    return [-half, half].map((distance) => pointAround(center, center.angle, distance));
+  });
+  for (const style of [`ring-${weight}`, 'ring-hole']) {
+    for (const [start, end] of rings) pen.move(start.x, start.y).line(end.x, end.y);
+    pen.paint(style);
+  }
+  pen.move(from.x, from.y);
+  for (const [start, end] of rings) pen.line(start.x, start.y).move(end.x, end.y);
+  pen.line(to.x, to.y).paint(`link-${weight}`);
 }
 
 /**
@@ -64,27 +96,4 @@ export function drawScissors(pen) {
       .move(2.6 * side, 3)
       .line(-4 * side, -7.5);
   pen.paint('target');
-}
-
-/**
- * The merchant's shop.
- * @param {Pen} pen
- */
-export function drawShop(pen) {
-  pen.rect(-21, -30, 42, 30).paint('mark');
-  pen.rect(-15, -19, 13, 10).paint('wall');
-  pen.rect(5, -19, 10, 19).paint('gate');
-  for (let i = 0; i < 5; i++) {
-    const top = -20 + 8 * i;
-    const low = -26 + 10.4 * i;
-    const stripe = () =>
-      pen
-        .move(top, -46)
-        .line(top + 8, -46)
-        .line(low + 10.4, -30)
-        .bend(low + 5.2, -21, low, -30)
-        .close();
-    stripe().paint(i % 2 === 0 ? 'awning-stripe' : 'surface');
-    stripe().paint('awning');
-  }
 }

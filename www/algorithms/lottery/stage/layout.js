@@ -9,6 +9,7 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { arrangeAsSquares } from '../../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/route.js';
+import { gossipQueries } from '../../gossip/queries.js';
 import { ledgerOf } from '../ledger.js';
 import { selectVisibleBlocks, assignLanes, debouncedTreeTick, buildTree } from './tree.js';
 
@@ -20,8 +21,8 @@ import { selectVisibleBlocks, assignLanes, debouncedTreeTick, buildTree } from '
 /** @typedef {ReturnType<typeof placeTree>} PlacedTree */
 /**
  * The arrangement of the miners. `panel` is the space below each miner of a row: three lines for
- * its dice, title and block.
- * @typedef {{ form: 'row' | 'dots', nodes: Point[], r: number,
+ * its dice, title and block. `personHeight` is 0 if the miners are discs, whose radius is `r`.
+ * @typedef {{ form: 'row' | 'dots', nodes: Point[], r: number, personHeight: number,
  *   panel: { width: number, line: number } }} MinerLayout
  */
 
@@ -29,47 +30,69 @@ import { selectVisibleBlocks, assignLanes, debouncedTreeTick, buildTree } from '
 const ROW_MINERS_MAX = 8;
 /** With more dots than this, they are arranged in a grid and their messages are not drawn. */
 const RING_DOTS_MAX = 40;
-/** From this width of the stage on, in px, the tree has more columns and longer labels. */
+/** From this width of the stage on, in px, the tree has more columns. */
 const WIDE_WIDTH_MIN = 540;
-/** The least height of the miners' strip, in px. */
-const MINER_STRIP_HEIGHT_MIN = 104;
+/** The range of the height of the miners' strip, in px. People need more room than discs. */
+const MINER_STRIP_HEIGHT = { min: 104, minForPeople: 118, max: 230 };
 /** The fraction of the stage's height that the miners get. */
-const MINERS_HEIGHT_SHARE = 0.32;
+const MINERS_HEIGHT_SHARE = 0.35;
+/** Miners are people if the stage is this high, and each has this height and width. In px. */
+const PERSON = { stageHeightMin: 260, heightMin: 45, heightMax: 80, widthMin: 36 };
+/** From this size on, in px, blocks have depth. */
+const DEEP_BLOCK_MIN = { width: 43, height: 20 };
+/** While a chain is short, its columns are up to this many times as far apart, and at most `max` px. */
+const STRETCHED_PITCH = { factor: 2, max: 180 };
+/**
+ * The strip of the whole chain is beside the stall if it gets this width, and leaves that of the stall
+ * with its text. The text is longer if it names one of several payments. In px.
+ */
+const BESIDE_STALL = { strip: 310, stall: 310, stallWithName: 420 };
 /** The ranges of the heights of the whole chain's strip and of the bars, in px. */
 const SUMMARY_HEIGHTS = { strip: { min: 55, max: 75 }, bars: { min: 31, max: 45 } };
-/** Below this height above the miners, the summaries have their least heights. In px. */
-const TALL_AREA_MIN = 300;
+/** From this height above the miners on, the summaries have their greatest heights. In px. */
+const TALL_AREA_MIN = 360;
 /** A summary is omitted if it leaves less than this for the tree, in px. Payments need more room. */
 const TREE_HEIGHT_MIN = { usual: 100, merchant: 190 };
-/**
- * Sizes in px: the height of a label line, and the long and short widths of a label after
- * a chain tip.
- */
-const LABEL_SIZE = { line: 17, long: 110, short: 24 };
+/** The height of a label, and the room for the tag after a secret chain on a wide stage, in px. */
+export const LABEL_HEIGHT = 20;
+const TAG_WIDTH = 60;
 const MESSAGE_GLYPHS_MAX = 60;
 /** How long the columns take to slide after a new block, in real milliseconds at speed 1x. */
 const SLIDE_MS = 300;
 
 /**
+ * The height of the miners as people, or 0 if they have too little room.
+ * @param {Size} room for one miner
+ */
+const personHeightIn = ({ width, height }) =>
+  width >= PERSON.widthMin && height >= PERSON.heightMin
+    ? Math.min(height, 1.4 * width, PERSON.heightMax)
+    : 0;
+
+/**
  * @param {number} count
  * @param {Size} area
+ * @param {boolean} allowsPeople
  * @returns {MinerLayout}
  */
-function layOutMinerRow(count, { width, height }) {
+function layOutMinerRow(count, { width, height }, allowsPeople) {
   const pitch = (width - 12) / count;
   const line = clamp(height / 7, 17, 28);
-  const r = Math.min(0.36 * pitch, height / 8, 30);
-  const y = height - 3 * line - r - 8;
+  const feet = height - 3 * line - 6;
+  const personHeight = allowsPeople ? personHeightIn({ width: pitch, height: 0.8 * feet }) : 0;
+  const r = personHeight / 4 || Math.min(0.36 * pitch, height / 8, 30);
+  const y = feet - (personHeight / 2 || r);
   const nodes = range(count).map((id) => ({ x: 6 + pitch * (id + 0.5), y }));
-  return { form: 'row', nodes, r, panel: { width: pitch - 4, line } };
+  return { form: 'row', nodes, r, personHeight, panel: { width: pitch - 4, line } };
 }
 
 /**
  * @param {number} count
  * @param {Size} area
+ * @param {boolean} allowsPeople
  * @returns {MinerLayout}
  */
-function layOutMinerDots(count, { width, height }) {
+function layOutMinerDots(count, { width, height }, allowsPeople) {
   const common = { form: /** @type {const} */ ('dots'), panel: { width: 0, line: 0 } };
   if (count > RING_DOTS_MAX) {
     const { nodes, r } = arrangeAsSquares(count, {
@@ -78,27 +101,32 @@ function layOutMinerDots(count, { width, height }) {
       width: width - 20,
       height: height - 14,
     });
-    return { ...common, nodes, r: 0.8 * r };
+    return { ...common, nodes, r: 0.8 * r, personHeight: 0 };
   }
   // Use two arcs with even horizontal spacing, because the ends of an ellipse would be crowded.
   const columns = Math.ceil(count / 2);
-  const r = Math.min(18, height / 9, (0.38 * width) / columns);
+  const room = { width: width / (columns + 1), height: 0.34 * height };
+  const personHeight = allowsPeople ? personHeightIn(room) : 0;
+  const r = personHeight / 4 || Math.min(18, height / 9, (0.38 * width) / columns);
+  const riseMax = height / 2 - (personHeight / 2 || r + 8) - 2;
+  const bulge = personHeight ? 0.42 : 0.6;
   const nodes = range(count).map((id) => {
     const side = id < columns ? 1 : -1;
     const across = (2 * (id % columns)) / (columns - 1) - 1;
-    const rise = (height / 2 - r - 10) * (1 - 0.6 * across ** 2);
+    const rise = riseMax * (1 - bulge * across ** 2);
     return { x: width / 2 + side * across * (width / 2 - r - 16), y: height / 2 - side * rise };
   });
-  return { ...common, nodes, r };
+  return { ...common, nodes, r, personHeight };
 }
 
 /**
  * The route between two miners of a row is an arc above it. A longer arc is higher.
  * @param {Point} one
  * @param {Point} other
- * @param {MinerLayout} miners
+ * @param {Point[]} nodes the row, within the miners' strip
+ * @param {number} r half the height of a miner
  */
-function arcRoute(one, other, { nodes, r }) {
+function arcRoute(one, other, nodes, r) {
   const y = one.y - r;
   const share = Math.abs(other.x - one.x) / (nodes[nodes.length - 1].x - nodes[0].x || 1);
   const rise = Math.sqrt(share) * (nodes[0].y - r - 8);
@@ -136,12 +164,13 @@ export function layOut(scene, size) {
   const { header } = scene.trace;
   const count = nonClientCount(header);
   // The miners' height ignores attackers and the course of the run, so the dice stay in place.
-  const height = Math.max(size.height * MINERS_HEIGHT_SHARE, MINER_STRIP_HEIGHT_MIN);
-  const miners = (count > ROW_MINERS_MAX ? layOutMinerDots : layOutMinerRow)(count, {
-    ...size,
-    height,
-  });
-  const { form, r } = miners;
+  const allowsPeople = scene.hasPeople && size.height >= PERSON.stageHeightMin;
+  const { min, minForPeople, max } = MINER_STRIP_HEIGHT;
+  const height = clamp(size.height * MINERS_HEIGHT_SHARE, allowsPeople ? minForPeople : min, max);
+  const layOutMiners = count > ROW_MINERS_MAX ? layOutMinerDots : layOutMinerRow;
+  const miners = layOutMiners(count, { ...size, height }, allowsPeople);
+  const { form, r, personHeight } = miners;
+  const ry = personHeight / 2 || r;
   const top = size.height - height;
   // The client is not drawn. Its payments come in from beyond the right edge.
   const client = { x: size.width + 3 * r, y: top };
@@ -154,10 +183,12 @@ export function layOut(scene, size) {
     size,
     nodes,
     grid: layOutGrid(scene, { ...size, height: top }),
-    outline: { rx: r, ry: r },
+    outline: { rx: r, ry },
+    // This keeps the numeral of a partition off a person's face.
+    orbit: personHeight && 10,
     route: cacheRoutes(nodes, (from, to) =>
       form === 'row' && from.y === to.y
-        ? arcRoute(from, to, miners)
+        ? arcRoute(from, to, miners.nodes, ry)
         : straightRoute(from, to, r - 6, client, 0),
     ),
     cutFraction: (/** @type {number} */ id) =>
@@ -176,11 +207,12 @@ export function layOut(scene, size) {
 function layOutColumns({ run }, width, columnsMax = 8.5) {
   const isWide = width >= WIDE_WIDTH_MIN;
   const margin = isWide ? 20 : 10;
-  const length = width - 2 * margin - (isWide ? LABEL_SIZE.long : LABEL_SIZE.short);
+  const { secret, byHeight } = assignLanes(run);
+  const length = width - 2 * margin - (isWide && secret > 0 ? TAG_WIDTH : 0);
   // A short chain gets larger blocks.
-  const columns = Math.min(assignLanes(run).byHeight.size + 1, isWide ? columnsMax : 6.5);
+  const columns = Math.min(byHeight.size + 1, isWide ? columnsMax : 7);
   const pitch = clamp(length / columns, 45, 130);
-  return { isWide, margin, pitch, capacity: Math.max(2, (length + 1) / pitch) };
+  return { isWide, margin, length, pitch, capacity: Math.max(2, (length + 1) / pitch) };
 }
 
 /**
@@ -203,7 +235,7 @@ export function wantedSummaries(scene, width, columnsMax) {
 }
 
 /**
- * Computes the dimensions for drawing the block tree, such as the size of a block and the distance
+ * Computes the dimensions for drawing the block tree, such as the lanes and the least distance
  * between columns. They stay the same throughout a run.
  * @param {Scene} scene
  * @param {Size} area the part of the stage above the miners
@@ -212,38 +244,62 @@ export function wantedSummaries(scene, width, columnsMax) {
 export function layOutGrid(scene, area, columnsMax) {
   const { width } = area;
   const { publicLanes, secret } = assignLanes(scene.run);
-  const { isWide, margin, pitch, capacity } = layOutColumns(scene, width, columnsMax);
-  const side = 0.78 * pitch;
+  const { isWide, margin, length, pitch, capacity } = layOutColumns(scene, width, columnsMax);
+  const side = (isWide ? 0.68 : 0.74) * pitch;
   /** The height of the merchant's row. */
-  const merchant = ledgerOf(scene) ? clamp(0.17 * area.height, 28, isWide ? 60 : 36) : 8;
+  const merchant = ledgerOf(scene) ? clamp(0.24 * area.height, 32, isWide ? 84 : 44) : 8;
+  const hasName = gossipQueries(scene).payments.list.length > 1;
+  const stall = Math.max(0.5 * width, BESIDE_STALL[hasName ? 'stallWithName' : 'stall']);
   /** @type {{ strip?: Box, bars?: Box }} */
   const summaries = {};
   let { height } = area;
   for (const { name, min, max } of wantedSummaries(scene, width, columnsMax)) {
-    const room = area.height < TALL_AREA_MIN ? min : max;
+    if (name === 'strip' && merchant > min && width - margin - stall >= BESIDE_STALL.strip) {
+      summaries.strip = { x: stall, y: 4, width: width - margin - stall, height: merchant - 4 };
+      continue;
+    }
+    const room = clamp((max * area.height) / TALL_AREA_MIN, min, max);
     if (height - room < TREE_HEIGHT_MIN[ledgerOf(scene) ? 'merchant' : 'usual']) break;
     height -= room;
     summaries[name] = { x: margin, y: height, width: width - 2 * margin, height: room };
   }
-  const freeHeight = Math.max(20, height - merchant - (secret > 0 ? LABEL_SIZE.line : 0));
+  const freeHeight = Math.max(20, height - merchant - (secret > 0 ? LABEL_HEIGHT : 0));
   const lanes = publicLanes + secret;
-  const row = Math.min(freeHeight / lanes, side + 4 * LABEL_SIZE.line);
+  const row = Math.min(freeHeight / lanes, side + 3 * LABEL_HEIGHT);
   const top = merchant + (freeHeight - lanes * row) / 2;
   /** The room between two lanes, for labels. */
-  const laneGap = Math.min(0.36 * row, 2 * LABEL_SIZE.line);
+  const laneGap = Math.min(0.34 * row, 2 * LABEL_HEIGHT);
   /**
    * The y coordinate of a lane, the row in which one branch is drawn. If there are secret branches,
    * the public lanes are in reverse order, so that the main chain is next to the secret ones.
    * @param {number} lane
    */
   const y = (lane) => top + row * (0.5 + (secret > 0 ? publicLanes - 1 - lane : lane));
-  const block = { width: side, height: Math.min(row - laneGap, Math.max(side, 64)) };
-  return { ...summaries, size: { width, height }, merchant, margin, pitch, block, y, capacity };
+  const heightMax = row - laneGap;
+  const hasDepth =
+    scene.hasPeople && side >= DEEP_BLOCK_MIN.width && heightMax >= DEEP_BLOCK_MIN.height;
+  /**
+   * The distance between columns and the size of a block. A short chain is stretched to use the
+   * width, but leaves one column for its next block.
+   * @param {number} columns
+   */
+  function stretch(columns) {
+    const pitchMax = Math.min(STRETCHED_PITCH.factor * pitch, STRETCHED_PITCH.max);
+    const stretched = clamp(length / (columns + 1), pitch, pitchMax);
+    const blockWidth = Math.max(side, Math.min(0.62 * stretched, 1.6 * heightMax));
+    const block = {
+      width: blockWidth,
+      height: Math.min(heightMax, Math.max(0.85 * blockWidth, 56)),
+    };
+    return { pitch: stretched, block, depth: hasDepth ? Math.min(7, 0.12 * block.height) : 0 };
+  }
+  return { ...summaries, size: { width, height }, merchant, margin, y, capacity, stretch };
 }
 
 /**
  * Chooses the blocks that the block tree shows, and the column of each block height. During
  * playback, when a new block changes the columns, they slide smoothly to their new positions.
+ * `span` is the number of columns in use, and changes as smoothly.
  * @param {Scene} scene
  * @param {Tree} tree
  * @param {number} capacity
@@ -252,24 +308,27 @@ export function layOutGrid(scene, area, columnsMax) {
 function foldAndSlide(scene, tree, capacity, now) {
   const folded = selectVisibleBlocks(tree, capacity);
   const { columns } = folded;
+  const span = Math.max(...columns.values()) + 1;
   const since = tree.mined.at(-1)?.tick ?? 0;
   const slideLeft = 1 - (now - since) / (SLIDE_MS * baseSpeed(scene.trace));
-  if (scene.isPaused || slideLeft <= 0 || since === 0) return folded;
+  if (scene.isPaused || slideLeft <= 0 || since === 0) return { ...folded, span };
   const before = selectVisibleBlocks(buildTree({ ...scene, now: since - 1 }), capacity).columns;
   let shift = 0;
   for (const [height, column] of columns) {
     shift = (before.get(height) ?? column + shift) - column;
     columns.set(height, column + shift * slideLeft * slideLeft);
   }
-  return folded;
+  const growth = span - Math.max(...before.values()) - 1;
+  return { ...folded, span: span - growth * slideLeft * slideLeft };
 }
 
 /** The block tree of a frame, with the position of every visible block; cached per frame. */
 export const placeTree = memoizeWeak((/** @type {LotteryFrame} */ frame) => {
   const scene = { ...frame, now: debouncedTreeTick(frame) };
   const tree = buildTree(scene);
-  const { grid } = frame.layout;
-  const { shown, columns } = foldAndSlide(scene, tree, grid.capacity, frame.now);
+  const { capacity, stretch } = frame.layout.grid;
+  const { shown, columns, span } = foldAndSlide(scene, tree, capacity, frame.now);
+  const grid = { ...frame.layout.grid, ...stretch(span) };
   const { block, pitch } = grid;
   /**
    * @param {number} position

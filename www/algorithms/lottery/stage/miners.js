@@ -1,19 +1,20 @@
-// Draws the miners. If there are few, each has a panel with its dice and with what sets it apart: a
-// name, its share of the mining power, or its branch. The dice are only an illustration: their faces
-// are derived from the tick, whereas the wins come from the trace.
+// Draws the miners, as people if they have room. If there are few, each has a panel with its dice and
+// with what sets it apart: a name, its share of the mining power, or its branch. The dice are only an
+// illustration: the wins come from the trace.
 
 import { range } from 'd3-array';
-import { drawMask, drawCenteredText } from '../../../draw/glyphs.js';
+import { drawPerson } from '../../../draw/cast.js';
+import { addRoundedRect, drawMask, drawCenteredText } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
+import { RED } from '../../../draw/styles.js';
 import { boxAround, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { formatPercent, t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
-import { highlightStyle, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
+import { highlightStyle, isByzantine, isCrashed, nodeOpacity } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
-import { ledgerOf } from '../ledger.js';
-import { chipBox, drawChip, drawPayee, minerHue, blockStyles } from './blocks.js';
+import { branchHue, chipBox, drawChip, minerHue, blockStyles } from './blocks.js';
 import { drawDie, DIE_SIDE } from './glyphs.js';
 import { chainOf } from '../chain.js';
 
@@ -25,10 +26,10 @@ import { chainOf } from '../chain.js';
 const DICE_COUNT = 10;
 /** Dice are in the exact ratio of the powers if there are enough in all, and few in each panel. */
 const EXACT_DICE = { totalMin: 7, panelMax: 6 };
-/** How long a throw of the dice lasts, in real milliseconds at speed 1x. */
-const THROW_MS = 300;
-/** A panel that is this wide, in px, calls a miner without a name "Miner". */
-const ROLE_WIDTH_MIN = 130;
+/** How long a rolling die keeps its position, in real milliseconds at speed 1x. */
+const THROW_MS = 200;
+/** The height of a miner with its helmet, at scale 1. */
+const MINER_HEIGHT = 104;
 
 /**
  * Draws all miners, with their panels unless they are dots. The newest winner has a star.
@@ -37,19 +38,54 @@ const ROLE_WIDTH_MIN = 130;
  */
 export function drawMiners(pen, tree) {
   const { scene, winner } = tree;
-  const { nodes, form, r } = scene.layout;
+  const { nodes, form, r, outline, personHeight } = scene.layout;
   for (const node of minersOf(scene.run).ids) {
     const highlight = highlightStyle(scene, 'node', node);
-    pen.group({ opacity: nodeOpacity(scene, node), data: { miner: node } }, () => {
+    // The outline of a crashed person would hardly be visible if it were faded too.
+    const opacity = personHeight && isCrashed(scene, node) ? 1 : nodeOpacity(scene, node);
+    pen.group({ opacity, data: { miner: node } }, () => {
       pen.group({ ...nodes[node], data: { node } }, () => {
-        if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
-        drawDisc(pen, tree, node);
+        if (highlight)
+          addRoundedRect(pen, boxAround(ORIGIN, r + 4, outline.ry + 4), r + 4).paint(highlight);
+        if (personHeight) drawMiner(pen, tree, node);
+        else drawDisc(pen, tree, node);
         if (form === 'dots' && node === winner)
-          pen.group({ x: r, y: -r / 2, scale: 0.7 }, () => drawDie(pen, 'win'));
+          pen.group({ x: r + 4, y: -r / 2, scale: 0.8 }, () => drawDie(pen, 'winning'));
       });
       if (form !== 'dots') drawPanel(pen, tree, node, node === winner);
     });
   }
+}
+
+/**
+ * The colour of a miner's coat. Without panels, it is that of the branch that the miner extends.
+ * @param {PlacedTree} tree
+ * @param {number} node
+ */
+export function coatOf(tree, node) {
+  const { scene } = tree;
+  if (isByzantine(scene, node)) return RED;
+  if (scene.layout.form === 'row') return minerHue(tree, node);
+  return branchHue(tree, minersOf(scene.run).tip(scene.now, node));
+}
+
+/**
+ * Draws a miner as a person around the pen's origin, with its number on the coat.
+ * @param {Pen} pen
+ * @param {PlacedTree} tree
+ * @param {number} id
+ */
+function drawMiner(pen, tree, id) {
+  const { scene } = tree;
+  const height = scene.layout.personHeight;
+  const looks = { isMasked: isByzantine(scene, id), isCrashed: isCrashed(scene, id) };
+  pen.group({ y: height / 2, scale: height / MINER_HEIGHT }, () =>
+    drawPerson(pen, { id, role: 'miner', coat: coatOf(tree, id), ...looks }),
+  );
+  // The stage draws a cross on the chest of a crashed miner, so its number is lower.
+  const at = { x: 0, y: (looks.isCrashed ? 0.3 : 0.07) * height };
+  const size = Math.max(FONT_SIZE_MIN, (id < 10 && !looks.isCrashed ? 0.28 : 0.2) * height);
+  drawCenteredText(pen, String(id), at, looks.isCrashed ? 'title-honest' : 'cell-text', size);
 }
 
 /**
@@ -71,9 +107,7 @@ function drawDisc(pen, tree, node) {
   if (isAttacker && form === 'dots') pen.group({ scale: r / 21 }, drawMask);
   else if (r >= LABEL_RADIUS_MIN)
     drawCenteredText(pen, String(node), ORIGIN, ink, Math.max(FONT_SIZE_MIN, 0.85 * r));
-  const isMerchant = ledgerOf(scene)?.merchant === node;
-  if (isMerchant || (isAttacker && form === 'row'))
-    pen.group({ x: r, y: 0.6 * r, scale: 0.7 }, () => drawPayee(pen, isMerchant));
+  if (isAttacker && form === 'row') pen.group({ x: r, y: 0.6 * r, scale: 0.7 }, drawMask);
 }
 
 /**
@@ -91,9 +125,9 @@ function minerStyles(tree, node) {
  * @param {number} node
  * @returns {Box}
  */
-export function panelBox({ nodes, r, panel: { width, line } }, node) {
+export function panelBox({ nodes, outline, panel: { width, line } }, node) {
   const { x, y } = nodes[node];
-  return { x: x - width / 2, y: y + r + 4, width, height: 3 * line };
+  return { x: x - width / 2, y: y + outline.ry + 4, width, height: 3 * line };
 }
 
 /**
@@ -125,17 +159,19 @@ export function layOutDice({ run, now, layout, gestures }, node) {
 }
 
 /**
- * A miner's share of the power as a text. It is empty if all honest miners would repeat it.
+ * A miner's share of the power as a long and a short text. They are empty if all honest miners would
+ * repeat them.
  * @param {Scene} scene
  * @param {number} node
  */
-function powerText(scene, node) {
+function powerTexts(scene, node) {
   const { ids, share, isRelay } = minersOf(scene.run);
-  if (isRelay(scene.now, node)) return t('blocks-pool');
+  if (isRelay(scene.now, node)) return [t('blocks-pool')];
   const own = share(scene.now, node);
   const honest = ids.filter((id) => !isByzantine(scene, id));
   const isCommon = honest.includes(node) && honest.every((id) => share(scene.now, id) === own);
-  return isCommon ? '' : formatPercent(own);
+  const percent = formatPercent(own);
+  return isCommon ? [''] : [t('blocks-power', { percent }), percent];
 }
 
 /**
@@ -160,13 +196,13 @@ function drawPanel(pen, tree, node, hasWon) {
     y: panel.y + line * (row + 0.5),
   });
 
-  const size = Math.max(FONT_SIZE_MIN, Math.min(0.55 * line, panel.width / 10));
-  const role = panel.width >= ROLE_WIDTH_MIN && t('blocks-role');
-  const parts = [scene.names[node] || role, powerText(scene, node)].filter(Boolean);
-  const longTitle = parts.join(' · ');
+  const size = Math.max(FONT_SIZE_MIN, Math.min(0.6 * line, panel.width / 8));
+  const name = scene.names[node];
+  const titles = powerTexts(scene, node).map((power) => [name, power].filter(Boolean).join(' · '));
   // If the title is too long, a custom name matters more, because the dice show the power.
-  const isTooLong = scene.names[node] && estimateTextWidth(longTitle, size, 700) > panel.width;
-  const title = isTooLong ? shortenToFit(scene.names[node], panel.width, size, 700) : longTitle;
+  const title =
+    titles.find((text) => estimateTextWidth(text, size, 700) <= panel.width) ??
+    (name ? shortenToFit(name, panel.width, size, 700) : titles.at(-1));
   if (title) drawCenteredText(pen, title, lineStart(1, 0), minerStyles(tree, node).ink, size);
   if (!isMining(now, node)) return;
 
@@ -188,19 +224,18 @@ function drawPanel(pen, tree, node, hasWon) {
 }
 
 /**
+ * Draws a miner's dice. They tumble during playback, and otherwise all look alike.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {number} node
  * @param {{ count: number, pitch: number, hasWon: boolean }} dice
  */
-function drawDice(pen, { trace, now }, node, { count, pitch, hasWon }) {
+function drawDice(pen, { trace, now, isPaused }, node, { count, pitch, hasWon }) {
   const throws = Math.floor(now / (THROW_MS * baseSpeed(trace)));
   for (let i = 0; i < count; i++) {
-    // The digits of a square root look random, and are the same in every browser.
-    const face = Math.floor(1e6 * Math.sqrt(0.5 + i + DICE_COUNT * (node + DICE_COUNT * throws)));
-    const isWin = hasWon && i === count - 1;
-    const scale = ((isWin ? 0.9 : 0.82) * pitch) / DIE_SIDE;
-    pen.group({ x: pitch * (i + 0.5), scale }, () => drawDie(pen, isWin ? 'win' : face));
+    const usual = isPaused || (throws + node + i) % 2 === 0 ? 'resting' : 'rolling';
+    const place = { x: pitch * (i + 0.5), scale: (0.95 * pitch) / DIE_SIDE };
+    pen.group(place, () => drawDie(pen, hasWon && i === count - 1 ? 'winning' : usual));
   }
 }
 

@@ -2,22 +2,24 @@
 // the blocks that travel between them.
 
 import { addPath } from '../../../draw/arrow.js';
-import { addRoundedRect } from '../../../draw/glyphs.js';
+import { addRect } from '../../../draw/glyphs.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { legendEntry } from '../../../views/stage/legend.js';
+import { bentRoute } from '../../../views/stage/route.js';
+import { GENESIS_POSITION } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
 import { drawUndelivered } from '../../gossip/stage/links.js';
 import { drawPayee, drawTree, isDoubleSpend } from './blocks.js';
 import { blocksInTransit } from './blocks-in-transit.js';
-import { drawDie, drawWall } from './glyphs.js';
+import { drawChain, drawDie, drawScissors, drawWall } from './glyphs.js';
 import { layOut, placeTree } from './layout.js';
 import { drawMiners, panelBox } from './miners.js';
 import { publishTargets, targets } from './targets.js';
-import { drawConfirmation, drawTreeLabels } from './tree-labels.js';
-import { drawWalls, minersBehindWalls } from './walls.js';
+import { drawConfirmation, drawPurchase, drawSecretBand } from './tree-labels.js';
+import { drawWalls, gapTargets, minersBehindWalls } from './walls.js';
 import { drawSummaries } from './whole-chain.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -32,17 +34,18 @@ export const lotteryRenderer = {
   layOut,
   obstacles: ({ layout, run }) =>
     minersOf(run).ids.flatMap((id) => [
-      boxAround(layout.nodes[id], layout.r),
+      boxAround(layout.nodes[id], layout.r, layout.outline.ry),
       panelBox(layout, id),
     ]),
   reservedBoxes: ({ run }, layout) => minersOf(run).ids.map((id) => panelBox(layout, id)),
   ...blocksInTransit,
   drawBackground(pen, frame) {
     const tree = placeTree(frame);
-    const links = drawTree(pen, tree);
     const tags = publishTargets(tree).map(({ box }) => box);
+    if (frame.hasAnswers) drawSecretBand(pen, tree, tags);
+    const links = drawTree(pen, tree);
     if (!frame.hasAnswers) return;
-    drawTreeLabels(pen, tree, [...links, ...tags]);
+    if (tree.purchase) drawPurchase(pen, tree, tree.purchase, [...links, ...tags]);
     drawSummaries(pen, tree);
   },
   drawLinks,
@@ -105,7 +108,8 @@ function drawLinks(pen, frame) {
  */
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
-  const { chain, mined, tipGroups, winner, purchase, isSecret, isStale } = placeTree(frame);
+  const { chain, mined, minedTips, publicHead, winner, purchase, isSecret, isStale } =
+    placeTree(frame);
   const { isMining } = minersOf(frame.run);
   // The schedule can let a miner without power win. Nobody extends its secret blocks, so they may
   // be drawn as stale from the start, and then need no legend entry for secret blocks.
@@ -125,11 +129,15 @@ function legend(frame) {
    * @param {(pen: Pen) => void} draw
    */
   const symbol = (name, draw) =>
-    legendEntry(t(`blocks-legend.${name}`), (pen) => pen.group({ scale: 0.72 }, draw), {
+    legendEntry(t(`blocks-legend.${name}`), (pen) => pen.group({ scale: 0.8 }, draw), {
       width: 14,
     });
   const block = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
-    addRoundedRect(pen, boxAround(ORIGIN, 9), 3).paint(style);
+    addRect(pen, boxAround(ORIGIN, 9, 8)).paint(style);
+  const link = (/** @type {Pen} */ pen) =>
+    drawChain(pen, bentRoute({ x: -12, y: 0 }, ORIGIN, { x: 12, y: 0 }), 'bold');
+  const hasScissors =
+    frame.gestures.includes('network') && gapTargets(frame).some(({ draw }) => draw);
   const entries = [
     minersBehindWalls(frame).length > 0 &&
       legendEntry(t('stage-group'), (pen) => drawWall(pen, boxAround(ORIGIN, 7, 9)), {
@@ -142,9 +150,13 @@ function legend(frame) {
     frame.hasAnswers &&
       purchase?.block != null &&
       legendEntry(t('blocks-legend.confirmation'), (pen) => drawConfirmation(pen, 1)),
-    frame.hasAnswers && { text: t('blocks-legend') },
-    hasStar && symbol('win', (pen) => drawDie(pen, 'win')),
-    form === 'row' && tipGroups.length > 0 && symbol('dice', (pen) => drawDie(pen, 2)),
+    frame.hasAnswers &&
+      legendEntry(t('blocks-legend'), publicHead === GENESIS_POSITION ? undefined : link, {
+        width: 26,
+      }),
+    hasStar && symbol('win', (pen) => drawDie(pen, 'winning')),
+    hasScissors && symbol('split', drawScissors),
+    form === 'row' && minedTips.length > 0 && symbol('dice', (pen) => drawDie(pen, 'resting')),
     hasSecret && symbol('secret', block('block-secret')),
   ];
   const { links, areHidden } = minerLinks(frame);

@@ -4,25 +4,18 @@
 import { drawCenteredText } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { boxAround, boxesBeside, FONT_SIZE_MIN, placeLabel } from '../../../draw/text-layout.js';
+import { boxesBeside, FONT_SIZE_MIN, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { TARGET_SIZE_MIN } from '../../../views/stage/targets.js';
 import { minersOf } from '../miners.js';
 import { publish, secretChainOwner, win } from '../moves.js';
+import { blockBox } from './blocks.js';
 import { placeTree } from './layout.js';
 import { layOutDice, panelBox } from './miners.js';
 import { gapTargets } from './walls.js';
 
-/** @import { Point } from '../../../draw/pen.js' */
 /** @import { StageTarget } from '../../../views/stage/targets.js' */
 /** @import { LotteryFrame, PlacedTree } from './layout.js' */
-
-/**
- * @param {PlacedTree} tree
- * @param {Point} center
- */
-const blockBox = ({ grid: { block } }, center) =>
-  boxAround(center, block.width / 2, block.height / 2);
 
 /**
  * The tag "Publish" beside the tip of a secret chain, if there is one and the tag has room.
@@ -36,12 +29,10 @@ export function publishTargets(tree) {
   if (!tip) return [];
   const text = t('fault-action.publish');
   const size = { width: estimateTextWidth(text, FONT_SIZE_MIN, 700) + 14, height: TARGET_SIZE_MIN };
-  const [below, above, right] = boxesBeside(blockBox(tree, tip), size, grid.size, [5]);
-  // The label with the attacker's power is also to the right of the tip, so try the line below it.
-  const underLabel = grid.block.height > 2 * size.height ? [{ ...right, y: tip.y + 8 }] : [];
+  const [below, above, right] = boxesBeside(blockBox(tree, tip), size, grid.size, [5 + grid.depth]);
   const occupiedBoxes = Array.from(blocks.values(), (center) => blockBox(tree, center));
   occupiedBoxes.push(...[grid.strip, grid.bars].flatMap((one) => one || []));
-  const box = placeLabel([...underLabel, right, below, above], occupiedBoxes, scene.layout.size);
+  const box = placeLabel([right, above, below], occupiedBoxes, scene.layout.size);
   if (!box) return [];
   return [
     {

@@ -1,93 +1,91 @@
-// The labels of the block tree: how much power builds on each branch, how far the merchant's
-// payment is confirmed, and what the attacker has.
+// The labels of the block tree: the merchant's stall, how far its payment is confirmed, and the band
+// of the blocks that were mined in secret.
 
+import { extent } from 'd3-array';
+import { drawPart, drawPerson } from '../../../draw/cast.js';
+import { addRoundedRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
-import { boxAround, boxesBeside, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
-import { formatPercent, t } from '../../../i18n/index.js';
+import { ORIGIN } from '../../../draw/points.js';
+import { boxAround, placeLabel, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
+import { t } from '../../../i18n/index.js';
+import { clamp } from '../../../trace/clamp.js';
+import { nodePhrase } from '../../../ui/names.js';
+import { isByzantine, isCrashed } from '../../../views/stage/scene.js';
 import { paymentName } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
 import { ledgerOf } from '../ledger.js';
 import { gossipQueries } from '../../gossip/queries.js';
-import { drawShop } from './glyphs.js';
+import { blockBox } from './blocks.js';
+import { LABEL_HEIGHT } from './layout.js';
+import { coatOf } from './miners.js';
 
-/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
+/** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { PlacedTree } from './layout.js' */
 /** @import { Purchase } from './tree.js' */
-
-/**
- * Draws the first of several alternative texts that fits into a free box.
- * @typedef {(texts: string[], style: string, boxesFor: (width: number) => Box[]) => void} DrawLabel
- */
 
 const TEXT_SIZE = 13;
 /** The radius of the circle around a confirmation's number, in px. */
 const CONFIRMATION_RADIUS = 8;
+/** The room between the band and its blocks, in px. */
+const BAND_PADDING = 6;
+/** The width and the height of the stall at scale 1, in px. */
+const STALL_SIDE = 96;
 
 /**
- * Draws the labels of the block tree.
+ * Draws the labels of the merchant's payment.
  * @param {Pen} pen
  * @param {PlacedTree} tree
- * @param {Box[]} obstacles what labels must not cross besides the blocks, such as their links
+ * @param {Purchase} purchase
+ * @param {Box[]} obstacles what labels must not cover besides the blocks
  */
-export function drawTreeLabels(pen, tree, obstacles) {
-  const { purchase, grid, blocks, tipGroups, lanes } = tree;
-  const { size } = grid;
-  const boxOf = (/** @type {Point} */ at) =>
-    boxAround(at, grid.block.width / 2, grid.block.height / 2);
-  const occupiedBoxes = [
-    ...obstacles,
-    ...Array.from(blocks.values(), boxOf),
-    ...(purchase ? drawConfirmations(pen, tree, purchase) : []),
-  ];
-  /** @type {DrawLabel} */
-  function drawLabel(texts, style, boxesFor) {
-    const candidates = texts.flatMap((text) =>
-      boxesFor(estimateTextWidth(text, TEXT_SIZE, 600)).map((box) => ({ ...box, text })),
-    );
-    const label = placeLabel(candidates, occupiedBoxes, size);
-    if (label)
-      pen.text(label.text, label.x, label.y + FONT_SIZE_MIN - 1, style, { size: TEXT_SIZE });
-  }
-  if (purchase) occupiedBoxes.push(drawMerchant(pen, tree, purchase));
-  if (purchase) drawDoubleSpend(pen, tree, purchase, drawLabel);
-  if (lanes.secret > 0)
-    drawLabel(leadTexts(tree), 'remark-strong', (width) => [
-      {
-        x: grid.margin,
-        y: grid.y(-lanes.secret) + grid.block.height / 2 + 5,
-        width,
-        height: FONT_SIZE_MIN,
-      },
-    ]);
-  for (const { tip, share } of tree.isForked ? tipGroups : []) {
-    const at = blocks.get(tip);
-    if (!at) continue;
-    const percent = formatPercent(share);
-    const texts = [t('blocks-builds.share', { percent }), percent];
-    const right = { x: at.x + grid.block.width / 2 + 6, y: at.y - FONT_SIZE_MIN / 2 };
-    pen.group({ data: { tip: tree.chain.nameOf(tip) } }, () =>
-      drawLabel(texts, 'remark', (width) => [
-        { ...right, width, height: FONT_SIZE_MIN },
-        ...boxesBeside(boxOf(at), { width, height: FONT_SIZE_MIN }, size, [2])
-          .slice(0, 2)
-          .map((box) => ({ ...box, x: Math.max(box.x, grid.margin) })),
-      ]),
-    );
-  }
+export function drawPurchase(pen, tree, purchase, obstacles) {
+  drawMerchant(pen, tree, purchase);
+  drawDoubleSpend(pen, tree, purchase, [...obstacles, ...drawConfirmations(pen, tree, purchase)]);
+}
+
+/**
+ * Draws the band behind the visible blocks that were mined in secret. During a race, its label is
+ * the lead of the secret chain.
+ * @param {Pen} pen
+ * @param {PlacedTree} tree
+ * @param {Box[]} tags what the label must not cover
+ */
+export function drawSecretBand(pen, tree, tags) {
+  const { blocks, lanes, grid } = tree;
+  const centers = [...blocks].flatMap(([position, at]) => (lanes.of(position) < 0 ? at : []));
+  if (centers.length === 0) return;
+  const { width: blockWidth, height } = grid.block;
+  const [first = 0, last = 0] = extent(centers, ({ x }) => x);
+  const [highest = 0, lowest = 0] = extent(centers, ({ y }) => y);
+  const text = leadText(tree) || t('blocks-race.past');
+  const width = estimateTextWidth(text, TEXT_SIZE, 650);
+  const left = Math.min(first - blockWidth / 2, grid.size.width - grid.margin - width);
+  const right = Math.max(last + blockWidth / 2 + grid.depth, left + width);
+  const top = highest - 0.57 * height - grid.depth;
+  const label = { x: right - width, y: lowest + height / 2, width, height: LABEL_HEIGHT };
+  const band = {
+    x: left - BAND_PADDING,
+    y: top,
+    width: right - left + 2 * BAND_PADDING,
+    height: label.y + LABEL_HEIGHT - top,
+  };
+  addRoundedRect(pen, band, BAND_PADDING).paint('secret-band');
+  // The label ends below the newest block, so that it does not seem to be about a published one.
+  if (placeLabel([label], [...tags]))
+    pen.text(text, right, label.y + TEXT_SIZE + 2, 'secret-label');
 }
 
 /**
  * The lead of the secret chain over the public one, if there is exactly one secret chain.
  * @param {PlacedTree} tree
- * @returns {string[]}
  */
-function leadTexts({ tipGroups, chain, publicHead, isSecret }) {
-  const leads = tipGroups
-    .filter(({ tip }) => isSecret(tip))
-    .map(({ tip }) => chain.heightOf(tip) - chain.heightOf(publicHead));
+function leadText({ minedTips, chain, publicHead, isSecret }) {
+  const leads = minedTips
+    .filter(isSecret)
+    .map((tip) => chain.heightOf(tip) - chain.heightOf(publicHead));
   const [lead] = leads;
   const standing = lead === 0 ? 'equal' : lead > 0 ? 'ahead' : 'behind';
-  return leads.length === 1 ? [t(`blocks-race.${standing}`, { count: Math.abs(lead) })] : [];
+  return leads.length === 1 && t(`blocks-race.${standing}`, { count: Math.abs(lead) });
 }
 
 /**
@@ -122,28 +120,47 @@ export function drawConfirmation(pen, count) {
 }
 
 /**
- * Draws the shop and the state of its payment, above the tree.
+ * Draws the stall, the merchant's name and the state of its payment, above the tree.
  * @param {Pen} pen
  * @param {PlacedTree} tree
  * @param {Purchase} purchase
- * @returns {Box} the merchant's row
  */
-function drawMerchant(pen, { grid, scene }, { entry }) {
+function drawMerchant(pen, tree, { entry }) {
+  const { grid, scene } = tree;
   const { payment, shipment, isReversed, isDiverted, depth } = entry;
   const { payments } = gossipQueries(scene);
   const ledger = ledgerOf(scene);
-  const isDown = scene.index.faults.isOffline(scene.now, Number(ledger?.merchant));
+  const id = Number(ledger?.merchant);
+  const isDown = scene.index.faults.isOffline(scene.now, id);
   const unshipped = isDown ? 'down' : isDiverted ? 'diverted' : 'waits';
   const state = isReversed ? 'lost' : shipment ? 'shipped' : unshipped;
   const name =
     payments.list.length === 1 ? '' : `${t('blocks-payment', { name: paymentName(payment) })} `;
   const text = t(`blocks-merchant.${state}`, { depth, needed: ledger?.requiredConfirmations });
   const { margin, merchant: height } = grid;
-  const { width } = grid.size;
-  pen.group({ x: margin + 0.45 * height, y: height - 2, scale: height / 58 }, drawShop);
-  const size = Math.max(TEXT_SIZE + 2, 0.36 * height);
-  pen.text(name + text, margin + 1.1 * height, 0.7 * height, 'remark-strong', { size });
-  return { x: 0, y: 0, width, height };
+  const scale = (height - 4) / STALL_SIDE;
+  pen.group({ x: margin + height / 2, y: height - 2, scale, data: { stall: id } }, () => {
+    if (scene.layout.personHeight)
+      pen.group({ y: 9, scale: 0.76 }, () =>
+        drawPerson(pen, {
+          id,
+          role: 'merchant',
+          coat: coatOf(tree, id),
+          mood: isReversed && scene.hasExpressions ? 'cheated' : 'calm',
+          isMasked: isByzantine(scene, id),
+          isCrashed: isCrashed(scene, id),
+        }),
+      );
+    pen.cached('stall', boxAround(ORIGIN, STALL_SIDE / 2, STALL_SIDE), (pen) =>
+      drawPart(pen, 'stall'),
+    );
+  });
+  const x = margin + height + 8;
+  const size = clamp(0.3 * height, TEXT_SIZE + 2, 19);
+  const nameSize = Math.max(FONT_SIZE_MIN, 0.72 * size);
+  const miner = shortenToFit(nodePhrase(scene.trace.header, id), grid.size.width / 5, nameSize);
+  pen.text(t('blocks-merchant.name', { miner }), x, height / 2 - 3, 'remark', { size: nameSize });
+  pen.text(name + text, x, height / 2 + size - 1, 'remark-strong', { size });
 }
 
 /**
@@ -151,9 +168,10 @@ function drawMerchant(pen, { grid, scene }, { entry }) {
  * @param {Pen} pen
  * @param {PlacedTree} tree
  * @param {Purchase} purchase
- * @param {DrawLabel} drawLabel
+ * @param {Box[]} obstacles what the label must not cover besides the blocks
  */
-function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, drawLabel) {
+function drawDoubleSpend(pen, tree, { entry, block }, obstacles) {
+  const { blocks, chain, grid, lanes } = tree;
   const rival = chain
     .placements(entry.payment.id)
     .find((one) => one.value === VERSION.b && lanes.of(one.block) === -1);
@@ -168,21 +186,22 @@ function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, 
   const to = blocks.get(rival.block);
   if (!from || !to) return;
   const half = grid.block.height / 2;
+  const y = (from.y + to.y - grid.depth) / 2;
   pen
     .move(from.x, from.y + half)
+    .line(from.x, y)
+    .line(to.x, y)
     .line(to.x, to.y - half)
     .paint('same-coin');
-  const y = (from.y + to.y - FONT_SIZE_MIN) / 2;
-  const middle = (from.x + to.x) / 2;
-  /** How far the line runs sideways within the height of the label. */
-  const slant = (Math.abs(to.x - from.x) * FONT_SIZE_MIN) / (to.y - from.y - 2 * half);
+  const text = t('blocks-twice');
+  const width = estimateTextWidth(text, FONT_SIZE_MIN, 600) + 6;
   // Put the label beside the line if there is room, and otherwise across it.
-  drawLabel([t('blocks-twice')], 'same-coin-text', (width) =>
-    [middle + slant / 2 + 3, middle - width / 2].map((x) => ({
-      x,
-      y,
-      width,
-      height: FONT_SIZE_MIN,
-    })),
+  const candidates = [Math.max(from.x, to.x) + width / 2, (from.x + to.x) / 2].map((x) =>
+    boxAround({ x, y }, width / 2, FONT_SIZE_MIN / 2 + 1),
   );
+  const boxes = Array.from(blocks.values(), (at) => blockBox(tree, at));
+  const label = placeLabel(candidates, [...obstacles, ...boxes], grid.size);
+  if (!label) return;
+  addRoundedRect(pen, label).paint('same-coin-plate');
+  pen.text(text, label.x + width / 2, y + 4, 'same-coin-text');
 }

@@ -1,8 +1,8 @@
 // What the block tree shows at a tick, independent of pixel sizes: the row (lane) of each block,
-// the miners grouped by the block that they extend, the merchant's payment, and which blocks are
+// the blocks that the miners extend, the merchant's payment, and which blocks are
 // visible.
 
-import { bisectRight, extent, greatest, group, sort, sum } from 'd3-array';
+import { bisectRight, extent, greatest, group, sort } from 'd3-array';
 import { eventsByKind } from '../../../trace/events-by-kind.js';
 import { chainOf, GENESIS_POSITION } from '../chain.js';
 import { ledgerOf } from '../ledger.js';
@@ -11,13 +11,13 @@ import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
 import { selectedPayment } from '../../gossip/queries.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
+import { isByzantine } from '../../../views/stage/scene.js';
 
 /** @import { Chain } from '../chain.js' */
 /** @import { Entry } from '../ledger.js' */
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
-/** @typedef {{tip: number, share: number}} TipGroup the miners that extend the same block */
 /**
  * The merchant's payment that the tree highlights. `block` contains its version A, and `end` is the
  * tip of the branch that confirms it.
@@ -108,25 +108,37 @@ export function buildTree(scene) {
   const chain = chainOf(scene);
   const lanes = assignLanes(scene.run);
   const mined = chain.blocks.slice(0, chain.countMinedUntil(scene.now));
-  const tipGroups = groupMinersByTip(scene);
-  const { isSecret, publicTip } = minersOf(scene.run);
+  const { ids, tip, isMining, isSecret, publicTip } = minersOf(scene.run);
+  const tipsOf = (/** @type {number[]} */ nodes) =>
+    nodes.filter((node) => isMining(scene.now, node)).map((node) => tip(scene.now, node));
+  /** The blocks that miners extend, the highest first. */
+  const minedTips = sort(
+    new Set(tipsOf(ids)),
+    (a, b) => chain.heightOf(b) - chain.heightOf(a) || a - b,
+  );
   const publicHead = publicTip(scene.now);
-  const tips = [...tipGroups.map(({ tip }) => tip), publicHead];
+  const tips = [...minedTips, publicHead];
+  /** In a tie, each chain that an honest miner extends is a longest one. */
+  const longestTips = new Set(
+    [publicHead, ...tipsOf(ids.filter((node) => !isByzantine(scene, node)))].filter(
+      (one) => chain.heightOf(one) === chain.heightOf(publicHead) && !isSecret(scene.now, one),
+    ),
+  );
   const purchase = choosePurchase(scene);
   const highest = greatest(mined, (block) => block.height)?.position ?? GENESIS_POSITION;
   return {
     chain,
     lanes,
     mined,
-    tipGroups,
+    minedTips,
     purchase,
     publicHead,
     /**
      * Whether miners are on different branches. A miner that only lacks the newest blocks is on the
      * same branch, so this stays false while a block travels. A secret chain is a branch of its own.
      */
-    isForked: tipGroups.some(
-      ({ tip }) => isSecret(scene.now, tip) || !chain.isAncestorOrSelf(tip, tips[0]),
+    isForked: minedTips.some(
+      (tip) => isSecret(scene.now, tip) || !chain.isAncestorOrSelf(tip, tips[0]),
     ),
     topHeight: chain.heightOf(highest),
     /** The miner that was chosen or drawn as the latest winner, if any. */
@@ -142,30 +154,13 @@ export function buildTree(scene) {
       highest,
     ],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
+    isInLongest: (/** @type {number} */ position) =>
+      scene.hasAnswers && [...longestTips].some((tip) => chain.isAncestorOrSelf(position, tip)),
     isStale: (/** @type {number} */ position) =>
       scene.hasAnswers &&
       chain.heightOf(position) <= chain.heightOf(publicHead) &&
       !tips.some((tip) => chain.isAncestorOrSelf(position, tip)),
   };
-}
-
-/**
- * @param {Scene} scene
- * @returns {TipGroup[]} the active miners grouped by the block that they extend, the highest block
- *   first
- */
-function groupMinersByTip(scene) {
-  const { now } = scene;
-  const chain = chainOf(scene);
-  const miners = minersOf(scene.run);
-  const active = miners.ids.filter((node) => miners.isMining(now, node));
-  const totalPower = (/** @type {number[]} */ nodes) =>
-    sum(nodes, (node) => miners.share(now, node));
-  const total = totalPower(active);
-  return Array.from(
-    group(active, (node) => miners.tip(now, node)),
-    ([tip, nodes]) => ({ tip, share: totalPower(nodes) / total }),
-  ).sort((a, b) => chain.heightOf(b.tip) - chain.heightOf(a.tip) || a.tip - b.tip);
 }
 
 /**

@@ -52,7 +52,8 @@ function gapBefore({ nodes, r }, id) {
 function wallBox(layout, id, margin = 0) {
   const { x, y, width } = gapBefore(layout, id);
   const halfWidth = Math.min(WALL.width, width - 2 * WALL.margin) / 2;
-  return boxAround({ x, y: y - 0.6 * layout.r }, halfWidth + margin, 1.6 * layout.r + margin);
+  const { rx, ry } = layout.outline;
+  return boxAround({ x, y: y - 0.6 * rx }, halfWidth + margin, ry + 0.6 * rx + margin);
 }
 
 /**

@@ -214,6 +214,11 @@ function read(run) {
     mined,
     isOfAttacker,
     isSecret,
+    /**
+     * Whether a block's chain was held back until the block was mined. That includes the block of a
+     * former attacker that publishes its chain.
+     */
+    isMinedInSecret: (/** @type {Block} */ one) => isSecret(one.tick - 1, one),
     publicAmong,
     shipment,
     /** The ids of the payments. The page numbers them from 1. */

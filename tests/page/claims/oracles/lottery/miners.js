@@ -9,9 +9,11 @@ import { drawnBlocks, kindOf, kindsOf } from './tree.js';
 
 /** More miners are dots, which have no panels. */
 const PANELS_MAX = 8;
+/** The coat of an honest miner. */
+const COAT = /^coat\.\w$/;
 
 /**
- * The marks of a miner's disc and of its panel. Those of the panel are drawn after the disc, and
+ * The marks of a miner's disc or person, and of its panel. Those of the panel are drawn after the disc, and
  * before the next miner.
  * @param {Moment} moment
  * @param {number} node
@@ -28,21 +30,21 @@ function marksOf({ pictures: { stage } }, node) {
 const has = (marks, style) => marks.some((mark) => mark.style === style);
 
 const miners = [
-  fact(
-    'a miner has its number, a mask if it attacks, and a shop if it sells',
-    (moment, run, expect) => {
-      const { merchant, payments } = lotteryOf(run);
-      for (const node of run.nodes) {
-        const { disc } = marksOf(moment, node);
-        const isMerchant = node === merchant && payments.length > 0;
-        const isMasked = has(disc, 'mask') || has(disc, 'attacker');
-        expect(isMasked, run.followsStrategy(moment.tick, node), `the mask of ${node}`);
-        expect(has(disc, 'awning'), isMerchant, `the shop of ${node}`);
-        expect(disc[0].opacity < 1, run.isDown(moment.tick, node), `the faded ${node}`);
-        for (const { text } of disc) if (text) expect(text, String(node));
-      }
-    },
-  ),
+  fact('a miner has its number, and a mask if it attacks', (moment, run, expect) => {
+    const { tick } = moment;
+    for (const node of run.nodes) {
+      const { disc } = marksOf(moment, node);
+      const isPerson = disc.some(({ data }) => data.person);
+      const isOutline = isPerson && run.isCrashed(tick, node);
+      const isAttacker = run.followsStrategy(tick, node) && !isOutline;
+      expect(has(disc, 'figure-outline.u'), isOutline, `the outline of ${node}`);
+      expect(has(disc, 'mask') || has(disc, 'attacker'), isAttacker, `the mask of ${node}`);
+      const coat = disc.find(({ style }) => style.startsWith('coat.'));
+      expect(coat?.style === 'coat.red', isPerson && isAttacker, `the red coat of ${node}`);
+      expect(disc[0].opacity < 1, run.isDown(tick, node) && !isOutline, `the faded ${node}`);
+      for (const { text } of disc) if (text) expect(text, String(node));
+    }
+  }),
 
   fact('a panel has dice for its power, and a share that is not common', (moment, run, expect) => {
     if (run.nodes.length > PANELS_MAX) return;
@@ -60,14 +62,14 @@ const miners = [
       const { panel } = marksOf(moment, node);
       const said = panel
         .find(({ text, data }) => text && !data.builds)
-        ?.text?.replace(/^Miner( · )?/, '');
+        ?.text?.replace(/ power$/, '');
       const isRight =
         said === 'pool'
           ? pool(tick).indexOf(node) > 0
           : !said || isShare(Number(said.replace(/ %$/, '')) / 100, share(tick, node));
       expect(isRight, true, said);
       expect(!said, areEqual && honest.includes(node), `no share at ${node}`);
-      const dice = panel.filter(({ style }) => style === 'scroll' || style === 'die-won').length;
+      const dice = panel.filter(({ style }) => /^die(-won)?\./.test(style)).length;
       const wanted = mining(tick).includes(node) ? Math.max(1, total * share(tick, node)) : 0;
       expect(Math.abs(dice - wanted) < 0.501, true, `${dice} dice of ${node}`);
     }
@@ -91,7 +93,12 @@ const miners = [
             true,
             `${plate.style} at ${node}`,
           );
-        if (run.nodes.length > PANELS_MAX) continue;
+        if (run.nodes.length > PANELS_MAX) {
+          const coat = disc.find(({ style }) => COAT.test(style));
+          if (coat && inTree && kindOf(inTree) === 'honest')
+            expect(colourOf(coat), colourOf(inTree), `the coat of ${node}`);
+          continue;
+        }
         const name = panel.findLast(({ data }) => data.builds)?.text;
         const isShown = hasBranches(lottery, tick) && lottery.mining(tick).includes(node);
         expect(name, isShown ? tip.name : undefined, `miner ${node}`);
@@ -102,8 +109,8 @@ const miners = [
   fact('an honest block has the colour of its miner', (moment, run, expect) => {
     if (run.nodes.length > PANELS_MAX) return;
     for (const { block, marks } of drawnBlocks(moment, run).filter((one) => one.block.height > 0)) {
-      const disc = marksOf(moment, block.miner).disc.find(({ style }) =>
-        style.startsWith('node-held'),
+      const disc = marksOf(moment, block.miner).disc.find(
+        ({ style }) => style.startsWith('node-held') || COAT.test(style),
       );
       if (disc && kindOf(marks[0]) === 'honest')
         expect(colourOf(marks[0]), colourOf(disc), block.name);
@@ -117,7 +124,7 @@ const miners = [
     // A slot can have several winners, and any of them is the newest.
     const newest = wins.filter((one) => one.tick === wins.at(-1)?.tick).map(({ miner }) => miner);
     const starred = run.nodes.filter((node) =>
-      has(Object.values(marksOf(moment, node)).flat(), 'die-won'),
+      has(Object.values(marksOf(moment, node)).flat(), 'die-won.u'),
     );
     // A miner that has stopped has no dice in its panel.
     const candidates = run.nodes.length > PANELS_MAX ? run.nodes : mining(tick);
@@ -189,6 +196,7 @@ const legend = [
   }),
   ...labels(
     'newest winner',
+    'split the network',
     'more power, more dice',
     'miner, coloured by branch',
     '[secret|stale|confirmation]',

@@ -1,24 +1,15 @@
 // The block tree on the stage: its blocks, their links and their labels.
 
-import { colourOf, fact, labels, take } from '../oracle.js';
-import {
-  claim,
-  forkOf,
-  hasBranches,
-  idOf,
-  isIn,
-  isShare,
-  lotteryOf,
-  placeOf,
-  sum,
-} from './lottery.js';
+import { colourOf, cornersOf, fact, labels, take } from '../oracle.js';
+import { claim, forkOf, idOf, isIn, lotteryOf, placeOf, publicEnds } from './lottery.js';
 
+/** @import { Point } from '../../../../../www/draw/pen.js' */
 /** @import { Mark, Moment } from '../../observe.js' */
 /** @import { RunRecord } from '../../record.js' */
 /** @import { Block, Lottery } from './lottery.js' */
 /**
- * A block in the picture. `marks` are all that it consists of; the first is its plate.
- * @typedef {{ block: Block, x: number, y: number, half: number, marks: Mark[] }} Drawn
+ * A block in the picture. `marks` are all that it consists of; the first is its front.
+ * @typedef {{ block: Block, x: number, y: number, half: number, halfHeight: number, marks: Mark[] }} Drawn
  */
 
 /**
@@ -28,33 +19,43 @@ import {
  */
 export function drawnBlocks({ pictures: { stage } }, run) {
   const { block, genesis } = lotteryOf(run);
-  const isLoose = (/** @type {Mark} */ { data }) => Object.keys(data).length === 0;
   const ids = [...new Set(stage.map(({ data }) => data.block))].filter((id) => id !== undefined);
-  const groups = [
-    { block: genesis, marks: take(stage, /^(plate\.u|cell-text)$/, isLoose) },
-    ...ids.map((id) => ({
-      block: block(idOf(id)),
-      marks: take(stage, /./, ({ data }) => data.block === id),
-    })),
-  ];
-  return groups
-    .filter(({ marks }) => marks.length > 0)
-    .map((group) => {
-      const [xs, ys] = /** @type {const} */ (['x', 'y']).map((axis) =>
-        group.marks[0].points.map((point) => point[axis]),
-      );
-      const [x, y] = [xs, ys].map((all) => (Math.min(...all) + Math.max(...all)) / 2);
-      return { ...group, x, y, half: Math.max(...xs) - x };
-    });
+  return ids.map((id) => {
+    const marks = take(stage, /./, ({ data }) => data.block === id);
+    const [corner] = cornersOf(marks[0]);
+    const { x, y } = marks[0];
+    const size = { half: x - corner.x, halfHeight: y - corner.y };
+    return { block: id === 'genesis' ? genesis : block(idOf(id)), marks, x, y, ...size };
+  });
 }
 
+/** @type {(one: Point, other: Point) => boolean} */
+const isSame = (one, other) => Math.hypot(one.x - other.x, one.y - other.y) < 0.5;
+
 /**
+ * The block at whose left edge a line ends.
  * @param {Drawn[]} drawn
- * @param {{ x: number, y: number }} point
- * @param {number} side where the point is on a block: -1 on its left edge, and 1 on its right edge
+ * @param {Mark} line
  */
-const blockAt = (drawn, point, side) =>
-  drawn.find(({ x, y, half }) => Math.hypot(x + side * half - point.x, y - point.y) < 0.5)?.block;
+const endOf = (drawn, { points }) =>
+  drawn.find(({ x, y, half }) => isSame({ x: x - half, y }, points[points.length - 1]))?.block;
+
+/**
+ * The block at whose right side, top or bottom a line starts.
+ * @param {Drawn[]} drawn
+ * @param {Mark} line
+ */
+const startOf = (drawn, { points: [start] }) =>
+  drawn.find(({ x, y, half, halfHeight, marks }) =>
+    [
+      { x: x + half, y },
+      { x: cornersOf(marks[1]?.style === marks[0].style ? marks[1] : marks[0])[1].x, y },
+      { x, y: y - halfHeight },
+      { x, y: y + halfHeight },
+    ].some((point) => isSame(point, start)),
+  )?.block;
+
+const LINK = /^(link|block-gap)-(bold|pale)$/;
 
 /**
  * How a block must look. Among equally long public chains on which nobody builds, any may be stale.
@@ -94,7 +95,8 @@ function purchasesIn({ pictures, tick }, run) {
 const blocks = [
   fact('a block has been mined, and has its name and its miner', (moment, run, expect) => {
     for (const { block, marks } of drawnBlocks(moment, run)) {
-      const [name = block.name, second] = marks.flatMap(({ text }) => text ?? []);
+      const texts = marks.flatMap(({ text }) => text ?? []);
+      const [name = block.name, second] = texts.filter((text) => text !== 'stale');
       expect(block.tick <= moment.tick, true, block.name);
       expect(name, block.name, 'the name');
       if (second && block.payments.length === 0)
@@ -114,20 +116,28 @@ const blocks = [
     }
   }),
 
+  fact('only a stale block says so, and a large one does', (moment, run, expect) => {
+    for (const { block, marks, half, halfHeight } of drawnBlocks(moment, run)) {
+      const saysStale = marks.some(({ text }) => text === 'stale');
+      const isLarge = half >= 20 && halfHeight >= (block.payments.length > 0 ? 25 : 15);
+      if (saysStale || isLarge) expect(saysStale, kindOf(marks[0]) === 'stale', block.name);
+    }
+  }),
+
   fact(
     'a block shows the versions of its payments, or who gets the coin',
     (moment, run, expect) => {
       for (const { block, marks } of drawnBlocks(moment, run)) {
-        if (!marks.some(({ style }) => style === 'surface')) continue;
+        if (!marks.some(({ style }) => style === 'scroll')) continue;
         const versions = block.payments.map(([, version]) => version);
-        const payee = marks.find(({ style }) => style === 'mask' || style === 'awning');
+        const payee = marks.find(({ style }) => style === 'mask' || style === 'awning.u');
         if (payee) {
           expect(
             [run.settings.strategy, versions.length],
             ['private', 1],
             `a payee in ${block.name}`,
           );
-          expect(payee.style === 'awning', versions[0] === 'a', `the shop in ${block.name}`);
+          expect(payee.style === 'awning.u', versions[0] === 'a', `the stall in ${block.name}`);
           continue;
         }
         const signs = marks.filter(({ style }) => /^(dot|value-text)\./.test(style));
@@ -145,29 +155,64 @@ const blocks = [
     'a link joins a block to its last visible ancestor, and counts those in between',
     (moment, run, expect) => {
       const drawn = drawnBlocks(moment, run);
-      const links = take(
-        moment.pictures.stage,
-        /^(link-(honest|attacker|secret|stale)|block-gap)$/,
-      );
-      const counts = take(moment.pictures.stage, /^count$/);
-      const hidden = [];
+      const links = take(moment.pictures.stage, LINK);
       for (const { block } of drawn.filter((one) => one.block.height > 0)) {
-        const own = links.filter(({ points }) => blockAt(drawn, points[1], -1) === block);
+        const own = links.filter((link) => endOf(drawn, link) === block);
         const earlier = block.chain
           .slice(0, -1)
           .findLast((one) => drawn.some((other) => other.block === one));
         const gap = block.height - (earlier?.height ?? -1) - 1;
         expect(
-          own.map(({ points }) => blockAt(drawn, points[0], 1)?.name),
+          own.map((link) => startOf(drawn, link)?.name),
           [earlier?.name],
           block.name,
         );
-        expect(own[0]?.style === 'block-gap', gap > 0, `a gap before ${block.name}`);
-        if (earlier && gap > 0) hidden.push(`+${gap}`);
+        expect(own[0]?.style.startsWith('block-gap'), gap > 0, `a gap before ${block.name}`);
+        const lines = take(moment.pictures.stage, /^count/, ({ data }) => data.link === block.name);
+        const said = lines.map(({ text }) => text).join(' ');
+        const long = `${gap} more ${gap === 1 ? 'block' : 'blocks'}`;
+        expect(said === `+${gap}` ? long : said, earlier && gap > 0 ? long : '', block.name);
       }
-      expect(counts.map(({ text }) => text).sort(), hidden.sort());
     },
   ),
+
+  fact('the links of the longest public chain are bold, and no others', (moment, run, expect) => {
+    const { tick } = moment;
+    const lottery = lotteryOf(run);
+    const drawn = drawnBlocks(moment, run);
+    const ends = publicEnds(lottery, tick);
+    const honestTips = lottery
+      .mining(tick)
+      .filter((node) => !run.followsStrategy(tick, node))
+      .map((node) => lottery.tip(tick, node));
+    // In a tie, each chain that an honest miner extends is bold. If there is none, any one may be.
+    const extended = ends.filter((end) => honestTips.includes(end));
+    for (const link of take(moment.pictures.stage, LINK)) {
+      const block = endOf(drawn, link);
+      if (!block) continue;
+      const isInChain = (/** @type {Block} */ end) => isIn(block, end);
+      if (link.style.endsWith('bold')) expect(ends.some(isInChain), true, `bold ${block.name}`);
+      else expect(extended.some(isInChain) || ends.every(isInChain), false, `pale ${block.name}`);
+    }
+  }),
+
+  fact('a band lies behind the blocks that were mined in secret', (moment, run, expect) => {
+    const { isMinedInSecret, isOfAttacker } = lotteryOf(run);
+    const drawn = drawnBlocks(moment, run);
+    const bands = take(moment.pictures.stage, /^secret-band$/).map(cornersOf);
+    const onBand = drawn.filter(({ x, y }) =>
+      bands.some(([from, to]) => from.x < x && x < to.x && from.y < y && y < to.y),
+    );
+    for (const one of drawn) {
+      const { block } = one;
+      // The record does not show whether an attacker had meant to keep a block that it sent at once.
+      if (block.sent > block.tick || !isOfAttacker(block))
+        expect(onBand.includes(one), isMinedInSecret(block), block.name);
+    }
+    expect(bands.length, Math.min(1, onBand.length), 'the number of bands');
+  }),
+  // The band's oracle checks which blocks this is about.
+  ...labels('Mined in secret'),
 
   fact(
     'a dashed line follows the last visible block of a branch that goes on',
@@ -175,13 +220,13 @@ const blocks = [
       const drawn = drawnBlocks(moment, run);
       const mined = lotteryOf(run).blocks.filter(({ tick }) => tick <= moment.tick);
       const stubs = moment.pictures.stage.filter(
-        ({ style, points }) => style === 'block-gap' && !blockAt(drawn, points[1], -1),
+        (mark) => mark.style.startsWith('block-gap') && !endOf(drawn, mark),
       );
       for (const { block } of drawn.filter((one) => one.block.height > 0)) {
         const later = mined.filter((other) => other !== block && isIn(block, other));
         const goesOnUnseen = later.length > 0 && !drawn.some((one) => later.includes(one.block));
         expect(
-          stubs.some(({ points }) => blockAt(drawn, points[0], 1) === block),
+          stubs.some((stub) => startOf(drawn, stub) === block),
           goesOnUnseen,
           block.name,
         );
@@ -209,26 +254,6 @@ const blocks = [
       Math.max(...tips.map(({ height }) => height)),
     );
   }),
-
-  fact('a share beside a block is that of the miners that build on it', (moment, run, expect) => {
-    const { tick } = moment;
-    const { mining, tip, share, named } = lotteryOf(run);
-    const power = (/** @type {number[]} */ nodes) => sum(nodes.map((node) => share(tick, node)));
-    const drawn = drawnBlocks(moment, run);
-    for (const { text = '', data, x, y } of take(moment.pictures.stage, /^remark$/)) {
-      expect(hasBranches(lotteryOf(run), tick), true, `branches for ${text}`);
-      const own = named(data.tip);
-      const builders = mining(tick).filter((node) => tip(tick, node) === own);
-      const said = Number(text.match(/^([\d.]+) %( build on it)?$/)?.[1]) / 100;
-      expect(isShare(said, power(builders) / power(mining(tick))), true, `${text} at ${data.tip}`);
-      const at = drawn.find((one) => one.block === own) ?? { x: NaN, y: NaN, half: 0 };
-      expect(
-        Math.hypot(at.x - x, at.y - y) < 2 * at.half + 90,
-        true,
-        `${text} is near ${data.tip}`,
-      );
-    }
-  }),
 ];
 
 const payments = [
@@ -253,7 +278,7 @@ const payments = [
   fact('a line joins two versions of one payment in different branches', (moment, run, expect) => {
     const drawn = drawnBlocks(moment, run);
     for (const { points } of take(moment.pictures.stage, /^same-coin$/)) {
-      const [one, other] = points.map((point) => {
+      const [one, other] = [points[0], points[points.length - 1]].map((point) => {
         const column = drawn.filter(({ x }) => Math.abs(x - point.x) < 0.5);
         return column.sort((a, b) => Math.abs(a.y - point.y) - Math.abs(b.y - point.y))[0].block;
       });
@@ -300,6 +325,25 @@ const payments = [
     ({ lottery, tick }, id) => lottery.shipment(tick, id) && !lottery.isUnpaid(tick, id),
   ),
   ofPurchase('Shipped, unpaid', ({ lottery, tick }, id) => lottery.isUnpaid(tick, id)),
+  claim('The merchant ({node})', ({ lottery }, node) => node === lottery.merchant),
+  fact('the merchant holds its head if it was cheated', ({ pictures, tick }, run, expect) => {
+    const { payments: ids, isUnpaid, merchant } = lotteryOf(run);
+    const stall = take(pictures.stage, /./, ({ data }) => 'stall' in data);
+    expect(stall.length > 0, run.upTo(tick, 'produce').length > 0, 'whether there is a stall');
+    const person = stall.filter(({ data }) => data.person);
+    if (person.length === 0) return;
+    expect(
+      person[0].data.mood === 'cheated',
+      ids.some((id) => isUnpaid(tick, id)),
+      'the mood',
+    );
+    const miner = pictures.stage.filter(({ data }) => data.person && data.miner === merchant);
+    const looksOf = (/** @type {Mark[]} */ marks) => [
+      marks[0].style,
+      marks.some(({ style }) => style === 'mask'),
+    ];
+    expect(looksOf(person), looksOf(miner), 'the coat and the mask');
+  }),
   fact('the stage shows that the merchant loses', ({ pictures, tick }, run, expect) => {
     const { payments: ids, isUnpaid } = lotteryOf(run);
     const isShown = pictures.stage.some(({ text }) => text?.endsWith('unpaid'));

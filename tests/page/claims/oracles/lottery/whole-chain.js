@@ -48,13 +48,13 @@ const strip = fact('the strip has every block', (moment, run, expect) => {
 
   const cells = cellsIn(marks);
 
-  // A miner's colour is that of its disc. Dots have none of their own.
+  // A miner's colour is that of its coat or its disc. Dots have none of their own.
   const hueOf = (/** @type {number} */ miner) => {
     const own = pictures.stage.find(
-      ({ data, style }) => data.node === miner && style.includes('.'),
+      ({ data, style }) => data.node === miner && /\.[a-h]$/.test(style),
     );
     if (run.nodes.length > 8 || run.faultyAtStart.length > 0) return 'g';
-    // A miner that has turned attacker has a red disc, but its earlier blocks keep their colour.
+    // A miner that has turned attacker is red, but its earlier blocks keep their colour.
     return own ? colourOf(own) : 'gdechfba'[miner];
   };
   // The public chain is directly below the title.
