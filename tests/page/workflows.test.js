@@ -127,6 +127,14 @@ test('one command moves every link to a run, and can move it back', (context) =>
   assert.equal(moveTo('https://example.net/course'), 0);
   const sites = new Set(texts().match(/https?:[^\s?#]*(?=[?#]\S*(v=2|lesson=))/g));
   assert.deepEqual(sites, new Set(['https://example.net/course/', 'https://HOST/']));
+  const readme = () => readFileSync(join(cwd, 'README.md'), 'utf8');
+  const pictures = readme().match(/^.*!\[.*$/gm) ?? assert.fail('no pictures');
+  for (const line of pictures) {
+    const [, reference] = line.match(/^\[!.*\]\[(\w+)\]$/) ?? assert.fail(line);
+    assert.ok(readme().includes(`\n[${reference}]: https://example.net/course/`), line);
+  }
+  assert.equal(moveTo('http://127.0.0.1:5173/'), 0);
+  assert.doesNotMatch(readme(), /\[!\[/);
   assert.equal(moveTo(JSON.parse(read('../../package.json')).homepage), 0);
   assert.ok(texts() === before);
 });

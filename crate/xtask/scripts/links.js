@@ -14,6 +14,17 @@ function siteAddress(text) {
   return address.endsWith('.html') ? null : `${address}/`;
 }
 
+/**
+ * Makes each picture of the README a link to its run, whose reference has the name of the picture's
+ * file. At a local address the pictures are no links, because most readers would get an error.
+ * @param {string} readme
+ * @param {string} address
+ */
+function withPictureLinks(readme, address) {
+  const isLocal = ['127.0.0.1', 'localhost'].includes(new URL(address).hostname);
+  return readme.replace(/^\[?(!\[.*\]\(docs\/(\w+)\.\w+\)).*$/gm, isLocal ? '$1' : '[$1][$2]');
+}
+
 const given = process.argv[2];
 const address = siteAddress(given);
 if (!address) {
@@ -32,7 +43,7 @@ for (const path of ['README.md', ...guides.map((name) => `docs/${name}`)]) {
     count += parts.length - 1;
     text = parts.join(opening + address);
   }
-  writeFileSync(path, text);
+  writeFileSync(path, path === 'README.md' ? withPictureLinks(text, address) : text);
 }
 writeFileSync('package.json', `${JSON.stringify({ ...manifest, homepage: address }, null, 2)}\n`);
 console.log(`${count} links now lead to ${address}`);

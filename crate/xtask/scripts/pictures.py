@@ -1,6 +1,6 @@
 """Makes the animation and the figures of README.md and docs/figures.md, with the Python package.
 
-Each picture of the README shows the run that it links to. pictures.js takes the screenshots.
+The picture docs/NAME shows the run of the README's link [NAME]. pictures.js takes the screenshots.
 """
 
 import io
@@ -21,8 +21,9 @@ def save_png(figure, path, shrink=1):
 
 
 readme = Path("README.md").read_text(encoding="utf-8")
-for path, link in re.findall(r"\((docs/\w+\.(?:png|gif))\)\]\[(\w+)\]", readme):
-    address = urlsplit(re.search(rf"^\[{link}\]: (.*)", readme, re.MULTILINE)[1])
+for name, link in re.findall(r"^\[(\w+)\]: (.*)", readme, re.MULTILINE):
+    path = f"docs/{name}.{'gif' if name == 'generals' else 'png'}"
+    address = urlsplit(link)
     [view] = parse_qs(address.query).get("view", ["stage"])
     if view == "code":
         continue

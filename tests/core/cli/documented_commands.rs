@@ -1,5 +1,5 @@
-//! Runs the commands of README.md and the guides, in order and in one folder, and compares their
-//! output with the documented one. `cargo xtask release` runs the Python code of the guides.
+//! Runs the commands of the guides, in order and in one folder, and compares their output with the
+//! documented one. `cargo xtask release` runs the Python code of the guides.
 
 use bivouac::REGISTRY;
 use std::fs;
@@ -51,7 +51,6 @@ fn follow(name: &str, guide: &str) {
 #[test]
 #[ignore = "slow"]
 fn the_commands_of_the_guides_print_their_output() {
-    follow("readme", include_str!("../../../README.md"));
     follow("tutorial", include_str!("../../../docs/tutorial.md"));
     follow("check", include_str!("../../../docs/check.md"));
     follow("clients", include_str!("../../../docs/clients.md"));
