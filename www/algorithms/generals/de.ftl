@@ -291,7 +291,11 @@ stage-returning = reitet zurück
 stage-bricks = 1 Block = { $count } Stimmen
 
 worlds-lie = Lüge
-worlds-triangle = Ein Befehlshaber und zwei Generäle. Ihre Posteingänge folgen.
+worlds-triangle =
+    { $size ->
+        [1] Ein Befehlshaber und zwei Generäle.
+       *[other] Drei Gruppen zu je { $size } spielen einen Befehlshaber und zwei Generäle.
+    } Ihre Posteingänge folgen.
 worlds-no-rule = Ein Verräter folgt keiner Regel.
 worlds-acts-as = als { $role }
 worlds-same = derselbe Posteingang

@@ -292,7 +292,11 @@ stage-bricks = 1 block = { $count } votes
 ## Worlds and the inbox
 
 worlds-lie = a lie
-worlds-triangle = A commander and two generals. Their inboxes follow.
+worlds-triangle =
+    { $size ->
+        [1] A commander and two generals.
+       *[other] Three groups of { $size } act as a commander and two generals.
+    } Their inboxes follow.
 worlds-no-rule = A traitor follows no rule.
 worlds-acts-as = as { $role }
 worlds-same = the same inbox

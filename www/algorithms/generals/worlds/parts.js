@@ -33,9 +33,11 @@ export const world = {
       return (pen) => drawVoteTable(pen, one.scene, size);
     return isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null;
   },
-  // The nodes of a program have other names and values than the triangle shows.
+  // The nodes of a program or of groups have other names and values than the triangle shows.
   describe: (one) =>
-    isTriangle(one) && one.run.trace.header.program ? t('worlds-triangle') : null,
+    isTriangle(one) && (one.run.trace.header.program || one.groupSize > 1)
+      ? t('worlds-triangle', { size: one.groupSize })
+      : null,
   property: (one) =>
     (isTriangle(one) || hasRelays(one.run)) && !one.run.trace.header.faulty.includes(COMMANDER)
       ? 'validity'
