@@ -48,7 +48,7 @@ export function drawPurchase(pen, tree, purchase, obstacles) {
  * the lead of the secret chain.
  * @param {Pen} pen
  * @param {PlacedTree} tree
- * @param {Box[]} tags what the label must not cover
+ * @param {Box[]} tags what stands on the band besides the blocks
  */
 export function drawSecretBand(pen, tree, tags) {
   const { blocks, lanes, grid } = tree;
@@ -60,7 +60,8 @@ export function drawSecretBand(pen, tree, tags) {
   const text = leadText(tree) || t('blocks-race.past');
   const width = estimateTextWidth(text, TEXT_SIZE, 650);
   const left = Math.min(first - blockWidth / 2, grid.size.width - grid.margin - width);
-  const right = Math.max(last + blockWidth / 2 + grid.depth, left + width);
+  const tagEnds = tags.map((tag) => tag.x + tag.width);
+  const right = Math.max(last + blockWidth / 2 + grid.depth, left + width, ...tagEnds);
   const top = highest - 0.57 * height - grid.depth;
   const label = { x: right - width, y: lowest + height / 2, width, height: LABEL_HEIGHT };
   const band = {
@@ -70,7 +71,7 @@ export function drawSecretBand(pen, tree, tags) {
     height: label.y + LABEL_HEIGHT - top,
   };
   addRoundedRect(pen, band, BAND_PADDING).paint('secret-band');
-  // The label ends below the newest block, so that it does not seem to be about a published one.
+  // The label is at the right end, so that it does not seem to be about a published one.
   if (placeLabel([label], [...tags]))
     pen.text(text, right, label.y + TEXT_SIZE + 2, 'secret-label');
 }
