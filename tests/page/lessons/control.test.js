@@ -7,6 +7,7 @@ import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
 import { createLessonController } from '../../../www/lessons/controller.js';
+import { fillBlank } from '../../../www/lessons/tasks/worksheet.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { createProgress } from '../../../www/lessons/progress.js';
@@ -234,20 +235,21 @@ for (const { name, step, wrong, right } of [
 
 for (const name of ['three-generals', 'oral-messages', 'lottery'])
   slowTest(
-    `each task of ${name} keeps its answer and its run during a visit to another step`,
+    `each task of ${name} keeps its answer and its run during a visit to another step, unless it was revealed`,
     async () => {
       const { store, control, settle, act, phase } = lessonPage({ prefersReducedMotion: true });
       function seen() {
         const { lesson, scenario, now, opened } = store.state();
         return { ...lesson, runs: lesson?.runs.length, scenario, now, from: opened?.from };
       }
-      for (const [step, { question, goal, show }] of lessonOf(name).steps.entries()) {
+      for (const [step, { question, goal, worksheet, show }] of lessonOf(name).steps.entries()) {
         await control.open(name, step);
         await settle();
         const unanswered = seen();
         if (question) await control.answer(question.answers[0]?.value ?? '1');
         if (goal?.tries) await control.change({ schedule: '' });
         if (goal && show.parts.includes('actions')) await act(parseParams(goal.solution));
+        if (worksheet) for (const guess of 'ra'.repeat(12)) fillBlank(worksheet, control, guess);
         for (let tries = 0; tries < 20 && phase() !== 'done'; tries++) {
           if (phase() !== 'playing') await control.reveal();
           store.dispatch({ type: 'seek', now: Infinity });
@@ -256,7 +258,8 @@ for (const name of ['three-generals', 'oral-messages', 'lottery'])
         await settle();
         const answered = seen();
         assert.equal(answered.phase, 'done');
-        for (const [next, expected] of [[step ? 0 : 1], [step, answered], [step, unanswered]]) {
+        const resumed = answered.isRevealed ? unanswered : answered;
+        for (const [next, expected] of [[step ? 0 : 1], [step, resumed], [step, unanswered]]) {
           await control.go(Number(next));
           for (let frame = 0; frame < 3; frame++) await settle();
           if (expected) assert.deepEqual(seen(), expected, `#lesson=${name}.${step + 1}`);

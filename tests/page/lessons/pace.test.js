@@ -65,6 +65,8 @@ for (const language of Object.keys(LANGUAGES)) {
       });
       const seconds = [];
       for (const [index, step] of lesson.steps.entries()) {
+        // A worksheet plays nothing.
+        if (step.worksheet) continue;
         await page.control.open(name, index);
         seconds.push(await secondsOf(page, step));
       }

@@ -30,6 +30,7 @@ export const lessonText = (name, language = 'en') =>
  *   trial: import('../../../www/lessons/tasks/trial.js').Trial | null,
  *   goal: import('../../../www/lessons/tasks/goal.js').Goal
  *     & { until?: number, tries?: number, key?: string, moves?: number } | null,
+ *   worksheet: import('../../../www/lessons/tasks/worksheet.js').Worksheet | null,
  *   isLies: boolean }} NamedStep
  */
 
@@ -42,7 +43,10 @@ export function withNamedTask(step) {
   const named = (...directives) =>
     directives.includes(String(step.task?.kind.directive)) ? step.task : null;
   const tasks = { question: named('question'), trial: named('try'), goal: named('goal', 'lies') };
-  return Object.assign(step, tasks, { isLies: named('lies') !== null });
+  return Object.assign(step, tasks, {
+    worksheet: named('worksheet'),
+    isLies: named('lies') !== null,
+  });
 }
 
 /** @param {string} text */
