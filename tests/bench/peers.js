@@ -90,6 +90,6 @@ for (const [work, name, script] of [
   );
 }
 
-const lines = execFileSync('cargo', ['bench', '--quiet', '--bench', 'grid'], { encoding: 'utf8' });
+const lines = execFileSync('cargo', ['bench', '--quiet', '--bench', 'loops'], { encoding: 'utf8' });
 for (const line of lines.trim().split('\n'))
   add({ table: 'peers', peer: 'a plain loop in Rust', ...JSON.parse(line) });

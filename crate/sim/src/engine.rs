@@ -12,6 +12,7 @@
 //! [`Supervisor`] to end the run.
 
 mod changes;
+mod copies;
 mod delivery;
 mod faults;
 mod hooks;
@@ -21,6 +22,7 @@ mod queued;
 mod random_turns;
 
 use crate::sorting::sort_by_number;
+use copies::FirstCopy;
 use faults::Deferred;
 pub use faults::Faults;
 use hooks::Hooks;
@@ -115,6 +117,10 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     deferred: BTreeMap<NodeId, Vec<Deferred>>,
     /// The number of messages that each node has sent, indexed by node id.
     sent_by: Vec<u32>,
+    /// By node id, what tells a copy from a new message. Empty if all copies must be delivered.
+    first_copies: Vec<FirstCopy>,
+    /// The longest duration, in ticks, for which any node has set a timer.
+    longest_timer: Tick,
     node_count: u32,
     nodes: T,
 }
@@ -148,6 +154,8 @@ impl Engine {
             awaited: None,
             deferred: BTreeMap::new(),
             sent_by: vec![0; nodes.len()],
+            first_copies: Vec::new(),
+            longest_timer: 0,
             node_count: nodes.len() as u32,
             nodes: TypedNodes::new(nodes),
         });
@@ -181,6 +189,9 @@ impl Engine {
     }
 
     fn start(&mut self) {
+        if self.may_count_copies() {
+            self.first_copies = vec![None; self.node_count as usize];
+        }
         self.add_twins();
         self.apply_before_start();
         if let Some(first) = self.observer.as_ref().map(|observer| observer.first_round_end) {
@@ -279,6 +290,7 @@ impl Engine {
             QueuedEvent::SelfMessage(id, slot, cause) => {
                 self.run_node(id, cause, Input::Receive(slot));
             }
+            QueuedEvent::Copy(to, bytes) => self.trace.count_arrived_copy(tick, to, bytes),
             QueuedEvent::Turn(turn) => self.give_turn(turn),
             QueuedEvent::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
             QueuedEvent::Observe => self.observe(),
@@ -422,6 +434,9 @@ impl Engine {
             event.delivery().map_or(0, |delivery| delivery.sequence.into())
         });
         for (_, event) in pending {
+            if let QueuedEvent::Copy(..) = event {
+                self.trace.count_cut_copy(self.now);
+            }
             let QueuedEvent::Message(delivery) = event else { continue };
             let trace = &mut self.trace;
             let now = self.now;

@@ -85,6 +85,14 @@ impl Network {
         self.inboxes.is_some()
     }
 
+    /// Whether the network has inboxes in which no message waits, and neither FIFO order nor
+    /// lockstep can hold a message back.
+    pub(crate) fn handles_on_arrival(&self) -> bool {
+        self.inboxes.as_ref().is_some_and(|inboxes| !inboxes.take_time())
+            && !self.is_fifo()
+            && self.round_ticks.is_none()
+    }
+
     /// Whether messages on each link arrive in the order in which they were sent.
     pub(crate) fn is_fifo(&self) -> bool {
         self.last_arrivals.is_some()

@@ -83,6 +83,9 @@ pub struct MessageMeta {
     pub forged: bool,
     /// Whether the message is delivered even if the receiver has no link to the sender.
     pub skips_links: bool,
+    /// Whether all such messages about one subject are copies of each other, and carry no value.
+    /// See [`Node::ignores_copies`].
+    pub is_flooded: bool,
     /// Whether the adversary is unable to change the message's value. It can still withhold the
     /// message.
     pub fixed_value: bool,
@@ -124,6 +127,12 @@ pub trait Node {
     /// Whether the node accepts messages from `from`.
     fn listens(&self, _from: NodeId) -> bool {
         true
+    }
+
+    /// Whether it is already certain that further copies of a [flooded](MessageMeta::is_flooded)
+    /// `message` have no effect once the node has received one. A sweep then only counts them.
+    fn ignores_copies(&self, _message: &Self::Message) -> bool {
+        false
     }
 
     /// Called when the schedule makes this node Byzantine, or honest again. The adversary already

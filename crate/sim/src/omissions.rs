@@ -52,7 +52,8 @@ impl Omissions {
     #[inline]
     pub(crate) fn drops(&self, key: &MessageKey, to: NodeId) -> bool {
         let bits = || draw(self.seed, Purpose::LOSS, &message_rng_counters(key, to));
-        (self.loss > 0 && below(MILLION, bits()) < self.loss) || self.misses(key, to)
+        (self.loss > 0 && below(MILLION, bits()) < self.loss)
+            || (self.miss > 0 && self.misses(key, to))
     }
 
     /// Whether the loss probability is 100 %.

@@ -232,6 +232,11 @@ impl Trace {
         matches!(self.record, Record::Everything | Record::Events)
     }
 
+    /// Whether the events of messages leave no mark but the totals, not even in a digest.
+    pub(crate) fn keeps_only_totals(&self) -> bool {
+        self.record == Record::TotalsWithoutDigest
+    }
+
     /// Whether the trace also records the kinds and fields of messages, and the states of nodes.
     pub(crate) fn keeps_fields(&self) -> bool {
         self.record == Record::Everything
@@ -298,6 +303,11 @@ impl Tally {
             tosses: vec![0; nodes],
             handled: vec![(0, 0); nodes],
         }
+    }
+
+    fn count_send(&mut self, round: Round) {
+        self.sent += 1;
+        self.rounds = self.rounds.max(round);
     }
 
     /// Counts the delivery of a message with `value` and a size of `bytes` to `node`.

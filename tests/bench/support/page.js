@@ -108,13 +108,15 @@ The tools do not work in the same way:
   interprets them, counts their steps and memory, and simulates the network. CPython has a list in place of the network.
 * **A grid** of 32 by 32 nodes votes until it freezes, one node after the other. The plain loop knows only this graph and
   this rule, and draws other random numbers.
+* **Double spends and lotteries** are sweeps with 100 and 20 blocks. The plain loop sends as many messages through a binary heap, on one
+  such graph. It keeps no chains, and judges nothing.
 * **The voter model** has 1,000 nodes of degree 10, which vote at once. Bivouac's time includes the start of the process and
   the graphs, while numpy's is that of its loops alone. After 300 rounds, the more common value must lead by about as much in both.
 * **A synchronous vote** on a grid of 64 by 64 nodes lasts until its values repeat. scipy repeats \`x = sign(A @ x)\` with one sparse
   matrix, and must need as many rounds on average.
 
-The times of the grid are wall time. The others are the processor time of a process, divided by its runs. The other
-tools' code is in \`tests/bench/peers\` and \`tests/bench/grid.rs\`.
+The times against Rust are wall time. The others are the processor time of a process, divided by its runs. The other
+tools' code is in \`tests/bench/peers\` and \`tests/bench/loops\`.
 
 ## How time and memory grow
 

@@ -9,4 +9,5 @@ mod early_endings;
 mod irrelevant_settings;
 mod lies;
 mod random_scenarios;
+mod sweeps;
 mod unused_keys;

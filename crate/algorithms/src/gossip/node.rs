@@ -1,6 +1,6 @@
 //! An honest node of gossip, and the client. In a lottery, each node also has a [`BlockProducer`].
 
-use super::ledger::{self, Payment, PaymentId, creator};
+use super::ledger::{self, Block, Payment, PaymentId, creator};
 use super::links::Links;
 use super::message::{Content, GossipMessage, KnownIds};
 use super::params::{
@@ -51,6 +51,8 @@ pub(crate) trait BlockProducer: Any {
     fn pool_miner(&self) -> NodeId;
     /// Whether the miner has a chain that it has not published.
     fn has_secret_chain(&self) -> bool;
+    /// Whether `block` is valid and has its parent in the miner's tree, so that it need not wait.
+    fn can_attach(&self, block: &Block) -> bool;
     /// Called when `node` receives a block or a request for blocks.
     fn receive(
         &mut self,
@@ -149,6 +151,14 @@ impl Node for GossipNode {
 
     fn listens(&self, from: NodeId) -> bool {
         self.gossip.restores_links || self.links.has(from)
+    }
+
+    /// A copy of an orphan is not ignored: the miner asks its sender for the parent.
+    fn ignores_copies(&self, message: &GossipMessage) -> bool {
+        let Content::Block(block, _) = message.content() else { return false };
+        self.gossip.service == GossipVariant::Flood
+            && !self.links.need_maintenance()
+            && self.miner.as_ref().is_some_and(|miner| miner.can_attach(block))
     }
 
     fn receive(&mut self, from: NodeId, message: GossipMessage, cx: &mut Context<GossipMessage>) {

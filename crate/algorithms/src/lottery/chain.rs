@@ -15,8 +15,8 @@ pub(crate) struct Chain {
     blocks: Vec<Rc<Block>>,
     /// Orphan blocks, keyed by the id of the missing parent that they wait for.
     orphans: BTreeMap<BlockId, Vec<Rc<Block>>>,
-    /// The ids of all blocks that have arrived, including orphans and invalid blocks.
-    seen_ids: BTreeSet<BlockId>,
+    /// The ids of the blocks that were orphans or invalid when they arrived.
+    unattached_ids: BTreeSet<BlockId>,
     /// The ids of the blocks in the main chain, from height 1 to the head.
     main_ids: Vec<BlockId>,
     /// The payments in the main chain, each with its version and the height of its block.
@@ -42,7 +42,7 @@ impl Chain {
             ids: Vec::new(),
             blocks: Vec::new(),
             orphans: BTreeMap::new(),
-            seen_ids: BTreeSet::new(),
+            unattached_ids: BTreeSet::new(),
             main_ids: Vec::new(),
             included_payments: BTreeMap::new(),
         }
@@ -64,8 +64,15 @@ impl Chain {
     }
 
     /// Whether the block has arrived before.
-    pub(crate) fn has_seen(&self, id: BlockId) -> bool {
-        self.seen_ids.contains(&id)
+    pub(crate) fn has_seen(&self, block: &Block) -> bool {
+        self.contains(block) || self.unattached_ids.contains(&block.id)
+    }
+
+    /// Whether `block` is in the tree.
+    pub(crate) fn contains(&self, block: &Block) -> bool {
+        // No block of the tree is higher than the head.
+        block.height <= self.height()
+            && (self.is_on_main_chain(block) || self.block(block.id).is_some())
     }
 
     /// Whether `block` is part of the main chain.
@@ -75,7 +82,7 @@ impl Chain {
 
     /// Whether the parent of `block` is not in the tree.
     pub(crate) fn lacks_parent(&self, block: &Block) -> bool {
-        block.parent != GENESIS_BLOCK && self.block(block.parent).is_none()
+        ![self.head(), GENESIS_BLOCK].contains(&block.parent) && self.block(block.parent).is_none()
     }
 
     /// The block locator, as in Bitcoin: the ids of the blocks 1, 2, 4, 8, ... from the end of the
@@ -119,11 +126,11 @@ impl Chain {
     /// Adds `block` and any orphans that waited for it, and switches to a longer branch if one
     /// results.
     pub(crate) fn add(&mut self, block: &Rc<Block>) -> AddOutcome {
-        self.seen_ids.insert(block.id);
-        if self.block(block.id).is_some() {
+        if self.contains(block) {
             return AddOutcome::Nothing;
         }
         if self.lacks_parent(block) {
+            self.unattached_ids.insert(block.id);
             let orphans = self.orphans.entry(block.parent).or_default();
             if !orphans.contains(block) {
                 orphans.push(Rc::clone(block));
@@ -131,18 +138,18 @@ impl Chain {
             return AddOutcome::Orphaned;
         }
         let old_head = self.head();
-        let mut has_grown = false;
-        let mut ready = vec![Rc::clone(block)];
+        if !self.attach(block) {
+            self.unattached_ids.insert(block.id);
+            return AddOutcome::Nothing;
+        }
+        let mut ready = self.orphans.remove(&block.id).unwrap_or_default();
         while let Some(next) = ready.pop() {
             if self.attach(&next) {
-                has_grown = true;
                 ready.extend(self.orphans.remove(&next.id).unwrap_or_default());
             }
         }
-        if !has_grown {
-            return AddOutcome::Nothing;
-        }
-        AddOutcome::Attached((self.head() != old_head).then(|| self.reorg_depth(old_head)))
+        let depth = || if block.parent == old_head { 0 } else { self.reorg_depth(old_head) };
+        AddOutcome::Attached((self.head() != old_head).then(depth))
     }
 
     /// Makes the branch that ends in `id` the main chain. It must be as long as the current main
@@ -176,7 +183,7 @@ impl Chain {
     }
 
     /// Whether `block` contains no payment twice, and none that its ancestors already contain.
-    fn is_valid(&self, block: &Block) -> bool {
+    pub(crate) fn is_valid(&self, block: &Block) -> bool {
         let same = |one: &Payment, other: &Payment| one.id == other.id;
         let payments = &block.payments;
         let has_duplicate = (1..payments.len())
@@ -193,21 +200,26 @@ impl Chain {
         }
     }
 
-    /// Rebuilds the main chain so that it ends in `head`.
+    /// Replaces the end of the main chain by the branch that ends in `head`.
     fn set_head(&mut self, head: BlockId) {
-        self.main_ids.clear();
-        self.included_payments.clear();
-        let mut chain: Vec<Rc<Block>> = self.ancestors(head).cloned().collect();
-        chain.reverse();
-        for block in &chain {
+        let branch: Vec<Rc<Block>> = self.side_branch(head).cloned().collect();
+        let fork_height = self.height_of(head) - branch.len() as u32;
+        self.main_ids.truncate(fork_height as usize);
+        self.included_payments.retain(|_, (_, height)| *height <= fork_height);
+        for block in branch.iter().rev() {
             self.extend_main_chain(block);
         }
+    }
+
+    /// The block `last` and its ancestors, newest first, as far as they are not in the main chain.
+    fn side_branch(&self, last: BlockId) -> impl Iterator<Item = &Rc<Block>> {
+        self.ancestors(last).take_while(|block| !self.is_on_main_chain(block))
     }
 
     /// The depth of a reorganisation: how many blocks of the branch that ends in `old_head` are not
     /// in the main chain.
     pub(crate) fn reorg_depth(&self, old_head: BlockId) -> u32 {
-        self.ancestors(old_head).take_while(|block| !self.is_on_main_chain(block)).count() as u32
+        self.side_branch(old_head).count() as u32
     }
 }
 

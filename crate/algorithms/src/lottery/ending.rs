@@ -78,7 +78,10 @@ impl EndCondition {
             if miner.is_exhausted() {
                 return engine.halt();
             }
-            if self.target_heights.get(&node).is_some_and(|&height| miner.chain.height() >= height)
+            // No target is below `blocks`, so most steps need no lookup.
+            let height = miner.chain.height();
+            if height >= self.blocks
+                && self.target_heights.get(&node).is_some_and(|&it| height >= it)
             {
                 self.target_heights.remove(&node);
             }

@@ -58,15 +58,16 @@ impl Merchant {
     }
 
     /// Updates which payments are confirmed, after the head of `chain` has moved on from
-    /// `old_head`. Adds an event to the trace for each payment that is confirmed, reversed or
+    /// `old_head` and replaced `reorg_depth` blocks. Adds an event to the trace for each payment that is confirmed, reversed or
     /// shipped as a result, and returns the payments for which the merchant ships now.
     pub(super) fn update(
         &mut self,
         chain: &Chain,
         old_head: BlockId,
+        reorg_depth: u32,
         cx: &mut Context<GossipMessage>,
     ) -> Vec<PaymentId> {
-        if chain.reorg_depth(old_head) > 0 {
+        if reorg_depth > 0 {
             self.remove_replaced(chain, cx);
         }
         for sale in self.shipped.values_mut() {

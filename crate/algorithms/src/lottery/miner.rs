@@ -73,6 +73,10 @@ impl BlockProducer for Miner {
         self.attack.private_height() > 0
     }
 
+    fn can_attach(&self, block: &Block) -> bool {
+        !self.chain.lacks_parent(block) && self.chain.is_valid(block)
+    }
+
     fn receive(
         &mut self,
         node: &mut GossipNode,
@@ -222,7 +226,7 @@ impl Miner {
                 _ => NodeEvent::new(ledger::REORGANISE).number(depth),
             };
             cx.report(event.about(self.chain.head()));
-            let shipped = self.merchant.update(&self.chain, old_head, cx);
+            let shipped = self.merchant.update(&self.chain, old_head, depth, cx);
             for payment in shipped {
                 self.lottery.purchases.borrow_mut().shipments.insert(payment, self.chain.height());
             }
@@ -240,13 +244,13 @@ impl Miner {
         ttl: u32,
         cx: &mut Context<GossipMessage>,
     ) {
-        let is_new = !self.chain.has_seen(block.id);
+        let is_new = !self.chain.has_seen(block);
         let is_forwarded = match node.gossip_config().service {
             GossipVariant::Direct => false,
             GossipVariant::Flood => is_new,
             _ => ttl > 0,
         };
-        if !is_forwarded && self.chain.block(block.id).is_some() {
+        if !is_forwarded && self.chain.contains(block) {
             return;
         }
         self.attack.note_public(block);

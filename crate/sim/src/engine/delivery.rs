@@ -130,8 +130,8 @@ impl Engine {
         if self.faults.is_crashed(id) {
             return self.defer_input_while_crashed(id, input);
         }
-        let has_hooks = self.hooks.is_some();
-        if has_hooks {
+        let has_fault_source = self.has_fault_source();
+        if has_fault_source {
             self.before_handler(id, &input);
         }
         let mut effects = std::mem::take(&mut self.effects);
@@ -144,8 +144,11 @@ impl Engine {
 
         let mut rest = effects.drain(..);
         while let Some(effect) = rest.next() {
-            if has_hooks {
+            if has_fault_source {
                 self.before_effect(id, &effect);
+            }
+            if let Effect::Wake(ticks, _) = effect {
+                self.longest_timer = self.longest_timer.max(ticks);
             }
             if let Some(source) = self.crash_at(id, &effect) {
                 let rest = std::iter::once(effect).chain(&mut rest).collect();
@@ -156,7 +159,7 @@ impl Engine {
         }
         drop(rest);
         self.effects = effects;
-        if has_hooks {
+        if self.hooks.is_some() {
             self.after_step(Some(id));
         }
     }
@@ -208,7 +211,7 @@ impl Engine {
     }
 
     /// Applies the adversary's lies, the network's losses and the scheduled faults to a message,
-    /// then records and queues it. Returns `false` if nothing was queued, in which case the caller
+    /// then records and queues it. Returns `false` if nobody will read it, in which case the caller
     /// must discard the stored message in `slot`.
     fn dispatch(&mut self, from: NodeId, to: NodeId, slot: u32, cause: u32) -> bool {
         let view = self.nodes.view(slot);
@@ -222,12 +225,17 @@ impl Engine {
         let mut entries = self.faults.count_message(from, to, &view.key, self.now);
         let (value, lie) = self.value_sent(from, to, &view, &mut entries);
         let value_and_route = value.map(|value| (value, self.compute_route(from, to, &view)));
+        if let Some((_, route)) = value_and_route {
+            self.sent_by[from as usize] += 1;
+            if self.count_if_copy(to, slot, &view, route) {
+                return false;
+            }
+        }
         let mut delivery = self.record_send(from, to, slot, &view, value_and_route, cause);
         if let Some(index) = lie {
             self.faults.note_outcome(index, Ok((delivery.cause, self.now)));
         }
         let Some((value, mut route)) = value_and_route else { return false };
-        self.sent_by[from as usize] += 1;
         if value != view.value {
             self.nodes.alter(slot, value);
             if view.meta.fields_depend_on_value {

@@ -266,6 +266,9 @@ impl Faults {
         key: &MessageKey,
         now: Tick,
     ) -> Vec<usize> {
+        if self.traffic.is_empty() {
+            return Vec::new();
+        }
         let entries = self.entries_for_next_message(from, to, key, now);
         if let Some(traffic) = self.traffic.get_mut(&(from, to)) {
             *traffic = Traffic { sent: traffic.sent + 1, round: key.round(), tick: now };
@@ -337,8 +340,9 @@ impl Faults {
             side.binary_search(&one).is_ok() != side.binary_search(&other).is_ok()
                 && !self.is_exempt(one.max(other))
         };
-        self.cut_links.contains(&(one.min(other), one.max(other)))
-            || self.partitions.iter().any(separates)
+        self.is_partitioned()
+            && (self.cut_links.contains(&(one.min(other), one.max(other)))
+                || self.partitions.iter().any(separates))
     }
 
     /// Whether `node` is Byzantine now; `None` if the schedule has never corrupted or restored it.

@@ -79,7 +79,6 @@ pub(super) struct Hooks {
     source: Option<Box<dyn FaultSource>>,
     supervisor: Option<Box<dyn Supervisor>>,
     twins: Vec<RunningTwin>,
-    longest_timer: Tick,
 }
 
 #[derive(Debug)]
@@ -106,10 +105,9 @@ impl Hooks {
 
 /// The methods with which a [`Supervisor`] inspects and controls the run.
 impl Engine {
-    /// The longest duration, in ticks, for which any node has set a timer. It is tracked only in a
-    /// run with a `FaultSource` or a `Supervisor`, and is 0 otherwise.
+    /// The longest duration, in ticks, for which any node has set a timer.
     pub fn longest_timer(&self) -> Tick {
-        self.hooks.as_ref().map_or(0, |hooks| hooks.longest_timer)
+        self.longest_timer
     }
 
     /// Whether nodes may still send messages. This is `false` once the run has hit a limit or been
@@ -159,6 +157,10 @@ impl Engine {
 }
 
 impl Engine {
+    pub(super) fn has_fault_source(&self) -> bool {
+        self.hooks.as_ref().is_some_and(|hooks| hooks.source.is_some())
+    }
+
     pub(super) fn add_twins(&mut self) {
         let Some(hooks) = &mut self.hooks else { return };
         for twin in hooks.source.iter_mut().flat_map(|source| source.twins()) {
@@ -225,20 +227,19 @@ impl Engine {
         }
     }
 
+    /// Lets the fault source choose what happens to the message that node `id` is about to send.
     #[cold]
     pub(super) fn before_effect(&mut self, id: NodeId, effect: &Effect) {
-        let Some(hooks) = &mut self.hooks else { return };
-        match (effect, &mut hooks.source) {
-            (&Effect::Wake(ticks, _), _) => hooks.longest_timer = hooks.longest_timer.max(ticks),
-            (&Effect::Send(to, slot), Some(source)) if to != id && self.is_open => {
-                let now = self.now;
-                let faults = &mut self.faults;
-                let id = faults.next_message(id, to);
-                let view = self.nodes.view(slot);
-                let message = self.nodes.message(slot);
-                faults.insert(source.on_send(&Outgoing { now, id, view, message }));
-            }
-            _ => {}
+        let Some(source) = self.hooks.as_mut().and_then(|it| it.source.as_mut()) else { return };
+        if let &Effect::Send(to, slot) = effect
+            && to != id
+            && self.is_open
+        {
+            let now = self.now;
+            let id = self.faults.next_message(id, to);
+            let view = self.nodes.view(slot);
+            let message = self.nodes.message(slot);
+            self.faults.insert(source.on_send(&Outgoing { now, id, view, message }));
         }
     }
 

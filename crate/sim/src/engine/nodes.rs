@@ -49,6 +49,8 @@ pub trait AnyNodes: Any {
     fn set_byzantine(&mut self, id: NodeId, now: Tick, byzantine: bool);
     /// Whether node `id` accepts messages from node `from`.
     fn listens(&self, id: NodeId, from: NodeId) -> bool;
+    /// See [`Node::ignores_copies`].
+    fn ignores_copies(&self, id: NodeId, slot: u32) -> bool;
     /// The current value of each node, indexed by node id.
     fn held_values(&self) -> Vec<Option<Value>>;
     /// The values of others that node `id` remembers; see [`Node::remembered_values`].
@@ -166,6 +168,10 @@ impl<N: Node + 'static> AnyNodes for TypedNodes<N> {
 
     fn listens(&self, id: NodeId, from: NodeId) -> bool {
         self.nodes[id as usize].listens(from)
+    }
+
+    fn ignores_copies(&self, id: NodeId, slot: u32) -> bool {
+        self.nodes[id as usize].ignores_copies(self.slot(slot))
     }
 
     fn held_values(&self) -> Vec<Option<Value>> {

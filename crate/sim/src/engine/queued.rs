@@ -12,6 +12,8 @@ pub(super) enum QueuedEvent {
     Message(Delivery),
     /// A node's message to itself, as `(node id, slot of the message, index of the causing event)`.
     SelfMessage(NodeId, u32, u32),
+    /// The arrival of a message that is only counted, as `(receiver, bytes)`; see `copies.rs`.
+    Copy(NodeId, u32),
     Wake(NodeId, Timer),
     Observe,
     /// The random turn with this number is due.

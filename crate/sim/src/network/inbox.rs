@@ -38,6 +38,10 @@ impl Inboxes {
         Self { seed, validation, data_check, busy_until: vec![0; nodes as usize] }
     }
 
+    pub(super) fn take_time(&self) -> bool {
+        self.validation.takes_time
+    }
+
     /// Puts a message into the inbox of `to`, and returns the tick at which `to` will have
     /// validated it.
     pub(crate) fn enqueue(

@@ -1,7 +1,7 @@
 //! The methods that append events and messages to a trace. No other module writes these tables.
 
 use super::columns::append;
-use super::{EventKind, NO_VALUE, NONE, Outcome, Record, Trace};
+use super::{EventKind, NO_VALUE, NONE, Outcome, Trace};
 use crate::message_key::Path;
 use crate::network::Route;
 use crate::node::{MessageView, NodeEvent};
@@ -45,10 +45,27 @@ impl Trace {
     /// Records that a node sends a message, and returns the index of the `SEND` event.
     pub fn send(&mut self, sent: &SentMessage, route: Route) -> u32 {
         let message = self.add_message(sent, route, Outcome::Pending);
-        let tally = &mut self.tally;
-        tally.sent += 1;
-        tally.rounds = tally.rounds.max(sent.view.key.round());
+        self.tally.count_send(sent.view.key.round());
         self.message_event(sent.now, EventKind::SEND, message, sent.cause)
+    }
+
+    /// Counts a message of this `round` that gets no row; see `engine/copies.rs`.
+    pub(crate) fn count_sent_copy(&mut self, now: Tick, round: Round) {
+        self.message_count += 1;
+        self.tally.count_send(round);
+        self.count_event(now);
+    }
+
+    /// Counts the delivery of a message without a row.
+    pub(crate) fn count_arrived_copy(&mut self, now: Tick, to: NodeId, bytes: u32) {
+        self.tally.count_delivery(to, NOTHING, bytes);
+        self.count_event(now);
+    }
+
+    /// Counts a message without a row that is in transit when the run ends.
+    pub(crate) fn count_cut_copy(&mut self, now: Tick) {
+        self.tally.dropped += 1;
+        self.count_event(now);
     }
 
     /// Records that a Byzantine node withholds a message, and returns the index of the event.
@@ -262,7 +279,7 @@ impl Trace {
         message: u32,
         cause: u32,
     ) -> u32 {
-        if self.record == Record::TotalsWithoutDigest {
+        if self.keeps_only_totals() {
             return self.count_event(time);
         }
         let index = message as usize;
@@ -301,7 +318,7 @@ impl Trace {
         cause: u32,
     ) -> u32 {
         let index = self.count_event(event.time);
-        if self.record != Record::TotalsWithoutDigest {
+        if !self.keeps_only_totals() {
             self.digest.add(event);
         }
         if message != NONE && !self.keeps_all_events() {
