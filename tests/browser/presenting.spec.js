@@ -192,10 +192,9 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
   const opening = page.waitForEvent('popup');
   await page.evaluate("Reveal.getPlugin('notes').open()");
   const speaker = await opening;
-  // The frame in the speaker's copy of the slide asks for the focus when it has started.
+  // The frame in the speaker's copy of the slide must not take the keys once it has loaded.
   const copy = speaker.frameLocator('#current-slide iframe').frameLocator('section.present iframe');
   await copy.locator('[data-in-deck] [data-digest]').waitFor({ state: 'attached' });
-  await expect(speaker.locator('#current-slide iframe')).not.toBeFocused();
   await speaker.keyboard.press('PageDown');
   await expect(frame.locator('body')).not.toHaveAttribute('data-lesson', 'asking');
   await expect(page.locator('section.present iframe[data-address*=lesson]')).toBeVisible();

@@ -124,9 +124,9 @@ test('the last headline is about a selfish miner’s share, also after a confirm
   assert.ok(text.startsWith(`Attackers mined ${run.report.measures.faulty_blocks} of 100`), text);
 });
 
-test('beyond eight miners the coats have one colour for each branch', () => {
+test('beyond eight miners they are dots, with one colour for each branch', () => {
   const split = 'v=2&alg=lottery&n=10&schedule=isolate-0-1-2-3-4-at-0ms';
-  const fills = drawnAt(split, 15_000, /data-person="miner"[^>]*><path d="[^"]*" fill="(#\w+)"/g);
+  const fills = drawnAt(split, 15_000, /data-node="\d"><path d="[^"]*" fill="(#\w+)"/g);
   assert.deepEqual(fills, [...Array(5).fill(fills[0]), ...Array(5).fill(fills[5])]);
   assert.notEqual(fills[0], fills[5]);
 });
@@ -149,16 +149,18 @@ const marksAt = (scene, size = LAPTOP) => marksOf((pen) => drawFrame(pen, draw(s
 /** @param {Mark[]} marks */
 const peopleIn = (marks) => new Set(marks.flatMap(({ data }) => data.person ?? []));
 
-test('miners are people of 45 to 80 px, unless the stage is small or has no people', () => {
-  const scene = sceneAt(load(DOUBLE_SPEND));
-  for (const size of [{ width: 390, height: 303 }, LAPTOP, { width: 1900, height: 1000 }]) {
-    const height = 2 * draw(scene, size).layout.outline.ry;
+test('miners are people of 45 to 80 px, unless they are crowded or the stage has no people', () => {
+  const phone = { width: 390, height: 303 };
+  const [four, eight] = [FOUR, DOUBLE_SPEND].map((text) => sceneAt(load(text)));
+  for (const size of [phone, LAPTOP, { width: 1900, height: 1000 }]) {
+    const height = 2 * draw(four, size).layout.outline.ry;
     assert.ok(height >= 45 && height <= 80, `${height} px at ${size.width}`);
-    assert.deepEqual(peopleIn(marksAt(scene, size)), new Set(['merchant', 'miner']));
+    assert.ok(peopleIn(marksAt(four, size)).has('miner'));
   }
-  for (const size of [SIZES[1], { width: 290, height: 400 }])
-    assert.equal(peopleIn(marksAt(scene, size)).size, 0, `at ${size.width}`);
-  assert.equal(peopleIn(marksAt({ ...scene, hasPeople: false })).size, 0);
+  assert.deepEqual(peopleIn(marksAt(eight)), new Set(['merchant', 'miner']));
+  for (const size of [SIZES[1], phone])
+    assert.deepEqual(peopleIn(marksAt(eight, size)), new Set(['merchant']), `at ${size.width}`);
+  assert.equal(peopleIn(marksAt({ ...eight, hasPeople: false })).size, 0);
 });
 
 test('the cheated merchant stays calm while a question is open', () => {

@@ -65,6 +65,7 @@ blocks-version = Version { $letter }
     .only = Zahlung
 blocks-pool = Pool
 blocks-builds = baut auf
+    .share = { $percent } bauen darauf
 blocks-payment = Zahlung { $name }:
 payments-view-tree = Blockbaum
 worksheet-stale = Ist Block { $block } verwaist?

@@ -64,6 +64,7 @@ blocks-version = version { $letter }
     .only = payment
 blocks-pool = pool
 blocks-builds = builds on
+    .share = { $percent } build on it
 blocks-payment = Payment { $name }:
 payments-view-tree = Block tree
 worksheet-stale = Is block { $block } stale?

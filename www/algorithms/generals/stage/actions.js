@@ -12,8 +12,9 @@ import { arrowBoxes } from './arrows.js';
 /** @import { Box } from '../../../draw/pen.js' */
 /** @import { CampFrame } from './renderer.js' */
 
-/** Among more generals, a word could be read with the name of the next one. */
+/** Among more generals or smaller camps, a word could be read with the name beside it. */
 const GENERALS_MAX = 7;
+const SCALE_MIN = 0.6;
 /** The distances from its camp at which a word is tried, in px. */
 const DISTANCES = [0, 8, 18];
 
@@ -26,7 +27,7 @@ const DISTANCES = [0, 8, 18];
 export function placeActions(frame, obstacles) {
   const { trace, index, layout, now } = frame;
   const { n, ticks, values, faulty } = trace.header;
-  if (!frame.hasAnswers || now < ticks || layout.figure !== 'tents' || n > GENERALS_MAX) return [];
+  if (!frame.hasAnswers || now < ticks || layout.scale < SCALE_MIN || n > GENERALS_MAX) return [];
   const size = clamp(19 * layout.scale, 13, 17);
   const occupiedBoxes = [...obstacles, ...arrowBoxes(frame)];
   const words = layout.nodes.flatMap((camp) => {

@@ -30,7 +30,7 @@ const GENERAL = { x: -30, y: 7, scale: 0.75 };
 /** The centre of its face. */
 export const FACE = { x: GENERAL.x, y: GENERAL.y - FACE_HEIGHT * GENERAL.scale };
 /** A smaller camp has no general, but a crown or a mask as a mark. */
-export const GENERAL_SCALE_MIN = 0.56;
+export const GENERAL_SCALE_MIN = 0.5;
 
 /**
  * Draws a general in front of its tent.

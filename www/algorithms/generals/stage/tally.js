@@ -53,7 +53,7 @@ export function drawTally(pen, scene, { scale, gap }, { id, tally: { x: middle, 
   const room = 2 * (gap - CAMP_DIMENSIONS.half * scale - tallyOffset(scale));
   const fittingSize = room / estimateTextWidth(`${most} < ${most}`, 1, 700);
   const size =
-    most < 10 ? clamp(Math.min(24 * scale, fittingSize), FONT_SIZE_MIN, 18) : FONT_SIZE_MIN;
+    most < 10 ? clamp(Math.min(30 * scale, fittingSize), FONT_SIZE_MIN, 18) : FONT_SIZE_MIN;
   const foot = y - 3 - size;
   order.forEach((value, i) => {
     if (counts[value] === 0) return;

@@ -38,8 +38,8 @@ import { drawChain, linkBox } from './glyphs.js';
  * come last, because their colours already mark the two versions of a payment.
  */
 const MINER_HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
-/** The least height in px at which a block has a footer below its name. */
-const FOOTER_BLOCK_HEIGHT_MIN = 30;
+/** The least height in px of a block with a footer. Only the genesis block needs the width too. */
+const FOOTER_BLOCK_MIN = { height: 30, width: 50 };
 /** The least height in px of a stale block's face that has the word "stale" below the name. */
 const TWO_LINES_HEIGHT_MIN = 33;
 /** The height of a line of the smallest text, in px. */
@@ -167,9 +167,20 @@ function drawHiddenCount(pen, { grid: { block, pitch } }, { from, to }, count) {
 }
 
 /**
+ * Draws a link. Between blocks with depth, a bold one is a chain of rings.
+ * @param {Pen} pen
+ * @param {PlacedTree['grid']} grid
+ * @param {import('../../../views/stage/route.js').Route} route
+ * @param {string} style
+ */
+export function drawLink(pen, { depth }, route, style) {
+  if (depth > 0 && style === 'link-bold') drawChain(pen, route);
+  else addPath(pen, route).paint(style);
+}
+
+/**
  * Draws the block tree. Each block is linked to its nearest visible ancestor, with a dashed line if
- * blocks between them are hidden. The links of the longest public chain are bold. Low lanes have no room
- * for rings.
+ * blocks between them are hidden. The links of the longest public chain are bold.
  * @param {Pen} pen
  * @param {PlacedTree} tree
  * @returns {Box[]} the bounding boxes of the links
@@ -190,8 +201,7 @@ export function drawTree(pen, tree) {
     const count = chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS_POSITION) - 1;
     pen.group({ data: { link: chain.nameOf(position) } }, () => {
       const isGap = earlier === null || count > 0;
-      if (!isGap && grid.block.height >= LINE_HEIGHT) drawChain(pen, route, weight);
-      else addPath(pen, route).paint(`${isGap ? 'block-gap' : 'link'}-${weight}`);
+      drawLink(pen, grid, route, `${isGap ? 'block-gap' : 'link'}-${weight}`);
       if (earlier !== null && count > 0) drawHiddenCount(pen, tree, route, count);
     });
     // If the rest of a branch is hidden, draw a dashed stub, so that the branch does not seem to
@@ -213,8 +223,7 @@ export function drawTree(pen, tree) {
 }
 
 /**
- * Draws a block without its texts. One that counts has a light face above a coloured footer, and
- * stale and secret ones are plain.
+ * Draws a block without its texts. Unless it is plain, it has a light face above a coloured footer.
  * @param {Pen} pen
  * @param {Box} front
  * @param {{ plate: string, depth: number, faceHeight: number, isPlain: boolean }} look
@@ -233,9 +242,9 @@ function drawCuboid(pen, front, { plate, depth, faceHeight, isPlain }) {
   addRect(pen, front).paint(plate);
   if (depth > 0) addBack().paint(plate);
   if (isPlain) return;
-  if (depth > 0) addBack().paint('block-side');
+  addBack().paint('block-side');
   pen.rect(x, y, width, faceHeight).paint('block-face');
-  if (depth > 0) addBack().line(right + depth, y - depth);
+  addBack().line(right + depth, y - depth);
   addRect(pen, front).paint('block-edge');
 }
 
@@ -254,14 +263,13 @@ function drawBlock(pen, tree, position) {
   const { plate, ink } = blockStyles(tree, position);
   if (height < FONT_SIZE_MIN) return addRect(pen, front).paint(plate);
   const isStale = tree.isStale(position);
-  const isPlain = isStale || tree.isSecret(position);
-  const hasFooter = height >= FOOTER_BLOCK_HEIGHT_MIN;
-  const footerHeight = hasFooter ? clamp(0.32 * height, 15, 26) : 0;
+  const isPlain = grid.depth === 0 || isStale || tree.isSecret(position);
+  const hasFooter = height >= FOOTER_BLOCK_MIN.height && (block || width >= FOOTER_BLOCK_MIN.width);
+  const footerHeight = hasFooter ? clamp(0.32 * height, 17, 26) : 0;
   const faceHeight = height - footerHeight;
-  // A block without a footer keeps its colour on its face.
-  const look = { plate, depth: grid.depth, faceHeight: hasFooter ? faceHeight : 0, isPlain };
+  const look = { plate, depth: grid.depth, faceHeight, isPlain };
   const bounds = boxAround(ORIGIN, width / 2 + grid.depth + 1, height / 2 + grid.depth + 1);
-  pen.cached(`block ${plate} ${width} ${height} ${grid.depth}`, bounds, (pen) =>
+  pen.cached(`block ${plate} ${width} ${height} ${faceHeight} ${grid.depth}`, bounds, (pen) =>
     drawCuboid(pen, front, look),
   );
 
@@ -279,7 +287,7 @@ function drawBlock(pen, tree, position) {
     FONT_SIZE_MIN,
     34,
   );
-  const nameStyle = isPlain || !hasFooter ? ink : 'title-honest';
+  const nameStyle = isPlain ? ink : 'title-honest';
   drawCenteredText(pen, name, { x: 0, y: front.y + nameHeight / 2 + 0.5 }, nameStyle, size);
   if (remark) pen.text(remark, 0, front.y + faceHeight - 3, 'title-honest');
   if (!hasFooter) return;

@@ -37,23 +37,19 @@ export const linkBox = ({ from, to }, margin = 0) =>
  * Draws a chain along a route that leads to the right.
  * @param {Pen} pen
  * @param {Route} route
- * @param {'bold' | 'pale'} weight
  */
-export function drawChain(pen, route, weight) {
+export function drawChain(pen, route) {
   const { from, bend, to } = route;
   const shape = [to.x - from.x, to.y - from.y, bend.x - from.x].map(Math.round);
-  pen.cached(`chain ${weight} ${shape}`, linkBox(route, RING.margin), (pen) =>
-    drawRings(pen, route, weight),
-  );
+  pen.cached(`chain ${shape}`, linkBox(route, RING.margin), (pen) => drawRings(pen, route));
 }
 
 /**
  * A ring is a short, thick stroke with a thinner one on it. Lines join the rings.
  * @param {Pen} pen
  * @param {Route} route
- * @param {'bold' | 'pale'} weight
  */
-function drawRings(pen, { from, to, at }, weight) {
+function drawRings(pen, { from, to, at }) {
   const length = distanceBetween(from, at(0.5)) + distanceBetween(at(0.5), to);
   const count = Math.max(1, Math.floor(length / RING.spacing));
   const half = Math.min(RING.half, length / 10);
@@ -61,13 +57,13 @@ function drawRings(pen, { from, to, at }, weight) {
     const center = at((i + 0.5) / count);
     return [-half, half].map((distance) => pointAround(center, center.angle, distance));
   });
-  for (const style of [`ring-${weight}`, 'ring-hole']) {
+  for (const style of ['ring', 'ring-hole']) {
     for (const [start, end] of rings) pen.move(start.x, start.y).line(end.x, end.y);
     pen.paint(style);
   }
   pen.move(from.x, from.y);
   for (const [start, end] of rings) pen.line(start.x, start.y).move(end.x, end.y);
-  pen.line(to.x, to.y).paint(`link-${weight}`);
+  pen.line(to.x, to.y).paint('link-bold');
 }
 
 /**

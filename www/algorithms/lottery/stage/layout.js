@@ -36,12 +36,14 @@ const WIDE_WIDTH_MIN = 540;
 const MINER_STRIP_HEIGHT = { min: 104, minForPeople: 118, max: 230 };
 /** The fraction of the stage's height that the miners get. */
 const MINERS_HEIGHT_SHARE = 0.35;
-/** Miners are people if the stage is this high, and each has this height and width. In px. */
-const PERSON = { stageHeightMin: 260, heightMin: 45, heightMax: 80, widthMin: 36 };
-/** From this size on, in px, blocks have depth. */
-const DEEP_BLOCK_MIN = { width: 43, height: 20 };
+/** The miners of a row are people if the stage is this high, and each has this width. In px. */
+const PERSON = { stageHeightMin: 260, widthMin: 70, heightMax: 80 };
+/** From this size on, in px, blocks have depth, and their links have rings. */
+const DEEP_BLOCK_MIN = { width: 50, height: 30 };
 /** While a chain is short, its columns are up to this many times as far apart, and at most `max` px. */
 const STRETCHED_PITCH = { factor: 2, max: 180 };
+/** The room that a stretched chain leaves for its next block or the label of a tip, in px. */
+const TIP_ROOM = 105;
 /**
  * The strip of the whole chain is beside the stall if it gets this width, and leaves that of the stall
  * with its text. The text is longer if it names one of several payments. In px.
@@ -61,25 +63,16 @@ const MESSAGE_GLYPHS_MAX = 60;
 const SLIDE_MS = 300;
 
 /**
- * The height of the miners as people, or 0 if they have too little room.
- * @param {Size} room for one miner
- */
-const personHeightIn = ({ width, height }) =>
-  width >= PERSON.widthMin && height >= PERSON.heightMin
-    ? Math.min(height, 1.4 * width, PERSON.heightMax)
-    : 0;
-
-/**
  * @param {number} count
  * @param {Size} area
- * @param {boolean} allowsPeople
+ * @param {boolean} hasPeople
  * @returns {MinerLayout}
  */
-function layOutMinerRow(count, { width, height }, allowsPeople) {
+function layOutMinerRow(count, { width, height }, hasPeople) {
   const pitch = (width - 12) / count;
   const line = clamp(height / 7, 17, 28);
   const feet = height - 3 * line - 6;
-  const personHeight = allowsPeople ? personHeightIn({ width: pitch, height: 0.8 * feet }) : 0;
+  const personHeight = hasPeople ? Math.min(0.8 * feet, PERSON.heightMax) : 0;
   const r = personHeight / 4 || Math.min(0.36 * pitch, height / 8, 30);
   const y = feet - (personHeight / 2 || r);
   const nodes = range(count).map((id) => ({ x: 6 + pitch * (id + 0.5), y }));
@@ -89,11 +82,14 @@ function layOutMinerRow(count, { width, height }, allowsPeople) {
 /**
  * @param {number} count
  * @param {Size} area
- * @param {boolean} allowsPeople
  * @returns {MinerLayout}
  */
-function layOutMinerDots(count, { width, height }, allowsPeople) {
-  const common = { form: /** @type {const} */ ('dots'), panel: { width: 0, line: 0 } };
+function layOutMinerDots(count, { width, height }) {
+  const common = {
+    form: /** @type {const} */ ('dots'),
+    personHeight: 0,
+    panel: { width: 0, line: 0 },
+  };
   if (count > RING_DOTS_MAX) {
     const { nodes, r } = arrangeAsSquares(count, {
       x: 10,
@@ -101,22 +97,19 @@ function layOutMinerDots(count, { width, height }, allowsPeople) {
       width: width - 20,
       height: height - 14,
     });
-    return { ...common, nodes, r: 0.8 * r, personHeight: 0 };
+    return { ...common, nodes, r: 0.8 * r };
   }
   // Use two arcs with even horizontal spacing, because the ends of an ellipse would be crowded.
   const columns = Math.ceil(count / 2);
-  const room = { width: width / (columns + 1), height: 0.34 * height };
-  const personHeight = allowsPeople ? personHeightIn(room) : 0;
-  const r = personHeight / 4 || Math.min(18, height / 9, (0.38 * width) / columns);
-  const riseMax = height / 2 - (personHeight / 2 || r + 8) - 2;
-  const bulge = personHeight ? 0.42 : 0.6;
+  const r = Math.min(18, height / 9, (0.38 * width) / columns);
+  const riseMax = height / 2 - r - 10;
   const nodes = range(count).map((id) => {
     const side = id < columns ? 1 : -1;
     const across = (2 * (id % columns)) / (columns - 1) - 1;
-    const rise = riseMax * (1 - bulge * across ** 2);
+    const rise = riseMax * (1 - 0.6 * across ** 2);
     return { x: width / 2 + side * across * (width / 2 - r - 16), y: height / 2 - side * rise };
   });
-  return { ...common, nodes, r, personHeight };
+  return { ...common, nodes, r };
 }
 
 /**
@@ -163,12 +156,15 @@ function wallFraction({ trace: { header, messages }, index }, id) {
 export function layOut(scene, size) {
   const { header } = scene.trace;
   const count = nonClientCount(header);
+  const hasPeople =
+    scene.hasPeople &&
+    count <= Math.min(ROW_MINERS_MAX, size.width / PERSON.widthMin) &&
+    size.height >= PERSON.stageHeightMin;
   // The miners' height ignores attackers and the course of the run, so the dice stay in place.
-  const allowsPeople = scene.hasPeople && size.height >= PERSON.stageHeightMin;
   const { min, minForPeople, max } = MINER_STRIP_HEIGHT;
-  const height = clamp(size.height * MINERS_HEIGHT_SHARE, allowsPeople ? minForPeople : min, max);
+  const height = clamp(size.height * MINERS_HEIGHT_SHARE, hasPeople ? minForPeople : min, max);
   const layOutMiners = count > ROW_MINERS_MAX ? layOutMinerDots : layOutMinerRow;
-  const miners = layOutMiners(count, { ...size, height }, allowsPeople);
+  const miners = layOutMiners(count, { ...size, height }, hasPeople);
   const { form, r, personHeight } = miners;
   const ry = personHeight / 2 || r;
   const top = size.height - height;
@@ -182,7 +178,7 @@ export function layOut(scene, size) {
     ...miners,
     size,
     nodes,
-    grid: layOutGrid(scene, { ...size, height: top }),
+    grid: layOutGrid({ ...scene, hasPeople }, { ...size, height: top }),
     outline: { rx: r, ry },
     // This keeps the numeral of a partition off a person's face.
     orbit: personHeight && 10,
@@ -280,12 +276,12 @@ export function layOutGrid(scene, area, columnsMax) {
     scene.hasPeople && side >= DEEP_BLOCK_MIN.width && heightMax >= DEEP_BLOCK_MIN.height;
   /**
    * The distance between columns and the size of a block. A short chain is stretched to use the
-   * width, but leaves one column for its next block.
+   * width.
    * @param {number} columns
    */
   function stretch(columns) {
     const pitchMax = Math.min(STRETCHED_PITCH.factor * pitch, STRETCHED_PITCH.max);
-    const stretched = clamp(length / (columns + 1), pitch, pitchMax);
+    const stretched = clamp((length - TIP_ROOM) / columns, pitch, pitchMax);
     const blockWidth = Math.max(side, Math.min(0.62 * stretched, 1.6 * heightMax));
     const block = {
       width: blockWidth,

@@ -14,7 +14,7 @@ import { baseSpeed } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { highlightStyle, isByzantine, isCrashed, nodeOpacity } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
-import { branchHue, chipBox, drawChip, minerHue, blockStyles } from './blocks.js';
+import { chipBox, drawChip, minerHue, blockStyles } from './blocks.js';
 import { drawDie, DIE_SIDE } from './glyphs.js';
 import { chainOf } from '../chain.js';
 
@@ -58,16 +58,11 @@ export function drawMiners(pen, tree) {
 }
 
 /**
- * The colour of a miner's coat. Without panels, it is that of the branch that the miner extends.
+ * The colour of a miner's coat.
  * @param {PlacedTree} tree
  * @param {number} node
  */
-export function coatOf(tree, node) {
-  const { scene } = tree;
-  if (isByzantine(scene, node)) return RED;
-  if (scene.layout.form === 'row') return minerHue(tree, node);
-  return branchHue(tree, minersOf(scene.run).tip(scene.now, node));
-}
+export const coatOf = (tree, node) => (isByzantine(tree.scene, node) ? RED : minerHue(tree, node));
 
 /**
  * Draws a miner as a person around the pen's origin, with its number on the coat.
@@ -84,7 +79,7 @@ function drawMiner(pen, tree, id) {
   );
   // The stage draws a cross on the chest of a crashed miner, so its number is lower.
   const at = { x: 0, y: (looks.isCrashed ? 0.3 : 0.07) * height };
-  const size = Math.max(FONT_SIZE_MIN, (id < 10 && !looks.isCrashed ? 0.28 : 0.2) * height);
+  const size = Math.max(FONT_SIZE_MIN, (looks.isCrashed ? 0.2 : 0.28) * height);
   drawCenteredText(pen, String(id), at, looks.isCrashed ? 'title-honest' : 'cell-text', size);
 }
 

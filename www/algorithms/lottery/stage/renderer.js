@@ -12,13 +12,13 @@ import { GENESIS_POSITION } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
 import { drawUndelivered } from '../../gossip/stage/links.js';
-import { drawPayee, drawTree, isDoubleSpend } from './blocks.js';
+import { drawLink, drawPayee, drawTree, isDoubleSpend } from './blocks.js';
 import { blocksInTransit } from './blocks-in-transit.js';
-import { drawChain, drawDie, drawScissors, drawWall } from './glyphs.js';
+import { drawDie, drawScissors, drawWall } from './glyphs.js';
 import { layOut, placeTree } from './layout.js';
 import { drawMiners, panelBox } from './miners.js';
 import { publishTargets, targets } from './targets.js';
-import { drawConfirmation, drawPurchase, drawSecretBand } from './tree-labels.js';
+import { drawConfirmation, drawSecretBand, drawTreeLabels } from './tree-labels.js';
 import { drawWalls, gapTargets, minersBehindWalls } from './walls.js';
 import { drawSummaries } from './whole-chain.js';
 
@@ -45,7 +45,7 @@ export const lotteryRenderer = {
     if (frame.hasAnswers) drawSecretBand(pen, tree, tags);
     const links = drawTree(pen, tree);
     if (!frame.hasAnswers) return;
-    if (tree.purchase) drawPurchase(pen, tree, tree.purchase, [...links, ...tags]);
+    drawTreeLabels(pen, tree, [...links, ...tags]);
     drawSummaries(pen, tree);
   },
   drawLinks,
@@ -108,7 +108,7 @@ function drawLinks(pen, frame) {
  */
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
-  const { chain, mined, minedTips, publicHead, winner, purchase, isSecret, isStale } =
+  const { chain, mined, minedTips, publicHead, winner, purchase, isSecret, isStale, grid } =
     placeTree(frame);
   const { isMining } = minersOf(frame.run);
   // The schedule can let a miner without power win. Nobody extends its secret blocks, so they may
@@ -135,7 +135,7 @@ function legend(frame) {
   const block = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     addRect(pen, boxAround(ORIGIN, 9, 8)).paint(style);
   const link = (/** @type {Pen} */ pen) =>
-    drawChain(pen, bentRoute({ x: -12, y: 0 }, ORIGIN, { x: 12, y: 0 }), 'bold');
+    drawLink(pen, grid, bentRoute({ x: -12, y: 0 }, ORIGIN, { x: 12, y: 0 }), 'link-bold');
   const hasScissors =
     frame.gestures.includes('network') && gapTargets(frame).some(({ draw }) => draw);
   const entries = [

@@ -1,19 +1,20 @@
 // The labels of the block tree: the merchant's stall, how far its payment is confirmed, and the band
 // of the blocks that were mined in secret.
 
-import { extent } from 'd3-array';
+import { extent, sum } from 'd3-array';
 import { drawPart, drawPerson } from '../../../draw/cast.js';
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, placeLabel, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
-import { t } from '../../../i18n/index.js';
+import { formatPercent, t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { nodePhrase } from '../../../ui/names.js';
 import { isByzantine, isCrashed } from '../../../views/stage/scene.js';
 import { paymentName } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
 import { ledgerOf } from '../ledger.js';
+import { minersOf } from '../miners.js';
 import { gossipQueries } from '../../gossip/queries.js';
 import { blockBox } from './blocks.js';
 import { LABEL_HEIGHT } from './layout.js';
@@ -32,15 +33,48 @@ const BAND_PADDING = 6;
 const STALL_SIDE = 96;
 
 /**
- * Draws the labels of the merchant's payment.
+ * Draws the labels of the merchant's payment and of the branches.
  * @param {Pen} pen
  * @param {PlacedTree} tree
- * @param {Purchase} purchase
  * @param {Box[]} obstacles what labels must not cover besides the blocks
  */
-export function drawPurchase(pen, tree, purchase, obstacles) {
-  drawMerchant(pen, tree, purchase);
-  drawDoubleSpend(pen, tree, purchase, [...obstacles, ...drawConfirmations(pen, tree, purchase)]);
+export function drawTreeLabels(pen, tree, obstacles) {
+  const { purchase, blocks } = tree;
+  const occupiedBoxes = [...obstacles, ...Array.from(blocks.values(), (at) => blockBox(tree, at))];
+  if (purchase) {
+    drawMerchant(pen, tree, purchase);
+    occupiedBoxes.push(...drawConfirmations(pen, tree, purchase));
+    drawDoubleSpend(pen, tree, purchase, occupiedBoxes);
+  }
+  if (tree.isForked) drawShares(pen, tree, occupiedBoxes);
+}
+
+/**
+ * Writes beside each tip which share of the power builds on it.
+ * @param {Pen} pen
+ * @param {PlacedTree} tree
+ * @param {Box[]} occupiedBoxes
+ */
+function drawShares(pen, { scene: { run, now }, blocks, chain, grid, minedTips }, occupiedBoxes) {
+  const { ids, isMining, share, tip } = minersOf(run);
+  const mining = ids.filter((id) => isMining(now, id));
+  const powerOf = (/** @type {number[]} */ miners) => sum(miners, (id) => share(now, id));
+  for (const position of minedTips) {
+    const at = blocks.get(position);
+    if (!at) continue;
+    const power = powerOf(mining.filter((id) => tip(now, id) === position));
+    const percent = formatPercent(power / powerOf(mining));
+    const x = at.x + grid.block.width / 2 + grid.depth + 6;
+    const candidates = [t('blocks-builds.share', { percent }), percent].map((text) => {
+      const half = estimateTextWidth(text, TEXT_SIZE) / 2;
+      return { ...boxAround({ x: x + half, y: at.y }, half, TEXT_SIZE / 2), text };
+    });
+    const label = placeLabel(candidates, occupiedBoxes, grid.size);
+    if (label)
+      pen.group({ data: { tip: chain.nameOf(position) } }, () =>
+        pen.text(label.text, x, at.y + 4, 'remark', { size: TEXT_SIZE }),
+      );
+  }
 }
 
 /**
@@ -141,7 +175,7 @@ function drawMerchant(pen, tree, { entry }) {
   const { margin, merchant: height } = grid;
   const scale = (height - 4) / STALL_SIDE;
   pen.group({ x: margin + height / 2, y: height - 2, scale, data: { stall: id } }, () => {
-    if (scene.layout.personHeight)
+    if (scene.hasPeople)
       pen.group({ y: 9, scale: 0.76 }, () =>
         drawPerson(pen, {
           id,
@@ -169,9 +203,9 @@ function drawMerchant(pen, tree, { entry }) {
  * @param {Pen} pen
  * @param {PlacedTree} tree
  * @param {Purchase} purchase
- * @param {Box[]} obstacles what the label must not cover besides the blocks
+ * @param {Box[]} occupiedBoxes
  */
-function drawDoubleSpend(pen, tree, { entry, block }, obstacles) {
+function drawDoubleSpend(pen, tree, { entry, block }, occupiedBoxes) {
   const { blocks, chain, grid, lanes } = tree;
   const rival = chain
     .placements(entry.payment.id)
@@ -187,22 +221,16 @@ function drawDoubleSpend(pen, tree, { entry, block }, obstacles) {
   const to = blocks.get(rival.block);
   if (!from || !to) return;
   const half = grid.block.height / 2;
-  const y = (from.y + to.y - grid.depth) / 2;
   pen
     .move(from.x, from.y + half)
-    .line(from.x, y)
-    .line(to.x, y)
     .line(to.x, to.y - half)
     .paint('same-coin');
   const text = t('blocks-twice');
-  const width = estimateTextWidth(text, FONT_SIZE_MIN, 600) + 6;
-  // Put the label beside the line if there is room, and otherwise across it.
-  const candidates = [Math.max(from.x, to.x) + width / 2, (from.x + to.x) / 2].map((x) =>
-    boxAround({ x, y }, width / 2, FONT_SIZE_MIN / 2 + 1),
+  const width = estimateTextWidth(text, FONT_SIZE_MIN, 600);
+  const y = (from.y + to.y - grid.depth) / 2;
+  const candidates = [6, -16].map((gap) =>
+    boxAround({ x: Math.max(from.x, to.x) + gap + width / 2, y }, width / 2, FONT_SIZE_MIN / 2),
   );
-  const boxes = Array.from(blocks.values(), (at) => blockBox(tree, at));
-  const label = placeLabel(candidates, [...obstacles, ...boxes], grid.size);
-  if (!label) return;
-  addRoundedRect(pen, label).paint('same-coin-plate');
-  pen.text(text, label.x + width / 2, y + 4, 'same-coin-text');
+  const label = placeLabel(candidates, occupiedBoxes, grid.size);
+  if (label) pen.text(text, label.x, y + 4, 'same-coin-text');
 }

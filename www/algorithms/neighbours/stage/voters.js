@@ -19,6 +19,8 @@ import { isOutvoted } from './resting-votes.js';
 
 /** The smallest radius of a disc with a person, in px. */
 const RADIUS_MIN = { oneDigit: 23, twoDigits: 27 };
+/** Among more nodes, faces would hide the regions of the values. */
+const VOTERS_MAX = 16;
 /** The middle of a coat is this far below the centre of its disc, in radii. */
 const CHEST = 0.46;
 
@@ -27,7 +29,7 @@ const CHEST = 0.46;
  * @param {Scene} scene
  */
 export function voterRadiusMin({ hasPeople, names, trace }) {
-  if (!hasPeople || names.length > 0) return Infinity;
+  if (!hasPeople || names.length > 0 || trace.header.n > VOTERS_MAX) return Infinity;
   return trace.header.n > 10 ? RADIUS_MIN.twoDigits : RADIUS_MIN.oneDigit;
 }
 

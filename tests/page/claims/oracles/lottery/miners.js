@@ -93,12 +93,7 @@ const miners = [
             true,
             `${plate.style} at ${node}`,
           );
-        if (run.nodes.length > PANELS_MAX) {
-          const coat = disc.find(({ style }) => COAT.test(style));
-          if (coat && inTree && kindOf(inTree) === 'honest')
-            expect(colourOf(coat), colourOf(inTree), `the coat of ${node}`);
-          continue;
-        }
+        if (run.nodes.length > PANELS_MAX) continue;
         const name = panel.findLast(({ data }) => data.builds)?.text;
         const isShown = hasBranches(lottery, tick) && lottery.mining(tick).includes(node);
         expect(name, isShown ? tip.name : undefined, `miner ${node}`);

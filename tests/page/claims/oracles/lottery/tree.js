@@ -1,7 +1,18 @@
 // The block tree on the stage: its blocks, their links and their labels.
 
 import { colourOf, cornersOf, fact, labels, take } from '../oracle.js';
-import { claim, forkOf, idOf, isIn, lotteryOf, placeOf, publicEnds } from './lottery.js';
+import {
+  claim,
+  forkOf,
+  hasBranches,
+  idOf,
+  isIn,
+  isShare,
+  lotteryOf,
+  placeOf,
+  publicEnds,
+  sum,
+} from './lottery.js';
 
 /** @import { Point } from '../../../../../www/draw/pen.js' */
 /** @import { Mark, Moment } from '../../observe.js' */
@@ -254,6 +265,23 @@ const blocks = [
       Math.max(...tips.map(({ height }) => height)),
     );
   }),
+
+  fact('a share beside a block is that of the miners that build on it', (moment, run, expect) => {
+    const { tick } = moment;
+    const { mining, tip, share, named } = lotteryOf(run);
+    const power = (/** @type {number[]} */ nodes) => sum(nodes.map((node) => share(tick, node)));
+    const drawn = drawnBlocks(moment, run);
+    const shares = take(moment.pictures.stage, /^remark$/, ({ data }) => 'tip' in data);
+    for (const { text = '', data, x, y } of shares) {
+      expect(hasBranches(lotteryOf(run), tick), true, `branches for ${text}`);
+      const own = named(data.tip);
+      const builders = mining(tick).filter((node) => tip(tick, node) === own);
+      const said = Number(text.match(/^([\d.]+)\s%( build on it)?$/)?.[1]) / 100;
+      expect(isShare(said, power(builders) / power(mining(tick))), true, `${text} at ${data.tip}`);
+      const at = drawn.find((one) => one.block === own) ?? { x: NaN, y: NaN, half: 0 };
+      expect(Math.hypot(at.x - x, at.y - y) < at.half + 20, true, `${text} is near ${data.tip}`);
+    }
+  }),
 ];
 
 const payments = [
@@ -338,11 +366,10 @@ const payments = [
       'the mood',
     );
     const miner = pictures.stage.filter(({ data }) => data.person && data.miner === merchant);
-    const looksOf = (/** @type {Mark[]} */ marks) => [
-      marks[0].style,
-      marks.some(({ style }) => style === 'mask'),
-    ];
-    expect(looksOf(person), looksOf(miner), 'the coat and the mask');
+    if (miner.length > 0) expect(person[0].style, miner[0].style, 'the coat');
+    const isAttacker = run.followsStrategy(tick, merchant) && !run.isCrashed(tick, merchant);
+    const hasMask = person.some(({ style }) => style === 'mask');
+    expect([hasMask, person[0].style === 'coat.red'], [isAttacker, isAttacker], 'the disguise');
   }),
   fact('the stage shows that the merchant loses', ({ pictures, tick }, run, expect) => {
     const { payments: ids, isUnpaid } = lotteryOf(run);
