@@ -1,5 +1,5 @@
-// Takes screenshots of the site in dist/: the checker in README.md, the pictures of the guides, and
-// the preview of shared links. pictures.py makes the pictures that are figures or animations.
+// Takes screenshots of the site in dist/: two of README.md, the pictures of the guides, and the
+// preview of shared links. pictures.py makes the pictures that are figures or animations.
 
 import { readFileSync } from 'node:fs';
 import sharp from 'sharp';
@@ -18,7 +18,10 @@ import { serve } from '../../../tests/browser/support/site.js';
  */
 
 const WINDOW = { width: 1200, height: 720 };
-const check = new URL(readFileSync('README.md', 'utf8').split('\n[check]: ')[1].split('\n')[0]);
+const README = readFileSync('README.md', 'utf8');
+const [check, lottery] = ['check', 'lottery'].map(
+  (name) => new URL(README.split(`\n[${name}]: `)[1].split('\n')[0]),
+);
 
 /**
  * Opens a guide's first code block in the given language, as if the user had saved it as a file.
@@ -47,6 +50,11 @@ const SCREENSHOTS = [
     address: check.search + check.hash,
     viewport: { width: 1440, height: 900 },
     prepare: findCounterexample,
+  },
+  {
+    path: 'docs/lottery.png',
+    address: `?controls=none${lottery.hash}`,
+    viewport: { width: 900, height: 620 },
   },
   {
     path: 'www/preview.png',

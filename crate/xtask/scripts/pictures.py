@@ -12,6 +12,7 @@ import bivouac
 from PIL import Image
 
 GIF_BYTES_MAX = 2_000_000
+SCREENSHOTS = ["check", "lottery"]
 
 
 def save_png(figure, path, shrink=1):
@@ -22,11 +23,11 @@ def save_png(figure, path, shrink=1):
 
 readme = Path("README.md").read_text(encoding="utf-8")
 for name, link in re.findall(r"^\[(\w+)\]: (.*)", readme, re.MULTILINE):
+    if name in SCREENSHOTS:
+        continue
     path = f"docs/{name}.{'gif' if name == 'generals' else 'png'}"
     address = urlsplit(link)
     [view] = parse_qs(address.query).get("view", ["stage"])
-    if view == "code":
-        continue
     scenario, _, at = address.fragment.partition("&at=")
     run = bivouac.run(scenario)
     if path.endswith(".gif"):
