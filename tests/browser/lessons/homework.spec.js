@@ -196,7 +196,7 @@ test('progress is restored whatever "entry" says, and what is damaged is left ou
   for (const [data, location, missing, step] of /** @type {const} */ ([
     ['1', '2', '2', 2],
     ['{"a":[x,,-1,2,1e3,77', '2&exits=on', '1', 1],
-    ['null', '98', '1, 2', 3],
+    ['null,1e0,0x2', '98', '1, 2', 3],
   ])) {
     const record = { 'cmi.suspend_data': data, 'cmi.core.lesson_location': location };
     const { lesson, line } = await launch(page, files, 'moodle', { record });
