@@ -119,8 +119,6 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     sent_by: Vec<u32>,
     /// By node id, what tells a copy from a new message. Empty if all copies must be delivered.
     first_copies: Vec<FirstCopy>,
-    /// The longest duration, in ticks, for which any node has set a timer.
-    longest_timer: Tick,
     node_count: u32,
     nodes: T,
 }
@@ -155,7 +153,6 @@ impl Engine {
             deferred: BTreeMap::new(),
             sent_by: vec![0; nodes.len()],
             first_copies: Vec::new(),
-            longest_timer: 0,
             node_count: nodes.len() as u32,
             nodes: TypedNodes::new(nodes),
         });

@@ -58,8 +58,9 @@ impl Merchant {
     }
 
     /// Updates which payments are confirmed, after the head of `chain` has moved on from
-    /// `old_head` and replaced `reorg_depth` blocks. Adds an event to the trace for each payment that is confirmed, reversed or
-    /// shipped as a result, and returns the payments for which the merchant ships now.
+    /// `old_head` and replaced `reorg_depth` blocks. Adds an event to the trace for each payment
+    /// that is confirmed, reversed or shipped as a result, and returns the payments for which the
+    /// merchant ships now.
     pub(super) fn update(
         &mut self,
         chain: &Chain,

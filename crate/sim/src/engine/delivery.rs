@@ -147,8 +147,8 @@ impl Engine {
             if has_fault_source {
                 self.before_effect(id, &effect);
             }
-            if let Effect::Wake(ticks, _) = effect {
-                self.longest_timer = self.longest_timer.max(ticks);
+            if let (Effect::Wake(ticks, _), Some(hooks)) = (&effect, &mut self.hooks) {
+                hooks.longest_timer = hooks.longest_timer.max(*ticks);
             }
             if let Some(source) = self.crash_at(id, &effect) {
                 let rest = std::iter::once(effect).chain(&mut rest).collect();

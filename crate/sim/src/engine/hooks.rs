@@ -79,6 +79,7 @@ pub(super) struct Hooks {
     source: Option<Box<dyn FaultSource>>,
     supervisor: Option<Box<dyn Supervisor>>,
     twins: Vec<RunningTwin>,
+    pub(super) longest_timer: Tick,
 }
 
 #[derive(Debug)]
@@ -105,9 +106,10 @@ impl Hooks {
 
 /// The methods with which a [`Supervisor`] inspects and controls the run.
 impl Engine {
-    /// The longest duration, in ticks, for which any node has set a timer.
+    /// The longest duration, in ticks, for which any node has set a timer. It is tracked only in a
+    /// run with a `FaultSource` or a `Supervisor`, and is 0 otherwise.
     pub fn longest_timer(&self) -> Tick {
-        self.longest_timer
+        self.hooks.as_ref().map_or(0, |hooks| hooks.longest_timer)
     }
 
     /// Whether nodes may still send messages. This is `false` once the run has hit a limit or been
