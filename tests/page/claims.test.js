@@ -112,6 +112,19 @@ test('neither the numeral of a partition nor a duplicate covers a resting vote',
   );
 });
 
+test('a queue’s length, a liar’s letter, an own vote and a gap’s count stay uncovered', () => {
+  const scenarios = [
+    'om&n=7&m=0&messengers=own&schedule=alter-0-to-2-msg-2-says-r,duplicate-0-to-6-msg-1-by-70ms',
+    'neighbours&n=20&graph=complete&update=sync&sample=40&t=5&faulty=random&strategy=equivocate&seed=1020',
+    'neighbours&n=6&graph=random&own_vote=on&schedule=duplicate-0-to-1-by-25ms&seed=1043',
+    'lottery&n=3&strategy=private&block_time=100ms&blocks=25&confirmations=6&client=honest&t=2&draw=normal&delay=5ms&schedule=restore-2-at-375ms&until=7500ms&seed=385',
+  ];
+  assert.deepEqual(
+    scenarios.flatMap((one) => overlapsIn(`v=2&alg=${one}`)),
+    [],
+  );
+});
+
 test('the numeral of a partition keeps off the label of an arrow', () => {
   const army = 'v=2&alg=sm&n=5&m=3&faulty=0&strategy=alternate_even&order=retreat&jitter=0';
   assert.deepEqual(overlapsIn(`${army}&schedule=alter-0-to-4-says-r,isolate-4-at-19ms`), []);

@@ -252,7 +252,7 @@ function createLessonOpener(page, tellTask) {
     if (!lesson || !state.lesson) return false;
     const hasPlayed = state.phase === 'ready' && (state.playing || state.now > firstTick);
     const isInFirstPhase = state.lesson.phase === firstPhase(lesson.steps[state.lesson.step]);
-    return hasPlayed || !isInFirstPhase || hasUserResponded(state);
+    return hasPlayed || !isInFirstPhase || state.lesson.isRevealed || hasUserResponded(state);
   }
 
   return { open, openText, openFile, go, hasStepBegun, lesson: () => lesson };

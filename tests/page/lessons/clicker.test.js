@@ -51,8 +51,8 @@ test('Page Down shows how a rule ends before it tries the next one', async () =>
   assert.notEqual(rule(), firstRule);
 });
 
-/** A question, a trial, lies to choose, a puzzle, and steps without a task that start at 0 or later. */
-const KINDS_OF_STEP = /three-generals\.[136]|neighbours\.2|attacks\.5|lottery\.2/;
+/** A question, a trial, lies to choose, a worksheet, a puzzle, and steps without a task that start at 0 or later. */
+const KINDS_OF_STEP = /three-generals\.[136]|oral-messages\.4|neighbours\.2|attacks\.5|lottery\.2/;
 
 for (const name of MAIN_LESSONS) {
   lessonOf(name).steps.forEach((_, index) => {

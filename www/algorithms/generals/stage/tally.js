@@ -112,7 +112,12 @@ export function drawQueue(pen, scene, { scale, hasPeople }, camp) {
     pen.cached(`queue ${shownCount}`, QUEUE_BOX, (pen) => drawScrolls(pen, shownCount)),
   );
   if (count > shownCount && (scale >= NUMBERS_SCALE_MIN || highlightStyle(scene, 'node', camp.id)))
-    pen.text(String(count), x - 8 * scale, y + QUEUE_BOX.y * scale, 'count-start');
+    pen.text(
+      String(count),
+      camp.x + (QUEUE_OFFSET.x - 8) * scale,
+      y + QUEUE_BOX.y * scale,
+      'count-start',
+    );
 }
 
 /**

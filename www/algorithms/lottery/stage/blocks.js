@@ -152,6 +152,7 @@ function linkRoute({ grid: { block, depth }, blocks }, from, at) {
  * @param {PlacedTree} tree
  * @param {import('../../../views/stage/route.js').Route} route
  * @param {number} count
+ * @returns {Box} the room that the text takes
  */
 function drawHiddenCount(pen, { grid: { block, pitch } }, { from, to }, count) {
   const width = Math.min(to.x - from.x, 1.5 * pitch);
@@ -164,6 +165,9 @@ function drawHiddenCount(pen, { grid: { block, pitch } }, { from, to }, count) {
   lines.forEach((text, i) =>
     pen.text(text, x, bottom - (lines.length - 1 - i) * LINE_HEIGHT, 'count-strong'),
   );
+  const half = Math.max(...lines.map((text) => estimateTextWidth(text, FONT_SIZE_MIN, 700))) / 2;
+  const height = lines.length * LINE_HEIGHT;
+  return { x: x - half, y: bottom + 3 - height, width: 2 * half, height };
 }
 
 /**
@@ -183,11 +187,12 @@ export function drawLink(pen, { depth }, route, style) {
  * blocks between them are hidden. The links of the longest public chain are bold.
  * @param {Pen} pen
  * @param {PlacedTree} tree
- * @returns {Box[]} the bounding boxes of the links
+ * @returns {Box[]} the bounding boxes of the links and of their labels
  */
 export function drawTree(pen, tree) {
   const { chain, grid } = tree;
   const latestFirst = [...tree.blocks].reverse();
+  /** @type {Box[]} */
   const boxes = [];
   // Bold links are drawn last, so that no pale one covers them.
   for (const [position, at] of sort(tree.blocks, ([one]) => tree.isInLongest(one))) {
@@ -202,7 +207,7 @@ export function drawTree(pen, tree) {
     pen.group({ data: { link: chain.nameOf(position) } }, () => {
       const isGap = earlier === null || count > 0;
       drawLink(pen, grid, route, `${isGap ? 'block-gap' : 'link'}-${weight}`);
-      if (earlier !== null && count > 0) drawHiddenCount(pen, tree, route, count);
+      if (earlier !== null && count > 0) boxes.push(drawHiddenCount(pen, tree, route, count));
     });
     // If the rest of a branch is hidden, draw a dashed stub, so that the branch does not seem to
     // end here.

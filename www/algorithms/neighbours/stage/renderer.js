@@ -87,7 +87,11 @@ export const discRenderer = {
  */
 export const localRoundsRenderer = {
   ...discRenderer,
-  obstacles: (frame) => nodeBoxes(frame.layout).concat(layOutBubble(frame)?.box ?? []),
+  obstacles: (frame) =>
+    nodeBoxes(frame.layout).concat(
+      frame.layout.votes.showsAll ? ownBoxes(frame.layout) : [],
+      layOutBubble(frame)?.box ?? [],
+    ),
   reservedBoxes: (_, layout) => (layout.votes.showsAll ? ownBoxes(layout) : nodeBoxes(layout)),
   drawLinks(pen, frame) {
     // Only false votes get a line of their own. More lines would hide the edges.

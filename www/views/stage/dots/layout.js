@@ -144,9 +144,14 @@ function bendLinks(edges, { nodes, r }, area) {
  * @returns {(Box & { text: string, fits: boolean, size?: number })[]} a renderer that moves a name
  *   into its disc gives it a font `size`, and the name then has no plate
  */
-function layOutNames({ names, hasIds }, { nodes, r }, area, hasOrbit) {
+function layOutNames({ names, hasIds, trace }, { nodes, r }, area, hasOrbit) {
   /** @type {Box[]} */
   const occupiedBoxes = [];
+  // What a liar says is written below its mask.
+  const bodies = nodes.map(({ x, y }, id) => {
+    const below = trace.header.byzantine.includes(id) ? NAME_HEIGHT / 4 : 0;
+    return boxAround({ x, y: y + below }, r - 2, r - 2 + below);
+  });
   return nodes.map((node, id) => {
     const name = nodeLabel(names, id);
     const plates = [name, shortenToFit(name, SHORT_NAME_WIDTH, FONT_SIZE_MIN), String(id)].map(
@@ -158,7 +163,7 @@ function layOutNames({ names, hasIds }, { nodes, r }, area, hasOrbit) {
       },
     );
     const isClear = (/** @type {Box} */ plate) =>
-      nodes.every((other) => other === node || !overlaps(plate, boxAround(other, r - 2)));
+      bodies.every((body, other) => other === id || !overlaps(plate, body));
     const freePlate =
       hasIds && r >= LABEL_RADIUS_MIN && placeLabel(plates.filter(isClear), occupiedBoxes);
     return { ...(freePlate || plates[0]), fits: Boolean(freePlate) };
