@@ -55,7 +55,9 @@ function notePrintedState() {
     const canvases = [...document.querySelectorAll('canvas')].filter((el) => el.checkVisibility());
     const hasInk = (/** @type {HTMLCanvasElement} */ canvas) =>
       canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
-    const other = document.querySelector('.graph svg path, .runs-figure circle, .block-card');
+    const other = document.querySelector(
+      '.graph svg path, #step-view svg path, .runs-figure circle, .block-card',
+    );
     const track = document.querySelector('.track');
     document.body.dataset.printed = JSON.stringify({
       hasPicture: canvases.some(hasInk) || other !== null,

@@ -31,6 +31,7 @@ const SUBJECT_BY_VIEW = {
   diagram: '.graph',
   blocks: '.block-card[aria-label="Block 1"]',
   'many-runs': '.runs-figure',
+  worksheet: '#step-view svg',
 };
 /** These belong to the subject wherever they appear. */
 const PARTS = [
@@ -97,10 +98,15 @@ function pressUntilDone() {
  */
 async function auditStep(frame, step, label = '') {
   const isPhone = frame.page().viewportSize()?.width === PHONE.viewport.width;
-  const { question, goal, trial, show, heading } = step;
-  const hasTask = Boolean(question ?? goal ?? trial);
+  const { question, goal, trial, worksheet, show, heading } = step;
+  const hasTask = Boolean(question ?? goal ?? trial ?? worksheet);
   const hasControl =
-    question || trial || goal?.settings.length || goal?.moves || show.parts.includes('winners');
+    question ||
+    trial ||
+    worksheet ||
+    goal?.settings.length ||
+    goal?.moves ||
+    show.parts.includes('winners');
   const isEnglish = await frame.evaluate(() => navigator.language !== 'de');
   if (isEnglish) await expect(frame.locator('#lesson h2')).toHaveText(heading);
   await audit(frame, `${label} 1 start`, [
