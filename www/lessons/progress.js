@@ -21,8 +21,8 @@ function requiredSteps({ steps }) {
 }
 
 /**
- * Whether the user has done the step's task, rightly or wrongly. The run that shows the answer need
- * not have ended.
+ * Whether the user has done the step's task, rightly or wrongly. The task counts even while the
+ * run that shows its answer is still playing.
  * @param {LessonState} lesson
  */
 const hasDoneTask = ({ phase, guess, answer, isRevealed }) =>

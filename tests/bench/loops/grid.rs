@@ -8,7 +8,7 @@ const RUNS: u64 = 2_000;
 /// One run: four neighbours, free borders, a coin in a tie, one by one in a fixed random order.
 /// Says whether it ends in stripes.
 fn plain_run(random: &mut Random) -> bool {
-    // The values are 1 and -1. A border of zeros around them stands for no neighbour.
+    // The values are 1 and -1. The grid has a border of zeros, which add nothing to a sum.
     const WIDTH: usize = SIDE + 2;
     let mut grid = [0_i8; WIDTH * WIDTH];
     let rows = (1..=SIDE).map(|row| row * WIDTH);

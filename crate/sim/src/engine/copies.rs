@@ -8,7 +8,7 @@ use crate::network::Route;
 use crate::node::MessageView;
 use crate::{NodeId, SubjectId, Tick};
 
-/// The subject that was last flooded to a node, and the tick at which its earliest copy arrives.
+/// The id of the block that was last sent to a node, and the tick at which its first copy arrives.
 pub(super) type FirstCopy = Option<(SubjectId, Tick)>;
 
 impl Engine {

@@ -370,8 +370,8 @@ const chooseFocus = memoizeWeak((/** @type {Scene} */ scene) => {
 const valueNameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
 
 /**
- * Draws what each liar last sent next to its mask. Ben-Or has one symbol for it. Among neighbours, it
- * is the two halves of a voter's coat, which are square so that they do not look like resting votes.
+ * Draws what each liar last sent next to its mask. Ben-Or shows one symbol. Neighbours show up to two
+ * values, as squares, so that they do not look like resting votes.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  */
