@@ -8,6 +8,7 @@ import { estimateTextWidth } from '../../../draw/pen.js';
 import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { displayOrder } from '../../../draw/values.js';
 import { highlightStyle } from '../../../views/stage/scene.js';
+import { COMMANDER } from '../orders.js';
 import { votesOf } from '../votes.js';
 
 /** @import { Camp, Ring } from './layout.js' */
@@ -20,8 +21,12 @@ const BRICKS_MAX = 7;
 const NUMBERS_SCALE_MIN = 0.5;
 /** Below this scale, counts with two digits would touch their own tents. */
 const LONG_NUMBERS_SCALE_MIN = 0.62;
-/** Where the scrolls lie, relative to the foot of their camp, in px at scale 1. */
-const QUEUE_OFFSET = { x: 46, xAtGeneral: -10, y: -44 };
+/**
+ * Where the scrolls lie and where their number is written, relative to the foot of their camp, in
+ * px at scale 1. A general holds them before the flagpole, so the number goes above the flag.
+ */
+const QUEUE = { x: 46, y: -44, numberY: -76 };
+const QUEUE_AT_GENERAL = { x: -10, y: -44, numberY: -86 };
 /** The box around five scrolls, at scale 1. */
 const QUEUE_BOX = { x: -9, y: -32, width: 18, height: 34 };
 const BRICK = { width: 14, height: 4.4, gap: 1.3 };
@@ -105,19 +110,16 @@ function drawColumn(pen, style, { x, y, scale }, bricks) {
 export function drawQueue(pen, scene, { scale, hasPeople }, camp) {
   const count = scene.index.queuedAtSender(scene.now, camp.id).length;
   if (count === 0) return;
-  const x = camp.x + (hasPeople ? QUEUE_OFFSET.xAtGeneral : QUEUE_OFFSET.x) * scale;
-  const y = camp.y + QUEUE_OFFSET.y * scale;
+  // The commander's name is above its flag.
+  const offset = hasPeople && camp.id !== COMMANDER ? QUEUE_AT_GENERAL : QUEUE;
+  const x = camp.x + offset.x * scale;
+  const y = camp.y + offset.y * scale;
   const shownCount = Math.min(count, 5);
   pen.group({ x, y, scale: Math.max(0.5, scale) }, () =>
     pen.cached(`queue ${shownCount}`, QUEUE_BOX, (pen) => drawScrolls(pen, shownCount)),
   );
   if (count > shownCount && (scale >= NUMBERS_SCALE_MIN || highlightStyle(scene, 'node', camp.id)))
-    pen.text(
-      String(count),
-      camp.x + (QUEUE_OFFSET.x - 8) * scale,
-      y + QUEUE_BOX.y * scale,
-      'count-start',
-    );
+    pen.text(String(count), x - 8 * scale, camp.y + offset.numberY * scale, 'count-start');
 }
 
 /**
