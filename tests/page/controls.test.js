@@ -10,6 +10,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { parseParams, withParams } from '../../www/trace/scenario.js';
 import { Client } from '../../www/worker/client.js';
+import { EngineError } from '../../www/worker/supervised-worker.js';
 import { strategiesOf } from './claims/strategies.js';
 import { never, pageWith as opened, quickClient } from './support/commands.js';
 import { describe, parse } from './support/core.js';
@@ -100,23 +101,50 @@ slowTest(
       [phase, page.shown('n'), page.store.run()?.report.digest],
       ['ready', '4', digest],
     );
-    assert.match(notices.map(({ message }) => message).join(), /256 MB of memory.*previous run/);
+    assert.match(
+      notices.map(({ message }) => message).join(),
+      /256 MB of memory.*last run that fits/,
+    );
   },
 );
+
+test('if the previous run no longer fits into memory either, the one before it comes back', async () => {
+  let largest = 6;
+  /** @type {Client['run']} */
+  const run = async (text, options) => {
+    if (Number(parseParams(text).n) <= largest) return quickClient.run(text, options);
+    throw new EngineError({ code: 'E_MEMORY', message: 'Out of memory.' });
+  };
+  const page = await pageWith('v=2&alg=om&n=4&t=1', { client: { ...quickClient, run } });
+  const state = () => [page.store.state().phase, page.shown('n')];
+  await page.move('n', '5');
+  await page.anotherRun();
+  await page.move('n', '6');
+  largest = 5;
+  await page.move('n', '7');
+  assert.deepEqual(state(), ['ready', '5']);
+  largest = 0;
+  await page.anotherRun();
+  assert.equal(state()[0], 'failed');
+  assert.doesNotMatch(JSON.stringify(page.store.state().notices), /last run that fits/);
+});
 
 for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })) {
   test(`random changes of the controls of ${name} give runs without an error`, async () => {
     const page = await pageWith(text, { client });
     const pick = picker(7919 * (index + 1));
+    /** @type {string[]} */
+    const earlier = [];
     for (let step = 0; step < byLevel(2, 4, 100); step++) {
       const { scenario: before, phase: phaseBefore } = page.store.state();
+      earlier.push(before);
       const control = pick(page.controls());
       const position = pick(control.choices);
       await page.move(control.name, position);
       const { phase, notices, scenario } = page.store.state();
       const what = `${control.name}=${position} after ${before} gives ${scenario}`;
       if (notices.some(({ code }) => code === 'E_MEMORY')) {
-        assert.deepEqual([phase, scenario], ['ready', before], what);
+        assert.ok(phase === 'ready' && earlier.includes(scenario), what);
         continue;
       }
       const errors = notices.filter(({ code }) => !['SIDE_EFFECT', 'GROUPS'].includes(code));

@@ -140,7 +140,7 @@ const REDUCERS = {
     phase: 'failed',
     progress: null,
     playing: false,
-    notices: [...state.notices, notice],
+    notices: [...state.notices.filter(({ code }) => code !== notice.code), notice],
   }),
   descriptionLoaded: (_, { description }) => ({ description }),
   tick: (state, action) => {

@@ -99,7 +99,7 @@ notice-failure =
     .other = Der Lauf ist fehlgeschlagen: { $detail }. Dein Szenario bleibt erhalten.
 notice-change-undone =
     Mit dieser Änderung braucht der Lauf mehr als die 256 MB Speicher, die eine Seite verwenden
-    darf. Deshalb ist dies wieder der vorige Lauf.
+    darf. Deshalb ist dies der letzte Lauf, für den der Speicher reicht.
 notice-no-moment =
     Dieser Lauf hat keinen Moment namens { $moment }. Er hat { $allowed } oder eine Zahl.
 

@@ -103,7 +103,7 @@ notice-failure =
     .other = The run failed: { $detail }. Your scenario is kept.
 notice-change-undone =
     With this change, the run needs more than the 256 MB of memory that a page may use. So this is
-    the previous run again.
+    the last run that fits.
 notice-no-moment = This run has no moment called { $moment }. It has { $allowed }, or a number.
 
 ## Opening and saving files.

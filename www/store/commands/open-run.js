@@ -122,9 +122,9 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
    *   timeouts: Promise<boolean>[], showing?: Promise<void> }}
    */
   let latestOpening = { controller: new AbortController(), timeouts: [] };
-  /** The scenario of the last run that was shown. */
-  let lastShownScenario = '';
-  /** @type {import('../changed-results.js').Results | undefined} the results of that run */
+  /** @type {Set<string>} the scenarios of the runs that were shown */
+  const shownScenarios = new Set();
+  /** @type {import('../changed-results.js').Results | undefined} the results of the last one */
   let lastResults;
 
   /**
@@ -256,7 +256,7 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
     // If the old run is still on the page, then so is its scenario.
     if (store.run()) dispatch(parsedAction);
     store.setRun(run);
-    lastShownScenario = parsedAction.scenario;
+    shownScenarios.add(parsedAction.scenario);
     for (const notice of [
       ...noticesAfterRun(request, parsedAction.preview, run.report),
       ...notices,
@@ -300,20 +300,24 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
 
   /**
    * Shows why a run failed. If the user's change made it too large, the previous run comes back.
+   * Near the limit, a run that fitted into one worker's memory may not fit into a new worker's, and
+   * then the run before it comes back.
    * @param {RunRequest} request
    * @param {unknown} cause
    */
-  async function handleFailure({ from }, cause) {
+  async function handleFailure({ from, notice: reason }, cause) {
     const notice = failureNotice(cause);
     if (notice.code === 'STOPPED') return dispatch({ type: 'stop' });
     store.setRun(null);
     dispatch({ type: 'failed', notice });
     const { history, lesson } = store.state();
-    const step = history.steps.findLastIndex(({ text }) => text === lastShownScenario);
-    const isUndoableChange = (from === 'controls' || from === 'faults') && !lesson && step >= 0;
-    if (notice.code !== 'E_MEMORY' || !isUndoableChange) return;
+    const isChange = from === 'controls' || from === 'faults' || reason?.code === 'E_MEMORY';
+    const step = history.steps.findLastIndex(({ text }) => shownScenarios.has(text));
+    if (notice.code !== 'E_MEMORY' || !isChange || lesson || step < 0) return;
+    const { text } = history.steps[step];
+    shownScenarios.delete(text);
     const undoNotice = { ...notice, message: t('notice-change-undone') };
-    await openRun(lastShownScenario, {
+    await openRun(text, {
       from: 'history',
       step,
       confirmed: true,
