@@ -110,9 +110,12 @@ slowTest(
 
 test('if the previous run no longer fits into memory either, the one before it comes back', async () => {
   let largest = 6;
+  /** @type {string[]} */
+  const refused = [];
   /** @type {Client['run']} */
   const run = async (text, options) => {
     if (Number(parseParams(text).n) <= largest) return quickClient.run(text, options);
+    refused.push(text);
     throw new EngineError({ code: 'E_MEMORY', message: 'Out of memory.' });
   };
   const page = await pageWith('v=2&alg=om&n=4&t=1', { client: { ...quickClient, run } });
@@ -123,6 +126,12 @@ test('if the previous run no longer fits into memory either, the one before it c
   largest = 5;
   await page.move('n', '7');
   assert.deepEqual(state(), ['ready', '5']);
+  // A run that was shown earlier is not taken for the previous one.
+  await page.move('n', '4');
+  const tooLarge = () => refused.filter((text) => parseParams(text).n === '5').length;
+  largest = 4;
+  await page.move('n', '5');
+  assert.deepEqual([...state(), tooLarge()], ['ready', '4', 1]);
   largest = 0;
   await page.anotherRun();
   assert.equal(state()[0], 'failed');

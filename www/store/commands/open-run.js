@@ -21,6 +21,7 @@ import { indexInSlices } from '../../trace/trace-index.js';
 import { splitComparison } from '../address.js';
 import { compareResults, HIGHLIGHT_MS, resultsOf } from '../changed-results.js';
 import { EXAMPLES } from '../examples.js';
+import { currentStep } from '../history.js';
 import {
   failureNotice,
   missingMomentNotice,
@@ -312,12 +313,12 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
     dispatch({ type: 'failed', notice });
     const { history, lesson } = store.state();
     const isChange = from === 'controls' || from === 'faults' || reason?.code === 'E_MEMORY';
+    if (notice.code !== 'E_MEMORY' || !isChange || lesson) return;
+    shownScenarios.delete(currentStep(history)?.text ?? '');
     const step = history.steps.findLastIndex(({ text }) => shownScenarios.has(text));
-    if (notice.code !== 'E_MEMORY' || !isChange || lesson || step < 0) return;
-    const { text } = history.steps[step];
-    shownScenarios.delete(text);
+    if (step < 0) return;
     const undoNotice = { ...notice, message: t('notice-change-undone') };
-    await openRun(text, {
+    await openRun(history.steps[step].text, {
       from: 'history',
       step,
       confirmed: true,
