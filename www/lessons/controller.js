@@ -9,7 +9,7 @@ import { isSameRunScenario, splitNamedMoment, withParams } from '../trace/scenar
 import { pack } from '../platform/packed-text.js';
 import { withRetry } from '../platform/loading.js';
 import { typesetFormulas } from '../markdown/parse.js';
-import { rulesFor, stepShowsPart } from '../store/lesson-state.js';
+import { rulesFor, STEP_DEFAULTS, stepShowsPart } from '../store/lesson-state.js';
 import { showsMove } from '../store/scenario-sources.js';
 import { fnv1a } from '../store/share-link.js';
 import { noticeAction } from '../store/state.js';
@@ -154,6 +154,7 @@ function createLessonOpener(page, tellTask) {
     const { task, scenario, show } = step;
     const current = store.state().lesson;
     const key = `${change.name ?? current?.name} ${index}`;
+    const seed = change.seed ?? lastStates.get(key)?.lesson?.seed ?? null;
     if (key === `${current?.name} ${current?.step}` || change.seed) lastStates.delete(key);
     // Close the previous run first, because the new step may name nodes that it does not have.
     commands.closeRun();
@@ -161,17 +162,10 @@ function createLessonOpener(page, tellTask) {
       ...change,
       title: lesson.title,
       step: index,
-      seed: change.seed ?? null,
-      guess: null,
-      answer: null,
-      isRevealed: false,
-      runSets: [],
-      settings: {},
-      problem: '',
+      seed,
+      ...STEP_DEFAULTS,
       show,
       rules: { ...rulesFor(show), ...task?.kind.rules?.(task, step) },
-      runs: [],
-      attempts: [],
       phase: firstPhase(step),
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson);
@@ -345,7 +339,8 @@ export function createLessonController(store, services) {
         : opener.go(state().step),
     /** Gives the answer or solution away. The task then counts only if its kind says so. */
     async reveal() {
-      const isEarned = step().task?.kind.countsWithSolution && hasUserResponded(store.state());
+      const isEarned =
+        hasUserResponded(store.state()) && step().task?.kind.countsAfterReveal?.(control);
       if (!isEarned) update({ isRevealed: true });
       await tellTask('reveal');
     },

@@ -168,6 +168,18 @@ export const rulesFor = ({ parts }) => ({
  *   for each side-by-side run whether it failed
  */
 
+/** The part of a lesson's state that each step starts afresh. */
+export const STEP_DEFAULTS = Object.freeze({
+  guess: null,
+  answer: null,
+  isRevealed: false,
+  runSets: [],
+  settings: {},
+  problem: '',
+  runs: [],
+  attempts: [],
+});
+
 /** @type {LessonState} */
 const INITIAL_LESSON = Object.freeze({
   name: '',
@@ -177,17 +189,10 @@ const INITIAL_LESSON = Object.freeze({
   step: 0,
   seed: null,
   phase: 'asking',
-  guess: null,
-  answer: null,
-  isRevealed: false,
-  runSets: [],
-  settings: {},
-  problem: '',
   show: DEFAULT_SHOW,
   remarks: [],
   rules: rulesFor(DEFAULT_SHOW),
-  runs: [],
-  attempts: [],
+  ...STEP_DEFAULTS,
 });
 
 /**

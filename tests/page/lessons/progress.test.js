@@ -94,6 +94,26 @@ test('a worksheet does not count if one blank was revealed', async () => {
   assert.deepEqual(counted(page), []);
 });
 
+test('Page Down that only goes on after the user’s own choice does not cost the task', async () => {
+  const sheet = await openLesson(TASKS.worksheet);
+  await sheet.control.go(1);
+  while (sheet.phase() !== 'done') {
+    fillBlank(taskOf(sheet), sheet.control, 'r');
+    if (sheet.control.state().answer !== null) await sheet.control.reveal();
+  }
+  await sheet.settle();
+  assert.deepEqual(counted(sheet), [2]);
+
+  const trial = lessonPage();
+  await trial.control.open('three-generals', 2);
+  for (const choice of taskOf(trial).choices) {
+    await trial.control.attempt(choice);
+    if (trial.phase() === 'trying') await trial.control.reveal();
+  }
+  await trial.settle();
+  assert.deepEqual(counted(trial), [3]);
+});
+
 test('a lesson is finished by all of its tasks, and one without a task at its last step', async () => {
   const page = await openLesson(TASKS.question, TASKS.question);
   for (const [step, finished] of /** @type {const} */ ([

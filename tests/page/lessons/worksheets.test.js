@@ -331,6 +331,15 @@ test('the address has the seed, and opens the same exercise, also after another 
   assert.deepEqual(other.control.state().attempts, []);
 });
 
+test('an exercise that is not answered yet keeps its seed when the user comes back to it', async () => {
+  const page = lessonPage();
+  await page.control.open('practice', 1, '700');
+  await page.settle();
+  const { scenario } = page.store.state();
+  for (const step of [2, 1, 1]) await page.control.go(step);
+  assert.equal(page.store.state().scenario, scenario);
+});
+
 test('a worksheet is resumed after a visit to another step', async () => {
   const page = lessonPage();
   await page.control.open('practice', 1, '77');

@@ -109,7 +109,7 @@ export const goal = {
     return taskFeedback(true, title, renderMarkdown(explanation));
   },
   reveal: (task, control) => changeSettings(task, control, parseParams(task.solution)),
-  countsWithSolution: true,
+  countsAfterReveal: () => true,
   chart: (task, control) => ({
     key: task.settings[0]?.key,
     change: (changes) => changeSettings(task, control, changes),

@@ -55,8 +55,8 @@
  *   of "Start over"
  * @property {(task: Task & T, control: LessonController) => Promise<unknown>} reveal gives the answer
  *   or the next part of it, for a presenter
- * @property {boolean} [countsWithSolution] true if the task counts as done when it is revealed after an
- *   attempt of the user
+ * @property {(control: LessonController) => boolean} [countsAfterReveal] true if the task still
+ *   counts when `reveal` is called now, after an attempt of the user
  * @property {(task: Task & T, control: LessonController) =>
  *   import('../../views/many-runs/view.js').LessonAxis} [chart] lets a step's chart change a
  *   setting

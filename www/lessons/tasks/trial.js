@@ -16,6 +16,10 @@ import { answerButton, hasEnded, taskFeedback, taskText, watchPart } from './tem
 
 /** @typedef {Task & { choices: Choice[] }} Trial */
 
+/** @param {LessonController} control */
+const isPlayingChoice = ({ state, store }) =>
+  state().phase === 'trying' && !hasEnded(store.state());
+
 /** @type {TaskKind<{ choices: Choice[] }>} */
 export const trial = {
   directive: 'try',
@@ -31,12 +35,12 @@ export const trial = {
   outcome: ({ explanation }) => taskFeedback(true, t('lesson-trial'), renderMarkdown(explanation)),
   /** Plays on if a choice is being tried, and else tries the next one. */
   async reveal(task, control) {
-    const { phase, attempts } = control.state();
-    if (phase === 'trying' && !hasEnded(control.store.state()))
-      return playToNextRemark(control.store);
+    if (isPlayingChoice(control)) return playToNextRemark(control.store);
+    const { attempts } = control.state();
     const next = task.choices.find(({ value }) => attempts.every((one) => one.value !== value));
     return next && tryChoice(task, control, next);
   },
+  countsAfterReveal: isPlayingChoice,
 };
 
 /**

@@ -299,4 +299,6 @@ export const worksheet = {
   restartButton: ({ hasNewSeeds }, control) =>
     hasNewSeeds && button('another', t('worksheet-another'), () => openAnother(control), 'ghost'),
   reveal: async (task, control) => fillBlank(task, control, null),
+  // After a wrong choice, the answer is known already.
+  countsAfterReveal: ({ state }) => state().answer !== null,
 };
