@@ -328,7 +328,8 @@ export function createLessonController(store, services) {
     play() {
       if (stepShowsPart(store.state(), 'chart')) return control.jumpToEnd();
       store.dispatch({ type: 'seek', now: startTick(step().scenario) });
-      store.dispatch({ type: 'play', on: true });
+      // A step that begins at the end of its run has nothing to play.
+      store.dispatch({ type: 'play', on: store.state().now < store.state().ticks });
     },
     /** @type {() => void} */
     jumpToEnd: () => store.dispatch({ type: 'seek', now: Infinity }),

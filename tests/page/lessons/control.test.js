@@ -131,14 +131,24 @@ for (const name of sampleOf(lessonNames(), { quick: 4 })) {
     for (const [index, { question, show }] of lessonOf(name).steps.entries()) {
       if (!question) continue;
       await control.open(name, index);
+      const start = store.state().now;
       control.answer(null);
       await settle();
       const { playing, now, ticks } = store.state();
       // A chart hides the run. At the end of the run, the panel shows a progress bar.
-      assert.ok(show.parts.includes('chart') ? now === ticks : playing, `step ${index + 1}`);
+      const isAtEnd = show.parts.includes('chart') || start === ticks;
+      assert.ok(isAtEnd ? now === ticks : playing, `step ${index + 1}`);
     }
   });
 }
+
+test('a question about the end of a run stays at the end when it is answered', async () => {
+  const { store, control, settle, phase } = lessonPage();
+  await control.open('lottery', 5);
+  await control.answer('1');
+  await settle();
+  assert.deepEqual([store.state().now, phase()], [store.state().ticks, 'done']);
+});
 
 test('an answer that comes with another run replaces the run that has started', async () => {
   const { store, control, opened, reply } = await openLesson();
