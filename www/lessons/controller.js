@@ -9,7 +9,7 @@ import { isSameRunScenario, splitNamedMoment, withParams } from '../trace/scenar
 import { pack } from '../platform/packed-text.js';
 import { withRetry } from '../platform/loading.js';
 import { typesetFormulas } from '../markdown/parse.js';
-import { rulesFor, STEP_DEFAULTS, stepShowsPart } from '../store/lesson-state.js';
+import { rulesFor, stepShowsPart } from '../store/lesson-state.js';
 import { showsMove } from '../store/scenario-sources.js';
 import { fnv1a } from '../store/share-link.js';
 import { noticeAction } from '../store/state.js';
@@ -163,9 +163,17 @@ function createLessonOpener(page, tellTask) {
       title: lesson.title,
       step: index,
       seed,
-      ...STEP_DEFAULTS,
+      guess: null,
+      answer: null,
+      isRevealed: false,
+      runSets: [],
+      // It must be a new object; see `watchForMovingOn`.
+      settings: {},
+      problem: '',
       show,
       rules: { ...rulesFor(show), ...task?.kind.rules?.(task, step) },
+      runs: [],
+      attempts: [],
       phase: firstPhase(step),
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson);

@@ -168,18 +168,6 @@ export const rulesFor = ({ parts }) => ({
  *   for each side-by-side run whether it failed
  */
 
-/** The part of a lesson's state that each step starts afresh. */
-export const STEP_DEFAULTS = Object.freeze({
-  guess: null,
-  answer: null,
-  isRevealed: false,
-  runSets: [],
-  settings: {},
-  problem: '',
-  runs: [],
-  attempts: [],
-});
-
 /** @type {LessonState} */
 const INITIAL_LESSON = Object.freeze({
   name: '',
@@ -189,10 +177,17 @@ const INITIAL_LESSON = Object.freeze({
   step: 0,
   seed: null,
   phase: 'asking',
+  guess: null,
+  answer: null,
+  isRevealed: false,
+  runSets: [],
+  settings: {},
+  problem: '',
   show: DEFAULT_SHOW,
   remarks: [],
   rules: rulesFor(DEFAULT_SHOW),
-  ...STEP_DEFAULTS,
+  runs: [],
+  attempts: [],
 });
 
 /**

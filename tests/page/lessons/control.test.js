@@ -76,10 +76,14 @@ test('a lesson that was closed before the answer came stays closed', async () =>
 });
 
 test('a late answer is not shown in the next step', async () => {
-  const { store, control, go, reply } = await openLesson();
+  const { store, commands, control } = lessonPage();
+  let reply = () => {};
+  const late = { answer: 'retreat', scenario: null, runs: [] };
+  commands.ask = () => new Promise((resolve) => (reply = () => resolve(late)));
+  await control.open('three-generals', 0);
   const guessed = control.answer('attack');
-  go(1);
-  reply({ answer: 'retreat', scenario: null });
+  await control.go(1);
+  reply();
   await guessed;
   assert.deepEqual([store.state().lesson?.step, store.state().lesson?.answer], [1, null]);
 });
