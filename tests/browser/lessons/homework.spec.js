@@ -119,6 +119,21 @@ for (const [name, [fragment, tasks]] of Object.entries(LESSONS))
     expect(await second.errors()).toEqual([]);
   });
 
+test('Share keeps its place when the run arrives, so that no click is lost', async ({ page }) => {
+  let release = () => {};
+  const released = new Promise((resolve) => (release = () => resolve(null)));
+  await page.route('**/*.wasm', (route) => released.then(() => route.continue()));
+  await page.goto('./#lesson=gossip');
+  await page.locator('#lesson-heading').waitFor();
+  await page.keyboard.press('s');
+  await page.locator('[data-action=homework]').hover();
+  await page.mouse.down();
+  release();
+  await page.locator('[data-action=digest]').waitFor();
+  await page.mouse.up();
+  await expect(page.locator('[data-action=save-homework]')).toBeVisible();
+});
+
 test('the manifest and the launch page keep a title with <, & and quotes', async ({ page }) => {
   const files = await packageOf(page, OWN);
   await launch(page, files, 'none');
