@@ -55,8 +55,8 @@
  *   of "Start over"
  * @property {(task: Task & T, control: LessonController) => Promise<unknown>} reveal gives the answer
  *   or the next part of it, for a presenter
- * @property {(control: LessonController) => boolean} [countsAfterReveal] true if the task still
- *   counts when `reveal` is called now, after an attempt of the user
+ * @property {(control: LessonController) => boolean} [countsAfterReveal] called before `reveal` if
+ *   the user has made an attempt. True if the task still counts towards finishing the lesson
  * @property {(task: Task & T, control: LessonController) =>
  *   import('../../views/many-runs/view.js').LessonAxis} [chart] lets a step's chart change a
  *   setting

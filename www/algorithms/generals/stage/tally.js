@@ -22,8 +22,9 @@ const NUMBERS_SCALE_MIN = 0.5;
 /** Below this scale, counts with two digits would touch their own tents. */
 const LONG_NUMBERS_SCALE_MIN = 0.62;
 /**
- * Where the scrolls lie and where their number is written, relative to the foot of their camp, in
- * px at scale 1. A general holds them before the flagpole, so the number goes above the flag.
+ * The position of a camp's queue of unsent messages, and the baseline of its length, relative to the
+ * foot of the camp, in px at scale 1. If the general is drawn, the queue is beside the flagpole, and
+ * its length is written above the flag.
  */
 const QUEUE = { x: 46, y: -44, numberY: -76 };
 const QUEUE_AT_GENERAL = { x: -10, y: -44, numberY: -86 };
@@ -110,7 +111,7 @@ function drawColumn(pen, style, { x, y, scale }, bricks) {
 export function drawQueue(pen, scene, { scale, hasPeople }, camp) {
   const count = scene.index.queuedAtSender(scene.now, camp.id).length;
   if (count === 0) return;
-  // The commander's name is above its flag.
+  // Above the commander's flag, the length would cover its name.
   const offset = hasPeople && camp.id !== COMMANDER ? QUEUE_AT_GENERAL : QUEUE;
   const x = camp.x + offset.x * scale;
   const y = camp.y + offset.y * scale;
