@@ -108,12 +108,11 @@ const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sand
  * Creates the section of the dialog "Share" that saves figures and other files.
  * @param {Store} store
  * @param {Commands} commands
+ * @param {import('../../ui/save-status.js').SaveStatus} status
  * @param {() => void} redraw
  * @returns {(link: string) => unknown} renders the section, given the link to the run
  */
-export function createExportSection(store, commands, redraw) {
-  /** The status message about the last export. */
-  let status = '';
+export function createExportSection(store, commands, status, redraw) {
   /**
    * The name of the figure that the user has chosen to export. Until the user chooses, this is
    * empty and the figure of the open view is offered.
@@ -121,35 +120,26 @@ export function createExportSection(store, commands, redraw) {
   let chosenFigure = '';
   let includesAnswers = true;
 
-  /** @param {string} text */
-  function showStatus(text) {
-    status = text;
-    redraw();
-  }
-
-  /** @param {ExportableFile} exportable */
+  /**
+   * @param {ExportableFile} exportable
+   * @returns {Promise<string>} the message for the user
+   */
   async function save({ extension, view, createBlob }) {
-    if (status === t('export-writing')) return;
-    showStatus(t('export-writing'));
     const parts = [
       toFileName(runTitle(store.state())),
       view !== 'stage' && view,
       view && !includesAnswers && t('export-question'),
     ];
     const file = `${parts.filter(Boolean).join('-')}.${extension}`;
-    try {
-      const blob = await createBlob();
-      if (blob) download(file, blob);
-      showStatus(blob ? `${t('export-done', { file })} ${sandboxNote()}` : t('export-no-png'));
-    } catch {
-      showStatus(t('export-failed'));
-    }
+    const blob = await createBlob();
+    if (blob) download(file, blob);
+    return blob ? `${t('export-done', { file })} ${sandboxNote()}` : t('export-no-png');
   }
 
   /** @param {ExportableFile} exportable */
   const button = (
     exportable,
-  ) => html`<button data-take=${exportable.extension} @click=${() => save(exportable)}
+  ) => html`<button data-take=${exportable.extension} @click=${() => status.track(() => save(exportable))}
     >${t(`export-file.${exportable.extension}`)}</button>`;
 
   /** @param {string} link */
@@ -192,5 +182,5 @@ export function createExportSection(store, commands, redraw) {
   return (
     link,
   ) => html`${figureSection(link)}<div class="buttons">${textFiles(store).map(button)}</div>
-    <p role="status" class="small export-said">${status}</p>`;
+    ${status.render()}`;
 }

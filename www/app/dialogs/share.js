@@ -17,6 +17,7 @@ import {
   withComparison,
 } from '../../store/address.js';
 import { scenarioToShare, shareFragment, withDigest } from '../../store/share-link.js';
+import { createSaveStatus } from '../../ui/save-status.js';
 import { createEmbedSection } from './embed.js';
 import { createExportSection } from './export.js';
 
@@ -82,16 +83,16 @@ const section = (
 export function createShareDialog(store, { href, commands }, redraw) {
   /** The text that this dialog last copied to the clipboard. */
   let copiedText = '';
-  const exportSection = createExportSection(store, commands, redraw);
+  const saveStatus = createSaveStatus(redraw);
+  const exportSection = createExportSection(store, commands, saveStatus, redraw);
   const embedSection = createEmbedSection(store, redraw, copyField);
-  /** @type {((lesson: import('../../store/lesson-state.js').LessonState) => unknown) | undefined} */
+  /** @type {typeof import('../../lessons/homework/section.js').homeworkSection | undefined} */
   let homeworkSection;
 
   async function loadHomework() {
-    const [{ createHomeworkSection }] = await withRetry(() =>
+    [{ homeworkSection }] = await withRetry(() =>
       Promise.all([import('../../lessons/homework/section.js'), loadTranslations('homework')]),
     );
-    homeworkSection ??= createHomeworkSection(redraw);
     redraw();
   }
 
@@ -130,7 +131,10 @@ export function createShareDialog(store, { href, commands }, redraw) {
     ${section('qr', qrCode(link))}`;
 
   return {
-    onOpen: () => copy(currentLink()),
+    onOpen() {
+      saveStatus.clear();
+      return copy(currentLink());
+    },
     body() {
       const link = currentLink();
       const { lesson } = store.state();
@@ -142,7 +146,7 @@ export function createShareDialog(store, { href, commands }, redraw) {
       return html`${link ? linkSection(link) : tooLongNotice}
         ${lesson ? nothing : section('export', exportSection(link ?? fragmentToShare(store)), isLong)}
         ${link && section('embed', embedSection(href(), fragmentToShare(store)))}
-        ${lesson?.problems.length === 0 ? section('homework', homeworkSection?.(lesson), false, loadHomework) : nothing}
+        ${lesson?.problems.length === 0 ? section('homework', homeworkSection?.(lesson, saveStatus), false, loadHomework) : nothing}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;
     },
   };

@@ -19,31 +19,27 @@ async function fetchSingleFile() {
 }
 
 /**
- * @param {() => void} redraw
- * @returns {(lesson: import('./package.js').Lesson) => unknown} renders the section
+ * Builds a lesson's package and downloads it.
+ * @param {import('./package.js').Lesson} lesson
+ * @returns {Promise<string>} the message for the user
  */
-export function createHomeworkSection(redraw) {
-  let status = '';
-
-  /** @param {import('./package.js').Lesson} lesson */
-  async function save(lesson) {
-    if (status === t('export-writing')) return;
-    status = t('export-writing');
-    redraw();
-    const page = await fetchSingleFile();
-    status = t('homework-needs-site');
-    if (page) {
-      const file = `${toFileName(lesson.title)}-scorm.zip`;
-      const zip = buildPackage(lesson, page);
-      download(file, zip);
-      const size = formatNumber(zip.size / 2 ** 20, { maximumFractionDigits: 1 });
-      status = t('homework-saved', { file, size });
-    }
-    redraw();
-  }
-
-  return (lesson) => html`<p>${t('homework-about')}</p>
-    <p class="buttons homework-buttons">${button('save-homework', t('homework-save'), () => save(lesson))}
-      ${guideLink('teaching', t('homework-guide'), '#homework-in-moodle')}</p>
-    <p role="status" class="small export-said">${status}</p>`;
+async function save(lesson) {
+  const page = await fetchSingleFile();
+  if (!page) return t('homework-needs-site');
+  const file = `${toFileName(lesson.title)}-scorm.zip`;
+  const zip = buildPackage(lesson, page);
+  download(file, zip);
+  const size = formatNumber(zip.size / 2 ** 20, { maximumFractionDigits: 1 });
+  return t('homework-saved', { file, size });
 }
+
+/**
+ * Renders the section.
+ * @param {import('./package.js').Lesson} lesson
+ * @param {import('../../ui/save-status.js').SaveStatus} status
+ */
+export const homeworkSection = (lesson, status) => html`<p>${t('homework-about')}</p>
+    <p class="buttons homework-buttons">
+      ${button('save-homework', t('homework-save'), () => status.track(() => save(lesson)))}
+      ${guideLink('teaching', t('homework-guide'), '#homework-in-moodle')}</p>
+    ${status.render()}`;
