@@ -208,13 +208,17 @@ function patchChild(element, child, existingChild) {
 
 /** @type {Record<string, string>} */
 const XML_ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+/** The characters that XML 1.0 forbids even as references: most control characters, and a few more. */
+const NOT_XML = /[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
 /**
- * Escapes text for use as content or as an attribute value in XML or HTML.
+ * Escapes text for use as content or as an attribute value in XML or HTML. A character that XML
+ * forbids becomes a space.
  * @param {string} text
  * @returns {string}
  */
-export const escapeXml = (text) => text.replace(/[&<>"]/g, (character) => XML_ESCAPES[character]);
+export const escapeXml = (text) =>
+  text.replace(NOT_XML, ' ').replace(/[&<>"]/g, (character) => XML_ESCAPES[character]);
 
 /**
  * Serializes outlined text as two elements: the outline, and the letters on top. Many SVG programs
