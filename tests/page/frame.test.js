@@ -63,14 +63,15 @@ test('a visible frame plays as soon as its run is there', () => {
 const noticesOf = (query) => parameterNotices(new URLSearchParams(query));
 
 test('a wrong value of a parameter is named, with the values that are allowed', () => {
-  const right = 'controls=none&view=diagram&theme=dark&lang=de-CH&autoplay=on&slide=hold';
+  const right =
+    'controls=none&view=diagram&theme=dark&lang=de-CH&autoplay=on&slide=hold&counted=1,12';
   assert.deepEqual(noticesOf(right), []);
   const wrong = noticesOf(
-    `controls=big&view=film&theme=red&lang=xx&autoplay&slide=${'x'.repeat(999)}`,
+    `controls=big&view=film&theme=red&lang=xx&counted=1;2&autoplay&slide=${'x'.repeat(999)}`,
   );
   assert.deepEqual(
     wrong.map(({ key }) => key),
-    ['controls', 'autoplay', 'slide', 'view', 'theme', 'lang'],
+    ['controls', 'autoplay', 'slide', 'view', 'theme', 'lang', 'counted'],
   );
   assert.match(wrong[0].message, /“big”\. Allowed: full, basic, none\./);
   assert.ok(wrong[2].message.length < 200);
@@ -78,7 +79,9 @@ test('a wrong value of a parameter is named, with the values that are allowed', 
 
 test('a link out of a frame opens the page with all controls', () => {
   assert.equal(
-    withoutFrameParameters('file:///a/embed.html?controls=none&lang=de&slide=hold&autoplay=on#v=1'),
+    withoutFrameParameters(
+      'file:///a/embed.html?controls=none&counted=1&lang=de&slide=hold&autoplay=on#v=1',
+    ),
     'file:///a/embed.html?lang=de#v=1',
   );
 });

@@ -29,6 +29,8 @@ const FRAME_PARAMETERS = {
  * @type {Record<string, string[]>}
  */
 export const FRAME_CHOICES = { ...FRAME_PARAMETERS, view: VIEW_NAMES };
+/** The value of the parameter `counted`, such as `1,2,4`. It may be empty. */
+const STEP_LIST = /^(\d\d?(,|$))*$/;
 /** An invalid value is truncated to this many characters in its error message. */
 const QUOTED_VALUE_LENGTH_MAX = 40;
 
@@ -42,11 +44,13 @@ export function parameterNotices(query) {
     ...FRAME_CHOICES,
     theme: /** @type {string[]} */ (THEMES),
     lang: Object.keys(LANGUAGES),
+    counted: [t('frame-step-list')],
   };
   return Object.entries(choices).flatMap(([key, values]) => {
     const text = query.get(key);
     if (text === null || values.includes(text)) return [];
     if (key === 'lang' && supportedLanguage(text)) return [];
+    if (key === 'counted' && STEP_LIST.test(text)) return [];
     const got = truncate(text, QUOTED_VALUE_LENGTH_MAX);
     const message = t('frame-bad-value', { key, got, allowed: values.join(', ') });
     return { code: 'PARAMETER', key, message };
@@ -77,7 +81,7 @@ function showParameterNotices(store, query) {
  */
 export function withoutFrameParameters(href) {
   const address = new URL(href);
-  for (const key of Object.keys(FRAME_PARAMETERS)) address.searchParams.delete(key);
+  for (const key of [...Object.keys(FRAME_PARAMETERS), 'counted']) address.searchParams.delete(key);
   return address.href;
 }
 
@@ -224,7 +228,7 @@ function presentInFullScreen(store, view) {
 }
 
 /**
- * Applies the URL parameters for embedding: `controls`, `autoplay`, `slide` and `exits`.
+ * Applies the URL parameters for embedding: `controls`, `autoplay`, `slide`, `exits` and `counted`.
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons
@@ -248,6 +252,8 @@ export function applyFrameParameters(store, commands, lessons, query) {
     );
   }
   if (!isFramed()) return;
+  const counted = query.get('counted');
+  if (counted !== null && STEP_LIST.test(counted)) dataset.counted = counted;
   const slide = query.get('slide');
   const waitsForClicker = slide === 'hold' || slide === 'step';
   if (waitsForClicker) dataset.slide = slide;

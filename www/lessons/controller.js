@@ -15,6 +15,7 @@ import { fnv1a } from '../store/share-link.js';
 import { noticeAction } from '../store/state.js';
 import { loadSpacetimeRenderer } from '../views/stage/frame.js';
 import { checkAnswers, readLesson } from './check.js';
+import { taskFingerprint } from './progress.js';
 import { worldScenario } from './show.js';
 import { startTick, withSettings } from './settings.js';
 import { requestErrorText } from '../i18n/core-texts.js';
@@ -203,14 +204,16 @@ function createLessonOpener(page, tellTask) {
   /**
    * Opens a built-in lesson at step `at`.
    * @param {string} name
-   * @param {number} at
+   * @param {number} [at] by default where the user left the lesson, unless it is finished
    * @param {string | null} [seed]
    */
   async function open(name, at, seed) {
     const loadedLesson = await loadLesson(name);
     await typesetFormulas(loadedLesson);
     await select(loadedLesson);
-    await go(at, { name, seed, packed: '', problems: [] });
+    const key = { name, fingerprint: taskFingerprint(loadedLesson) };
+    const { step, finished } = progress.read(key);
+    await go(at ?? (finished ? 0 : step), { ...key, seed, packed: '', problems: [] });
   }
 
   /**
@@ -224,7 +227,7 @@ function createLessonOpener(page, tellTask) {
   async function openParsed(text, at, { lesson: parsedLesson, problems }, seed) {
     await select(problems.length === 0 ? parsedLesson : null);
     const lessonFields = { name: `text-${fnv1a(text).toString(36)}`, packed: pack(text), problems };
-    if (lesson) await go(at, { ...lessonFields, seed });
+    if (lesson) await go(at, { ...lessonFields, seed, fingerprint: taskFingerprint(lesson, true) });
     else update({ ...lessonFields, step: 0, phase: 'done' });
   }
 

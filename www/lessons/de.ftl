@@ -10,6 +10,15 @@ lesson-tutorial = Tutorial: Schreibe und prüfe dein erstes Programm (auf Englis
 lesson-assignments = Aufgaben
     .intro = Schreibe einen Algorithmus in Python und sieh, welche Testfälle er besteht.
 lesson-step = Schritt { $step } von { $steps }
+lesson-steps = Schritte
+lesson-step-link =
+    { $credit ->
+        [earned] { lesson-step }: erledigt
+        [open] { lesson-step }: noch offen
+       *[none] { lesson-step }
+    }
+lesson-no-credit = Dieser Schritt zählt noch nicht, weil dir die Lösung gezeigt wurde.
+    .retry = Selbst versuchen
 lesson-finished = Abgeschlossen
 lesson-close = Lektion schließen
 lesson-choose = Gib eine Antwort. Dann läuft die Animation.
@@ -25,6 +34,7 @@ lesson-right = Richtig
 lesson-less = Eins weniger
 lesson-more = Eins mehr
 lesson-reached = Ziel erreicht
+lesson-solution = Lösung
 lesson-unreached = Es geht nicht
 lesson-tries =
     So geht es nicht. Versuche noch { $count ->
@@ -40,7 +50,6 @@ lesson-puzzle =
     }
     .failed = Noch nicht gelöst.
     .play = Testen
-    .solution = Lösung
 lesson-waiting = Der Lauf wartet auf dich.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile

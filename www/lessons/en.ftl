@@ -10,6 +10,15 @@ lesson-tutorial = Tutorial: write and check your first program
 lesson-assignments = Assignments
     .intro = Write an algorithm in Python, and see which cases it passes.
 lesson-step = Step { $step } of { $steps }
+lesson-steps = Steps
+lesson-step-link =
+    { $credit ->
+        [earned] { lesson-step }: done
+        [open] { lesson-step }: still to do
+       *[none] { lesson-step }
+    }
+lesson-no-credit = This step does not count yet, because the answer was shown to you.
+    .retry = Try it yourself
 lesson-finished = Finished
 lesson-close = Close the lesson
 lesson-choose = Give an answer. Then the run plays.
@@ -25,6 +34,7 @@ lesson-right = Correct
 lesson-less = One less
 lesson-more = One more
 lesson-reached = Goal reached
+lesson-solution = Solution
 lesson-unreached = It cannot be done
 lesson-tries =
     That does not work. Try { $count ->
@@ -40,7 +50,6 @@ lesson-puzzle =
     }
     .failed = Not solved yet.
     .play = Try it
-    .solution = Solution
 lesson-waiting = The run waits for you.
 lesson-program = The program
 lesson-missing-line = The missing line

@@ -3,7 +3,9 @@
 
 import { t } from '../i18n/index.js';
 import { byId, isFramed, prefersReducedMotion } from '../platform/browser.js';
+import { createDocuments } from '../platform/documents.js';
 import { unpack } from '../platform/packed-text.js';
+import { splitList } from '../trace/scenario.js';
 import { handleClickerPress } from './clicker.js';
 import { createLessonController } from './controller.js';
 import { lessonList, LESSONS, loadLesson, REPLACEMENT_LESSONS } from './list.js';
@@ -32,11 +34,13 @@ const TEXT_BYTES_MAX = 1024 * 1024;
  * @param {LessonServices} services
  */
 export function startLessons(el, store, { commands, documents, firstRun }) {
+  const { slide, counted } = document.documentElement.dataset;
   const progress = createProgress(
-    documents,
+    // If the page around the frame keeps the progress, the browser's own is neither shown nor changed.
+    counted === undefined ? documents : createDocuments(null),
     (message) => isFramed() && parent.postMessage(message, '*'),
+    splitList(counted).map(Number),
   );
-  const { slide } = document.documentElement.dataset;
   const control = createLessonController(store, {
     commands,
     progress,
@@ -63,7 +67,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
    * @param {number} [step] by default, where the user has left the lesson
    * @param {string | null} [seed]
    */
-  function open(name, step = progress.read(name).finished ? 0 : progress.read(name).step, seed) {
+  function open(name, step, seed) {
     const successor = REPLACEMENT_LESSONS.get(name);
     if (successor) return control.open(successor, 0);
     return [PRACTICE, ...LESSONS].includes(name)

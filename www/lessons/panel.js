@@ -8,11 +8,12 @@ import { renderMarkdown, problemList } from '../markdown/render.js';
 import { withRetry } from '../platform/loading.js';
 import { programIn } from '../programs/library.js';
 import { stepShowsPart } from '../store/lesson-state.js';
-import { button, iconButton } from '../ui/buttons.js';
+import { button, iconButton, linkButton } from '../ui/buttons.js';
 import { lessonButtons } from '../ui/fault-menus.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
 import { PRACTICE, PRACTICE_STEPS } from './practice.js';
+import { requiredSteps } from './progress.js';
 import { isWaiting } from './tasks/goal.js';
 import { codeBlock, hasEnded, hasEndedMove } from './tasks/templates.js';
 
@@ -20,6 +21,7 @@ import { codeBlock, hasEnded, hasEndedMove } from './tasks/templates.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { LessonController } from './controller.js' */
+/** @import { Lesson } from './parse.js' */
 
 /** A program with more lines than this is collapsed, so that the task stays visible. */
 const EXPANDED_LINES_MAX = 25;
@@ -34,23 +36,52 @@ function programListing(program) {
 }
 
 /**
+ * Renders a numbered link to each step. A step that is needed to finish the lesson has an outline,
+ * which is filled once the step counts.
  * @param {LessonState} lesson
- * @param {string} title
- * @param {number} steps
+ * @param {Lesson} text
  * @param {LessonController} control
  */
-function lessonHeader({ step }, title, steps, control) {
-  const position = t('lesson-step', { step: step + 1, steps });
-  const marks = Array.from(
-    { length: steps },
-    (_, index) => html`<span class="lesson-mark" ?data-reached=${index <= step}></span>`,
-  );
-  return html`<header class="lesson-head">
-    <p class="kicker" dir="auto">${title}</p>
-    <p class="lesson-position" role="img" aria-label=${position}>${marks}</p>
+function stepLinks(lesson, text, { progress, go }) {
+  const { counted } = progress.read(lesson);
+  const required = requiredSteps(text);
+  const links = text.steps.map((_, index) => {
+    const step = index + 1;
+    const taskCredit = counted.includes(step) ? 'earned' : 'open';
+    const credit = required.includes(step) ? taskCredit : 'none';
+    const label = t('lesson-step-link', { step, steps: text.steps.length, credit });
+    const isCurrent = index === lesson.step;
+    return html`<button class="plain lesson-mark" data-credit=${credit} aria-label=${label}
+      title=${label} aria-current=${isCurrent ? 'step' : nothing}
+      @click=${() => isCurrent || go(index)}><span>${step}</span></button>`;
+  });
+  return html`<nav class="lesson-position" aria-label=${t('lesson-steps')}>${links}</nav>`;
+}
+
+/**
+ * @param {string} title
+ * @param {unknown} links
+ * @param {LessonController} control
+ */
+const lessonHeader = (title, links, control) => html`<header class="lesson-head">
+    <p class="kicker" dir="auto">${title}</p>${links}
     ${iconButton('close-lesson', icons.close, t('lesson-close'), control.close, {
       className: 'plain tool',
     })}</header>`;
+
+/**
+ * If an answer was given away, says that the step does not count yet, and offers to start it again.
+ * @param {LessonState} lesson
+ * @param {LessonController} control
+ */
+function creditNote(lesson, { progress, go }) {
+  if (!lesson.isRevealed || progress.read(lesson).counted.includes(lesson.step + 1)) return nothing;
+  function retry() {
+    document.getElementById('lesson-heading')?.focus();
+    return go(lesson.step);
+  }
+  return html`<p class="lesson-credit small">${t('lesson-no-credit')}
+    ${linkButton('earn-credit', t('lesson-no-credit.retry'), retry)}</p>`;
 }
 
 /**
@@ -111,7 +142,7 @@ export const mount = defineView(({ el, store, query }, control) => {
     const { lesson } = state;
     const text = control.lesson();
     if (lesson && lesson.problems.length > 0) {
-      return html`<div class="lesson-inner">${lessonHeader(lesson, t('lesson-own-lesson'), 0, control)}
+      return html`<div class="lesson-inner">${lessonHeader(t('lesson-own-lesson'), nothing, control)}
         <p class="lesson-text" role="alert">${t('lesson-cannot-open')}</p>
         ${problemList(lesson.problems)}</div>${endMark}`;
     }
@@ -123,11 +154,11 @@ export const mount = defineView(({ el, store, query }, control) => {
       stepShowsPart(state, 'program') ? programListing(programIn(scenario)) : nothing,
     ];
     return html`<div class="lesson-inner">
-      ${lessonHeader(lesson, text.title, text.steps.length, control)}
+      ${lessonHeader(text.title, stepLinks(lesson, text, control), control)}
       <h2 id="lesson-heading" tabindex="-1" dir="auto">${heading}</h2>
       <div class="lesson-text">${renderMarkdown(body)}</div>
       ${task ? task.kind.render(task, control, tools) : tools}
-      ${task && html`<div role="status">${task.kind[lesson.phase === 'done' ? 'outcome' : 'status']?.(task, control)}</div>`}
+      ${task && html`<div role="status">${creditNote(lesson, control)}${task.kind[lesson.phase === 'done' ? 'outcome' : 'status']?.(task, control)}</div>`}
       ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
       ${lessonFooter(lesson, text.steps.length, control)}</div>${endMark}`;
   };
@@ -166,7 +197,7 @@ export const mount = defineView(({ el, store, query }, control) => {
       if (lesson?.phase !== 'done' && !el.querySelector('.missing-line, .winners, .worksheet'))
         return;
       // If the outcome is higher than the panel, its beginning matters most.
-      for (const part of el.querySelectorAll('.outcome, .outcome-head'))
+      for (const part of el.querySelectorAll('.outcome, .outcome-head, .lesson-credit'))
         part.scrollIntoView({ block: 'nearest' });
     },
   };

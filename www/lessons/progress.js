@@ -1,6 +1,9 @@
 // Saves the user's progress in each lesson, and which lesson is open, for the next visit. In a frame,
 // it also tells the page around it what happens (docs/embedding.md).
 
+import { toString } from 'mdast-util-to-string';
+import { fnv1a } from '../store/share-link.js';
+
 /** @import { Documents } from '../platform/documents.js' */
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { Lesson } from './parse.js' */
@@ -9,13 +12,33 @@
  * @typedef {{ step: number, counted: number[], finished: boolean, lines: Record<number, string> }}
  *   LessonProgress `counted`: the steps, from 1, that count towards finishing. `lines`: what the user has typed as the missing line of a program, by step
  */
+/** @typedef {Pick<LessonState, 'name' | 'fingerprint'>} LessonKey */
 /** @typedef {ReturnType<typeof createProgress>} Progress */
+
+/**
+ * Returns a hash of a lesson's tasks, their runs and their step numbers. Progress is stored by step
+ * number, so it is valid only as long as this hash stays the same.
+ * @param {Lesson} lesson
+ * @param {boolean} [isCustom] if true, the wording of the tasks counts too, because it may be all
+ *   that an author has changed in a question. A built-in lesson has one hash in all languages
+ */
+export function taskFingerprint({ steps }, isCustom = false) {
+  const tasks = steps.map(
+    ({ task, scenario }) => task && { ...task, kind: task.kind.directive, scenario },
+  );
+  const json = JSON.stringify(tasks, (key, value) => {
+    if (key === 'line' || key === 'explanation') return undefined;
+    if (key === 'text' || key === 'label') return isCustom ? toString(value) : undefined;
+    return value;
+  });
+  return fnv1a(json).toString(36);
+}
 
 /**
  * The steps, from 1, that must count before a lesson is finished: those with a task, or else the last.
  * @param {Lesson} lesson
  */
-function requiredSteps({ steps }) {
+export function requiredSteps({ steps }) {
   const withTask = steps.flatMap(({ task }, index) => (task ? index + 1 : []));
   return withTask.length > 0 ? withTask : [steps.length];
 }
@@ -32,36 +55,41 @@ const hasDoneTask = ({ phase, guess, answer, isRevealed }) =>
  * Creates the functions that read and save lesson progress.
  * @param {Documents} documents
  * @param {(message: object) => unknown} [tellHost]
+ * @param {number[]} [countedByHost] the steps of the first lesson that the page around the frame
+ *   has already counted
  */
-export function createProgress(documents, tellHost) {
+export function createProgress(documents, tellHost, countedByHost = []) {
   /** What was last saved, so that nothing is saved or told twice in a row. */
   let lastSaved = '';
+  const documentId = (/** @type {LessonKey} */ { name, fingerprint }) => `${name}/${fingerprint}`;
   /**
-   * @param {string} name
+   * @param {LessonKey} key
    * @returns {LessonProgress}
    */
-  const read = (name) => ({
+  const read = (key) => ({
     step: 0,
     counted: [],
     finished: false,
     lines: {},
-    ...documents.read('answers', name),
+    ...documents.read('answers', documentId(key)),
   });
   /**
-   * @param {string} name
+   * @param {LessonKey} key
    * @param {Partial<LessonProgress>} change
    */
-  const update = (name, change) => documents.write('answers', name, { ...read(name), ...change });
+  const update = (key, change) =>
+    documents.write('answers', documentId(key), { ...read(key), ...change });
   const setOpen = (/** @type {string | null} */ open) => documents.write('visit', 'last', { open });
 
   return {
     read,
     /**
-     * @param {string} name
-     * @param {number} step
+     * Saves what the user has typed as the missing line of the current step.
+     * @param {LessonState} state
      * @param {string} line
      */
-    saveLine: (name, step, line) => update(name, { lines: { ...read(name).lines, [step]: line } }),
+    saveLine: (state, line) =>
+      update(state, { lines: { ...read(state).lines, [state.step]: line } }),
     /**
      * Records that a step has opened, or that it now counts.
      * @param {LessonState} state
@@ -76,13 +104,12 @@ export function createProgress(documents, tellHost) {
       lastSaved = `${name} ${step} ${counts}`;
       const steps = lesson.steps.length;
       tellHost?.({ type: 'bivouac:step', lesson: name, step, steps, required, counts });
-      // Custom lessons are not saved: they exist only in their link, which also holds the step.
-      if (packed) return;
-      const before = read(name);
-      const counted = [...new Set(before.counted.concat(counts ? step : []))];
-      const finished = before.finished || required.every((one) => counted.includes(one));
-      update(name, { step: state.step, counted, finished });
-      setOpen(name);
+      const counted = [...new Set(read(state).counted.concat(countedByHost, counts ? step : []))];
+      countedByHost = [];
+      const finished = required.every((one) => counted.includes(one));
+      update(state, { step: state.step, counted, finished });
+      // A custom lesson cannot be resumed, because its text exists only in its link.
+      if (!packed) setOpen(name);
     },
     leave() {
       lastSaved = '';

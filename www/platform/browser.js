@@ -48,7 +48,9 @@ export const hasAddress = () => location.protocol !== 'about:';
 
 /** The keys of a link that configure the page. They are not part of a scenario. */
 export const PAGE_PARAMETERS =
-  'controls autoplay slide exits view layout follow around branch node theme lang'.split(' ');
+  'controls autoplay slide exits counted view layout follow around branch node theme lang'.split(
+    ' ',
+  );
 const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);
 /** Matches the tracking parameters that mail and chat tools append to links. */
 const TRACKING_PARAMETERS = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;

@@ -136,6 +136,7 @@ export const rulesFor = ({ parts }) => ({
  * @typedef {object} LessonState
  * @property {string} name the file name of a built-in lesson, or the id of a custom one
  * @property {string} title
+ * @property {string} fingerprint a hash of the lesson's tasks, under which its progress is stored
  * @property {string} packed the compressed text of a custom lesson, for the URL; empty for a
  *   built-in lesson
  * @property {readonly Problem[]} problems errors in the lesson's source. A lesson with errors has
@@ -172,6 +173,7 @@ export const rulesFor = ({ parts }) => ({
 const INITIAL_LESSON = Object.freeze({
   name: '',
   title: '',
+  fingerprint: '',
   packed: '',
   problems: [],
   step: 0,

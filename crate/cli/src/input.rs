@@ -365,9 +365,9 @@ fn extract_scenario(text: &str) -> String {
 
 /// The keys of a link that configure the page and are not part of the scenario. The same list is
 /// `PAGE_PARAMETERS` in `www/platform/browser.js`.
-const PAGE_KEYS: [&str; 12] = [
+const PAGE_KEYS: [&str; 13] = [
     "theme", "lang", "view", "layout", "follow", "around", "branch", "node", "controls",
-    "autoplay", "slide", "exits",
+    "autoplay", "slide", "exits", "counted",
 ];
 
 fn without_page_keys(text: &str) -> String {

@@ -11,8 +11,13 @@ import { expect, test } from '../support/test.js';
 /** @import { FrameLocator, Page } from '@playwright/test' */
 
 const TITLE = `Tom & Jerry’s "a < b" 'lesson'`;
-const OWN = `lesson-text=${pack([`# ${TITLE}\n`, question(), goal(), prose()].join('\n'))}.1`;
+/** @type {(title: string, ...steps: string[]) => string} */
+const ownLesson = (title, ...steps) =>
+  `lesson-text=${pack([`# ${title}\n`, ...steps].join('\n'))}.1`;
+const OWN = ownLesson(TITLE, question(), goal(), prose());
 const STATUS = 'cmi.core.lesson_status';
+const COMPLETED = { [STATUS]: 'completed', 'cmi.core.score.raw': '100' };
+const SENT = 'You have done all the tasks. Your result has been sent to the course platform.';
 
 /** @type {Map<string, Record<string, Uint8Array>>} */
 const packages = new Map();
@@ -45,10 +50,32 @@ async function openSection(page) {
 const press = (lesson, action) => lesson.locator(`[data-action=${action}]`).click();
 /** @type {(lesson: FrameLocator, step: number) => Promise<void>} */
 const expectStep = (lesson, step) =>
-  expect(lesson.locator('.lesson-mark[data-reached]')).toHaveCount(step);
+  expect(lesson.locator('.lesson-mark[aria-current]')).toHaveText(`${step}`);
+/** @type {(lesson: FrameLocator, steps: number[]) => Promise<void>} */
+const expectFilled = (lesson, steps) =>
+  expect(lesson.locator('.lesson-mark[data-credit=earned]')).toHaveText(steps.map(String));
 
 /** @param {FrameLocator} lesson */
 const answer = (lesson) => lesson.locator('.answer').first().click();
+
+/** @param {FrameLocator} lesson */
+const reachGoal = (lesson) => lesson.locator('[data-step=n-more]').click();
+
+/**
+ * Opens the lesson `OWN`, and does all but its last task.
+ * @param {Page} page
+ * @param {Parameters<typeof launch>[2]} runtime
+ * @param {Parameters<typeof launch>[3]} [options]
+ */
+async function goToLastTask(page, runtime, options) {
+  const files = await packageOf(page, OWN);
+  const visit = await launch(page, files, runtime, options);
+  await answer(visit.lesson);
+  await press(visit.lesson, 'lesson-next');
+  await expect.poll(visit.record).toMatchObject({ 'cmi.core.lesson_location': '2' });
+  await expect(visit.line).toHaveText('Steps to do: 2.');
+  return { ...visit, files };
+}
 
 /** @param {FrameLocator} lesson */
 async function fillWorksheet(lesson) {
@@ -70,14 +97,11 @@ async function fillWorksheet(lesson) {
 const LESSONS = {
   'a built-in lesson': ['lesson=gossip', [null, answer, null, answer]],
   Practice: ['lesson=practice', Array(4).fill(fillWorksheet)],
-  'an author’s lesson': [
-    OWN,
-    [answer, (lesson) => lesson.locator('[data-step=n-more]').click(), null],
-  ],
+  'an author’s lesson': [OWN, [answer, reachGoal, null]],
 };
 
 for (const [name, [fragment, tasks]] of Object.entries(LESSONS))
-  test(`the package of ${name} resumes, and is completed by its tasks but not by skipping`, async ({
+  test(`the package of ${name} resumes, and is completed by its tasks but not by skipping${fragment === OWN ? ' @main' : ''}`, async ({
     page,
   }) => {
     const files = await packageOf(page, fragment);
@@ -88,9 +112,7 @@ for (const [name, [fragment, tasks]] of Object.entries(LESSONS))
       if (step === required[0]) await tasks[step - 1]?.(first.lesson);
       if (step < tasks.length) await press(first.lesson, 'lesson-next');
     }
-    await expect(first.line).toHaveText(
-      `Your progress is recorded. Steps to do: ${required.slice(1).join(', ')}`,
-    );
+    await expect(first.line).toHaveText(`Steps to do: ${required.slice(1).join(', ')}.`);
     await expect
       .poll(first.record)
       .toMatchObject({ [STATUS]: 'incomplete', 'cmi.core.lesson_location': `${tasks.length}` });
@@ -98,6 +120,7 @@ for (const [name, [fragment, tasks]] of Object.entries(LESSONS))
     expect(await first.errors()).toEqual([]);
 
     const second = await launch(page, files, 'strict', { record: await first.record() });
+    await expectFilled(second.lesson, [required[0]]);
     for (let step = tasks.length; step > required[0]; step--) {
       await expectStep(second.lesson, step);
       await tasks[step - 1]?.(second.lesson);
@@ -110,11 +133,9 @@ for (const [name, [fragment, tasks]] of Object.entries(LESSONS))
       if (step > required[1]) await press(second.lesson, 'lesson-back');
       else break;
     }
-    await expect(second.line).toHaveText('Your progress is recorded. The lesson is complete.');
-    expect(await second.record()).toMatchObject({
-      [STATUS]: 'completed',
-      'cmi.core.score.raw': '100',
-    });
+    await expect(second.line).toHaveText(SENT);
+    await expectFilled(second.lesson, required);
+    expect(await second.record()).toMatchObject(COMPLETED);
     await second.leave();
     expect(await second.errors()).toEqual([]);
   });
@@ -134,8 +155,34 @@ test('Share keeps its place when the run arrives, so that no click is lost', asy
   await expect(page.locator('[data-action=save-homework]')).toBeVisible();
 });
 
-test('the manifest and the launch page keep a title with <, & and quotes', async ({ page }) => {
-  const files = await packageOf(page, OWN);
+test('Share does not report a file that was saved for another lesson or run', async ({ page }) => {
+  for (const [first, second, section, save] of [
+    ['lesson=gossip', 'lesson=lottery', 'homework', '[data-action=save-homework]'],
+    ['v=2&alg=om', 'v=2&alg=lottery', 'export', '[data-take=svg]'],
+  ]) {
+    await page.goto('about:blank');
+    await page.goto(`./#${first}`);
+    const digest = await page.locator('[data-digest]').first().getAttribute('data-digest');
+    await page.keyboard.press('s');
+    await page.locator(`[data-action=${section}]`).click();
+    const file = await saved(page, () => page.locator(save).click());
+    await expect(page.locator('.export-said')).toContainText(file.name);
+    await page.keyboard.press('Escape');
+    await page.goto(`./#${second}`);
+    await expect(page.locator('[data-digest]').first()).not.toHaveAttribute(
+      'data-digest',
+      `${digest}`,
+    );
+    await page.keyboard.press('s');
+    await expect(page.locator('#share-link')).toHaveValue(/lottery/);
+    await expect(page.locator('.export-said')).toBeEmpty();
+  }
+});
+
+test('the manifest and the launch page keep a title, except what XML forbids', async ({ page }) => {
+  const forbidden = '\u0001\u000B\u001F\uFFFE\uFFFF';
+  const files = await packageOf(page, ownLesson(`${TITLE}${forbidden}🏕`, prose()));
+  const title = `${TITLE}${' '.repeat(forbidden.length)}🏕`;
   await launch(page, files, 'none');
   const manifest = await page.evaluate((text) => {
     const xml = new DOMParser().parseFromString(text, 'application/xml');
@@ -145,9 +192,9 @@ test('the manifest and the launch page keep a title with <, & and quotes', async
       files: all('file').map((file) => file.getAttribute('href')),
     };
   }, strFromU8(files['imsmanifest.xml']));
-  expect(manifest).toEqual({ titles: [TITLE, TITLE], files: Object.keys(files).slice(1) });
-  expect(await page.frames()[1].title()).toBe(TITLE);
-  await expect(page.frames()[1].locator('iframe')).toHaveAttribute('title', TITLE);
+  expect(manifest).toEqual({ titles: [title, title], files: Object.keys(files).slice(1) });
+  expect(await page.frames()[1].title()).toBe(`${TITLE} 🏕`);
+  await expect(page.frames()[1].locator('iframe')).toHaveAttribute('title', title);
 });
 
 test('without an LMS the lesson works in the package’s language, and nothing is recorded', async ({
@@ -159,73 +206,160 @@ test('without an LMS the lesson works in the package’s language, and nothing i
     'none',
   );
   await expect(line).toHaveText(
-    'Ohne Lernplattform wird nichts gespeichert. Offene Schritte: 2, 4',
+    'Offene Schritte: 2, 4. Ohne Lernplattform wird nichts gespeichert.',
   );
   await expect(lesson.locator('[data-action=lesson-next]')).toHaveText('Weiter');
   await press(lesson, 'lesson-next');
   await answer(lesson);
-  await expect(line).toHaveText(/Schritte: 4$/);
+  await expect(line).toHaveText(/Schritte: 4\./);
 });
 
-test('in Moodle, a lesson that was only opened is incomplete', async ({ page }) => {
+test('in Moodle, a lesson that was only opened is incomplete, and has its time', async ({
+  page,
+}) => {
   const { leave, record } = await launch(page, await packageOf(page, OWN), 'moodle');
+  await page.frames()[1].evaluate(() => {
+    performance.now = () => ((26 * 60 + 3) * 60 + 4) * 1000;
+  });
   await leave();
-  await page.waitForFunction('window.isFinished');
-  expect(await record()).toMatchObject({ [STATUS]: 'incomplete' });
+  expect(await record()).toMatchObject({
+    [STATUS]: 'incomplete',
+    'cmi.core.total_time': '0026:03:04',
+  });
 });
 
-test('in Moodle, neither a review nor a later visit lowers the status', async ({ page }) => {
+test('in Moodle, a preview or a review changes nothing, whatever was recorded', async ({
+  page,
+}) => {
   const files = await packageOf(page, OWN);
-  for (const mode of ['review', 'browse', 'normal']) {
-    const before = { [STATUS]: 'completed', 'cmi.core.lesson_mode': mode };
-    const { lesson, line, leave, record } = await launch(page, files, 'moodle', { record: before });
-    await press(lesson, 'lesson-next');
-    await expectStep(lesson, 2);
-    await expect(line).toContainText(
-      mode === 'normal' ? 'is recorded. The lesson is complete' : 'review is not recorded',
+  for (const mode of ['browse', 'review'])
+    for (const status of ['not attempted', 'incomplete', 'completed']) {
+      const before = { [STATUS]: status, 'cmi.core.lesson_mode': mode };
+      const visit = await launch(page, files, 'moodle', { record: before });
+      await answer(visit.lesson);
+      await expectFilled(visit.lesson, [1]);
+      await visit.leave();
+      expect(await visit.record()).toEqual(before);
+    }
+});
+
+test('a later visit never lowers the status', async ({ page }) => {
+  const files = await packageOf(page, OWN);
+  for (const status of ['completed', 'passed']) {
+    const before = { [STATUS]: status, 'cmi.core.lesson_mode': 'normal' };
+    const { line, leave, record } = await launch(page, files, 'moodle', { record: before });
+    await expect(line).toHaveText(
+      'According to the course platform, you have completed this activity.',
     );
     await leave();
-    if (mode === 'normal') expect(await record()).toMatchObject(before);
-    else expect(await record()).toEqual(before);
+    expect(await record()).toMatchObject(before);
   }
 });
 
-test('in Moodle, what was done offline is recorded later, without an end of the session', async ({
+for (const runtime of /** @type {const} */ (['moodle', 'strict']))
+  test(`a completion arrives when the server (${runtime}) comes back`, async ({ page }) => {
+    const { lesson, line, record, setOutage } = await goToLastTask(page, runtime);
+    await setOutage('down');
+    await reachGoal(lesson);
+    await expect(line).toContainText(/may not have reached .* Keep this page open/);
+    await expect(line).toHaveClass('warning');
+    expect(await record()).toMatchObject({ [STATUS]: 'incomplete' });
+    await setOutage(null);
+    await expect(line).toHaveText(SENT);
+    await expect(line).not.toHaveClass('warning');
+    expect(await record()).toMatchObject(COMPLETED);
+  });
+
+test('in Moodle, a completion arrives on the next visit, but only for the same attempt', async ({
+  page,
+}) => {
+  const first = await goToLastTask(page, 'moodle');
+  await first.setOutage('down');
+  await reachGoal(first.lesson);
+  await expect(first.line).toContainText('open this activity again');
+  await first.leave();
+  const record = await first.record();
+  expect(record).toMatchObject({ [STATUS]: 'incomplete' });
+
+  const otherStudent = await launch(page, first.files, 'moodle');
+  await expect(otherStudent.line).toHaveText('Steps to do: 1, 2.');
+  const second = await launch(page, first.files, 'moodle', { record });
+  await expect.poll(second.record).toMatchObject(COMPLETED);
+});
+
+test('a completion that is lost at the last moment is never reported as sent', async ({ page }) => {
+  const first = await goToLastTask(page, 'moodle');
+  await first.setOutage('down at commit');
+  await reachGoal(first.lesson);
+  await expect(first.line).toContainText('Keep this page open');
+  await first.setOutage(null);
+  await expect(first.line).toContainText(/result may not have reached .* exit this activity/);
+  const record = await first.record();
+  expect(record).toMatchObject({ [STATUS]: 'incomplete' });
+  // The steps have arrived, so even another browser can complete the attempt.
+  await page.evaluate(() => localStorage.clear());
+  const second = await launch(page, first.files, 'moodle', { record });
+  await expect.poll(second.record).toMatchObject(COMPLETED);
+});
+
+test('a commit that the platform refuses is repeated', async ({ page }) => {
+  const { lesson, line, record, setOutage } = await goToLastTask(page, 'strict');
+  await setOutage('commits fail');
+  await reachGoal(lesson);
+  await expect(line).toContainText('Keep this page open');
+  await setOutage(null);
+  await expect.poll(record).toMatchObject(COMPLETED);
+});
+
+test('a host that allows no requests still gets what was done offline', async ({
   page,
   context,
 }) => {
-  const { lesson, line, record } = await launch(page, await packageOf(page, OWN), 'moodle');
+  const { lesson, line, record } = await goToLastTask(page, 'moodle', { allowsRequests: false });
   await context.setOffline(true);
-  await expect(line).toContainText('until you are online');
-  await answer(lesson);
-  await expect(line).toHaveText(/Keep this page open\. Steps to do: 2$/);
+  await reachGoal(lesson);
+  await expect(line).toContainText('Keep this page open');
   await context.setOffline(false);
-  await expect(line).toContainText('is recorded');
-  expect(await record()).toMatchObject({ 'cmi.suspend_data': '1' });
+  await expect.poll(record).toMatchObject(COMPLETED);
+});
+
+test('a replaced package keeps the progress only if it has the same tasks', async ({ page }) => {
+  const record = await (await goToLastTask(page, 'moodle')).record();
+  const changed = 'The lesson has changed, so you are starting again.';
+  for (const [fragment, text, step] of /** @type {const} */ ([
+    [ownLesson('Another title', question(), goal(), prose()), 'Steps to do: 2.', 2],
+    [ownLesson(TITLE, goal(), question(), prose()), `${changed} Steps to do: 1, 2.`, 1],
+    [ownLesson(TITLE, question(), prose()), `${changed} Steps to do: 1.`, 1],
+  ])) {
+    await page.unrouteAll();
+    const visit = await launch(page, await packageOf(page, fragment), 'moodle', { record });
+    await expect(visit.line).toHaveText(text);
+    await expectStep(visit.lesson, step);
+    expect(await visit.record()).toMatchObject({ [STATUS]: 'incomplete' });
+  }
 });
 
 test('progress is restored whatever "entry" says, and what is damaged is left out', async ({
   page,
 }) => {
   const files = await packageOf(page, OWN);
+  const first = await launch(page, files, 'moodle');
+  const [fingerprint] = (await first.record())['cmi.suspend_data'].split(';');
   for (const [data, location, missing, step] of /** @type {const} */ ([
-    ['1', '2', '2', 2],
-    ['{"a":[x,,-1,2,1e3,77', '2&exits=on', '1', 1],
-    ['null,1e0,0x2', '98', '1, 2', 3],
+    [`${fingerprint};a;1`, '2', '2', 2],
+    [`${fingerprint};b;{"a":[x,,-1,2,1e3,77`, '2&exits=on', '1', 1],
+    [`${fingerprint};c;null,1e0,0x2`, '98', '1, 2', 3],
+    ['1,2,3,4', '2', '1, 2', 1],
   ])) {
     const record = { 'cmi.suspend_data': data, 'cmi.core.lesson_location': location };
     const { lesson, line } = await launch(page, files, 'moodle', { record });
-    await expect(line).toHaveText(`Your progress is recorded. Steps to do: ${missing}`);
+    await expect(line).toHaveText(new RegExp(`Steps to do: ${missing}\\.$`));
     await expectStep(lesson, step);
   }
 });
 
-test('a refused commit is reported, and a message from another window is ignored', async ({
-  page,
-}) => {
-  const { lesson, line } = await launch(page, await packageOf(page, OWN), 'moodle', {
-    isRefusing: true,
-  });
+test('a message from another window is ignored', async ({ page }) => {
+  const { lesson, line } = await launch(page, await packageOf(page, OWN), 'moodle');
   const name = await page.frames()[1].locator('iframe').getAttribute('data-lesson');
   const forged = {
     type: 'bivouac:step',
@@ -237,7 +371,7 @@ test('a refused commit is reported, and a message from another window is ignored
   };
   await page.evaluate((message) => frames[0].postMessage(message, '*'), forged);
   await answer(lesson);
-  await expect(line).toHaveText('The course platform did not record this. Steps to do: 2');
+  await expect(line).toHaveText('Steps to do: 2.');
 });
 
 for (const [frameWidth, screen] of /** @type {const} */ ([
@@ -265,6 +399,11 @@ for (const [frameWidth, screen] of /** @type {const} */ ([
       const { y = 0, height = 0 } = (await page.frames()[1].locator('body').boundingBox()) ?? {};
       expect(y, 'the top, below the bar').toBeGreaterThanOrEqual(61);
       expect(y + height, 'the bottom').toBeLessThanOrEqual(screen.height + 1);
+      if (frameWidth < 640) {
+        const drawer = await page.locator('#drawer').boundingBox();
+        const text = await lesson.locator('.lesson-question').boundingBox();
+        expect(text?.x, 'the text, beside the button').toBeGreaterThan(drawer?.width ?? Infinity);
+      }
       await page.unrouteAll();
     }
   });

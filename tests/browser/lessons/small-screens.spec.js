@@ -206,8 +206,9 @@ for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : TASK_SAMPLE
 
 test('in forced colours, the steps that are done differ from the others', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  await page.goto('./#lesson=three-generals.2');
-  const marks = page.locator('.lesson-mark');
+  await page.goto('./#lesson=three-generals');
+  await page.locator('.answer').first().click();
+  const marks = page.locator('.lesson-mark span');
   const later = await marks.last().evaluate((el) => getComputedStyle(el).backgroundColor);
   await expect(marks.first()).not.toHaveCSS('background-color', later);
 });

@@ -7,7 +7,10 @@ import { readFileSync } from 'node:fs';
 /**
  * @typedef {object} Course
  * @property {Record<string, string>} record what the server has stored for the student
- * @property {boolean} [isRefusing] true if each commit fails
+ */
+/**
+ * @typedef {'down' | 'down at commit' | 'commits fail'} Outage how the server fails while the browser
+ *   stays online. It answers nothing, or nothing from the next commit on, or everything but commits
  */
 
 const ORIGIN = 'http://127.0.0.1:5199';
@@ -17,7 +20,8 @@ const SCORM_AGAIN = new URL(
 );
 
 /**
- * Runs in the LMS's page: the runtime scorm-again, which checks each call against the standard.
+ * Runs in the LMS's page: the runtime scorm-again, which checks each call against the standard. It
+ * reports a commit that fails.
  * @param {Course} course
  */
 function strictRuntime({ record }) {
@@ -29,6 +33,7 @@ function strictRuntime({ record }) {
   const calls = names.map((name) => [
     name,
     (/** @type {string[]} */ ...values) => {
+      if (name === 'LMSCommit' && Reflect.get(window, 'losesCommits')) return 'false';
       const result = api[name](...values);
       if (api.LMSGetLastError() !== '0')
         errors.push(`${name}(${values}): ${api.LMSGetLastError()}`);
@@ -50,21 +55,23 @@ function strictRuntime({ record }) {
  * Runs in the LMS's page: a runtime that behaves as Moodle 4.5 did.
  * @param {Course} course
  */
-function moodleRuntime({ record, isRefusing }) {
+function moodleRuntime({ record }) {
   const STATUS = 'cmi.core.lesson_status';
+  const SESSION_TIME = 'cmi.core.session_time';
   /** @type {Record<string, string>} */
   const values = {
     [STATUS]: 'not attempted',
-    'cmi.core.lesson_mode': 'normal',
+    'cmi.core.lesson_mode': record[STATUS] === 'completed' ? 'review' : 'normal',
     'cmi.core.entry': 'ab-initio',
     ...record,
   };
   const sent = { ...values };
   // It sends only what has changed, in any mode, and does not notice if that is lost.
   function commit() {
-    if (isRefusing) return 'false';
+    const arrives = navigator.onLine && !Reflect.get(window, 'losesCommits');
+    if (!arrives) Object.assign(window, { hasLostCommit: true });
     for (const [key, value] of Object.entries(values))
-      if (navigator.onLine && sent[key] !== value) record[key] = value;
+      if (arrives && sent[key] !== value && key !== SESSION_TIME) record[key] = value;
     Object.assign(sent, values);
     return 'true';
   }
@@ -79,7 +86,7 @@ function moodleRuntime({ record, isRefusing }) {
     LMSCommit: commit,
     LMSFinish() {
       if (values[STATUS] === 'not attempted') values[STATUS] = 'completed';
-      Object.assign(window, { isFinished: true });
+      values['cmi.core.total_time'] = values[SESSION_TIME] ?? '00:00:00';
       return commit();
     },
   };
@@ -93,27 +100,37 @@ const RUNTIMES = {
 };
 
 /**
- * Opens a package as a student does. Like Moodle, the page has a fixed bar, and a frame far below it.
+ * Opens a package as a student does. Like Moodle, the page has a fixed bar, a frame far below it, and
+ * a button that floats over the left edge.
  * @param {Page} page
  * @param {Record<string, Uint8Array>} files
  * @param {keyof typeof RUNTIMES} runtime
- * @param {Partial<Course> & { frameWidth?: number }} [options]
+ * @param {Partial<Course> & { frameWidth?: number, allowsRequests?: boolean }} [options] a host
+ *   may forbid a package to make requests of its own
  */
-export async function launch(page, files, runtime, { frameWidth = 714, ...course } = {}) {
+export async function launch(page, files, runtime, options = {}) {
+  const { frameWidth = 714, allowsRequests = true, record = {} } = options;
   const [, start] =
     /<resource [^>]*href="([^"]*)"/.exec(Buffer.from(files['imsmanifest.xml']).toString()) ?? [];
   /** @type {Record<string, string | Uint8Array>} */
   const site = {
     '': `<!doctype html><meta name="viewport" content="width=device-width"><body style="margin:0">
       <nav style="position:fixed;top:0;width:100%;height:61px;background:grey"></nav>
+      <button id="drawer" style="position:fixed;left:0;bottom:100px;width:41px;height:56px"></button>
       <script src="runtime.js"></script>
-      <iframe src="${start}" width="${frameWidth}" height="666" style="border:0;margin:295px 0 200px 10px"></iframe>`,
-    'runtime.js': `${RUNTIMES[runtime]}(${JSON.stringify({ record: {}, ...course })})`,
+      <iframe src="${start}" width="${frameWidth}" height="666" style="border:0;margin:295px 0 200px 8px"></iframe>`,
+    'runtime.js': `${RUNTIMES[runtime]}(${JSON.stringify({ record })})`,
     ...files,
   };
   await page.goto('about:blank');
   await page.unrouteAll();
-  await page.route('**', (route) => {
+  /** @type {Outage | null} */
+  let outage = null;
+  const hasLostCommit = () => page.evaluate(() => Reflect.get(window, 'hasLostCommit'));
+  await page.route('**', async (route) => {
+    const isForbidden = !allowsRequests && route.request().resourceType() === 'fetch';
+    const isDown = outage === 'down' || (outage === 'down at commit' && (await hasLostCommit()));
+    if (isForbidden || isDown) return route.abort();
     const path = route.request().url().replace(`${ORIGIN}/`, '');
     if (!(path in site)) throw new Error(`the package asks for ${path}`);
     const contentType = path.endsWith('.js') ? 'text/javascript' : 'text/html';
@@ -125,6 +142,11 @@ export async function launch(page, files, runtime, { frameWidth = 714, ...course
   await lesson.locator('[data-digest]').first().waitFor({ state: 'attached' });
   return {
     lesson,
+    /** @param {Outage | null} next null ends the outage */
+    async setOutage(next) {
+      outage = next;
+      await page.evaluate((flag) => void Object.assign(window, flag), { losesCommits: !!next });
+    },
     line: launchPage.getByRole('status'),
     /** @returns {Promise<Record<string, string>>} */
     record: () => page.evaluate(() => Reflect.get(window, 'record')),

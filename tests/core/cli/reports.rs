@@ -399,7 +399,7 @@ fn a_replay_that_differs_from_its_digest_says_so() {
 fn a_link_may_name_a_moment_and_configure_the_page() {
     let whole = call(&["run", "v=2&alg=om&n=4&t=1"], "");
     let page_keys = "controls=none&autoplay=on&slide=hold&theme=dark&lang=de&view=details&node=1\
-                     &layout=network&follow=1&around=2a&branch=0-1&exits=off";
+                     &layout=network&follow=1&around=2a&branch=0-1&exits=off&counted=1,2";
     for arguments in [
         "https://example.org/#v=2&alg=om&n=4&t=1&at=first-lie",
         &format!("https://example.org/#{page_keys}&v=2&alg=om&n=4&t=1&at=first-lie"),

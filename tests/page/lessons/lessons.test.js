@@ -17,9 +17,9 @@ import { lessonAddress, parseLessonAddress } from '../../../www/store/address.js
 import { checkAnswers, checkRuns } from '../../../www/lessons/check.js';
 import { typesetFormulas } from '../../../www/markdown/parse.js';
 import { preprocessSource } from '../../../www/markdown/source.js';
-import { LessonError } from '../../../www/lessons/parse.js';
+import { LessonError, parseLesson } from '../../../www/lessons/parse.js';
 import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks/question.js';
-import { createProgress } from '../../../www/lessons/progress.js';
+import { createProgress, taskFingerprint } from '../../../www/lessons/progress.js';
 import { lessonToResume } from '../../../www/app/lessons.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
@@ -133,6 +133,11 @@ test('every language has the same lessons with the same steps, runs and question
     assert.deepEqual(lessonNames(language), lessonNames('en'));
     for (const name of lessonNames(language)) {
       assert.deepEqual(shapeOf(lessonOf(name, language)), shapeOf(lessonOf(name)), name);
+      // Otherwise a change of language would drop the user's progress.
+      const [translated, english] = [language, 'en'].map((tag) =>
+        parseLesson(lessonText(name, tag)),
+      );
+      assert.equal(taskFingerprint(translated), taskFingerprint(english), name);
     }
   }
 });
@@ -387,21 +392,24 @@ test('progress is kept for the next visit if the browser can store it', () => {
     const progress = createProgress(documents);
     assert.equal(lessonToResume(documents), 'three-generals');
     progress.save(lessonAt('oral-messages', 2), lesson);
-    assert.deepEqual(progress.read('oral-messages'), expected);
+    assert.deepEqual(progress.read(lessonAt('oral-messages', 0)), expected);
     assert.equal(lessonToResume(documents), 'oral-messages');
     progress.leave();
     assert.equal(lessonToResume(documents), null);
   }
-  assert.deepEqual(createProgress(createDocuments(tab)).read('oral-messages'), expected);
+  assert.deepEqual(
+    createProgress(createDocuments(tab)).read(lessonAt('oral-messages', 0)),
+    expected,
+  );
 });
 
 test('closing a lesson in an older tab keeps the line that was typed in another tab', () => {
   const storage = createStorage();
   const [older, newer] = [1, 2].map(() => createProgress(createDocuments(tabWith(storage))));
-  newer.saveLine('own-rule', 1, 'me.send(');
+  newer.saveLine(lessonAt('own-rule', 1), 'me.send(');
   older.save(lessonAt('own-rule', 0), lessonOf('own-rule'));
   older.leave();
-  assert.deepEqual(newer.read('own-rule').lines, { 1: 'me.send(' });
+  assert.deepEqual(newer.read(lessonAt('own-rule', 0)).lines, { 1: 'me.send(' });
 });
 
 const GUIDE = ['lessons', 'embedding']

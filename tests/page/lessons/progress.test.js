@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseLesson } from '../../../www/lessons/parse.js';
+import { taskFingerprint } from '../../../www/lessons/progress.js';
 import { fillBlank } from '../../../www/lessons/tasks/worksheet.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { lessonPage } from '../support/lesson-page.js';
@@ -20,10 +21,14 @@ const TASKS = {
 };
 
 /** @param {...string} bodies of the steps */
-async function openLesson(...bodies) {
+function lessonWith(...bodies) {
   const steps = bodies.map((body) => `## Step\n\n${body}`);
-  const text = `# Title\n\n## Start\n\n${RUN}\n\n${steps.join('\n\n')}`;
-  const page = lessonPage({ load: () => parseLesson(text), prefersReducedMotion: true });
+  return parseLesson(`# Title\n\n## Start\n\n${RUN}\n\n${steps.join('\n\n')}`);
+}
+
+/** @param {...string} bodies of the steps */
+async function openLesson(...bodies) {
+  const page = lessonPage({ load: () => lessonWith(...bodies), prefersReducedMotion: true });
   await page.control.open('homework', 0);
   return page;
 }
@@ -64,13 +69,13 @@ for (const [kind, body] of /** @type {[keyof typeof TASKS, string][]} */ (Object
     await control.go(2);
     await page.settle();
     assert.deepEqual(counted(page), []);
-    assert.equal(control.progress.read('homework').finished, false);
+    assert.equal(control.progress.read(control.state()).finished, false);
 
     await control.go(1);
     await DO[kind](page);
     await page.settle();
     assert.deepEqual(counted(page), [2]);
-    assert.equal(control.progress.read('homework').finished, true);
+    assert.equal(control.progress.read(control.state()).finished, true);
   });
 }
 
@@ -123,16 +128,49 @@ test('a lesson is finished by all of its tasks, and one without a task at its la
     await page.control.go(step);
     await DO.question(page);
     await page.settle();
-    assert.equal(page.control.progress.read('homework').finished, finished);
+    assert.equal(page.control.progress.read(page.control.state()).finished, finished);
   }
 
   const { control, messages } = await openLesson('The end.');
-  assert.equal(control.progress.read('homework').finished, false);
+  assert.equal(control.progress.read(control.state()).finished, false);
   await control.go(1);
-  assert.equal(control.progress.read('homework').finished, true);
+  assert.equal(control.progress.read(control.state()).finished, true);
   const common = { type: 'bivouac:step', lesson: 'homework', steps: 2, required: [2] };
   assert.deepEqual(messages, [
     { ...common, step: 1, counts: false },
     { ...common, step: 2, counts: true },
   ]);
+});
+
+test('stored progress is dropped when a task changes or moves, but not when the text around it does', async () => {
+  const { question, goal } = TASKS;
+  for (const [isKept, ...bodies] of /** @type {[boolean, ...string[]][]} */ ([
+    [true, `More to read.\n\n${question}`, goal.replace('Good.', 'Very good.')],
+    [false, goal, question],
+    [false, 'A new step.', question, goal],
+    [false, question],
+    [false, question.replace('[x] Yes\n- [ ]', '[ ] Yes\n- [x]'), goal],
+    [false, question, goal.replace('validity', 'agreement')],
+    [false, `${RUN.replace('t=1', 't=0')}\n\n${question}`, goal],
+  ])) {
+    let lesson = lessonWith(question, goal);
+    const page = lessonPage({ load: () => lesson, prefersReducedMotion: true });
+    const { control } = page;
+    await control.open('homework', 1);
+    await DO.question(page);
+    await page.settle();
+    control.close();
+    lesson = lessonWith(...bodies);
+    await control.open('homework');
+    const { counted: steps, step } = control.progress.read(control.state());
+    assert.deepEqual([steps, step], isKept ? [[2], 1] : [[], 0], bodies.join('\n'));
+  }
+});
+
+test('an author who rewords a task gets a new fingerprint', () => {
+  const fingerprint = (/** @type {string} */ body) => taskFingerprint(lessonWith(body), true);
+  const { question } = TASKS;
+  for (const word of ['Well', 'Yes'])
+    assert.notEqual(fingerprint(question.replace(word, 'Other')), fingerprint(question));
+  assert.equal(fingerprint(`More to read.\n\n${question}`), fingerprint(question));
 });

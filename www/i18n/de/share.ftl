@@ -63,4 +63,5 @@ embed-autoplay = Spielt von selbst
 
 ## What a frame says about its parameters.
 
+frame-step-list = durch Kommas getrennte Schrittnummern wie 1,2,4
 frame-bad-value = { $key } kann nicht „{ $got }“ sein. Erlaubt: { $allowed }. { notice-ignored }

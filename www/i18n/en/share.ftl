@@ -63,4 +63,5 @@ embed-autoplay = Plays by itself
 
 ## What a frame says about its parameters.
 
+frame-step-list = step numbers separated by commas, such as 1,2,4
 frame-bad-value = { $key } cannot be “{ $got }”. Allowed: { $allowed }. { notice-ignored }

@@ -1,6 +1,6 @@
 ## The section of "Share"
 
-homework-about = Ein SCORM-Paket enthält diese Lektion und alles, was sie braucht. Moodle stellt es bereit und hält fest, wer sie
+homework-about = Das SCORM-Paket enthält alles, was für diese Lektion nötig ist. Moodle stellt es bereit und hält fest, wer sie
     abgeschlossen hat.
 homework-save = Das Paket speichern
 homework-guide = Die Schritte in Moodle
@@ -8,13 +8,18 @@ homework-saved = Gespeichert als { $file } ({ $size } MiB).
 homework-needs-site = Diese Kopie der Seite kann kein Paket erstellen. Öffne die Lektion auf einer veröffentlichten Seite mit der Datei
     embed.html oder mit dem Befehl „bivouac open“.
 
-## The line of the launch page. One of the first five is followed by one of the last two.
+## The status line above the lesson. It says which steps are missing, and then what has happened to the progress.
 
 homework-status =
-    .recorded = Dein Fortschritt wird gespeichert.
     .absent = Ohne Lernplattform wird nichts gespeichert.
-    .review = Eine Vorschau oder Rückschau wird nicht gespeichert.
-    .offline = Offline: noch nicht gespeichert. Lass die Seite offen.
-    .refused = Die Lernplattform hat das nicht gespeichert.
+    .review = In einer Vorschau oder Rückschau wird nichts gespeichert.
+    .sending = Dein Ergebnis wird gesendet …
+    .sent = Dein Ergebnis wurde an die Lernplattform gesendet.
+    .changed = Die Lektion wurde geändert, deshalb beginnst du von vorn.
+    .unsent = Dein Fortschritt hat die Lernplattform vielleicht nicht erreicht. Lass diese Seite offen, bis die Warnung verschwindet.
+    .copy = Falls sie bleibt, öffne diese Aktivität später noch einmal im selben Browser.
+    .doubtful = Dein Ergebnis hat die Lernplattform vielleicht nicht erreicht. Um es erneut zu senden, verlasse diese Aktivität und öffne
+        sie im selben Browser noch einmal.
     .missing = Offene Schritte:
-    .complete = Die Lektion ist abgeschlossen.
+    .complete = Du hast alle Aufgaben erledigt.
+    .recorded = Laut der Lernplattform hast du diese Aktivität abgeschlossen.

@@ -1,19 +1,23 @@
 ## The section of "Share"
 
-homework-about = A SCORM package has this lesson and all that it needs. Moodle hosts it, and records who has completed it.
+homework-about = The SCORM package contains everything needed to run this lesson. Moodle hosts it and records who has completed it.
 homework-save = Save the package
 homework-guide = The steps in Moodle
 homework-saved = Saved as { $file } ({ $size } MiB).
 homework-needs-site = This copy of the page cannot make a package. Open the lesson on a published site that has the file
     embed.html, or with the command “bivouac open”.
 
-## The line of the launch page. One of the first five is followed by one of the last two.
+## The status line above the lesson. It says which steps are missing, and then what has happened to the progress.
 
 homework-status =
-    .recorded = Your progress is recorded.
     .absent = No course platform was found, so nothing is recorded.
-    .review = A preview or review is not recorded.
-    .offline = Not recorded until you are online. Keep this page open.
-    .refused = The course platform did not record this.
+    .review = This is a preview or a review, so nothing is recorded.
+    .sending = Sending your result …
+    .sent = Your result has been sent to the course platform.
+    .changed = The lesson has changed, so you are starting again.
+    .unsent = Your progress may not have reached the course platform. Keep this page open until this warning disappears.
+    .copy = If it stays, open this activity again later in the same browser.
+    .doubtful = Your result may not have reached the course platform. To resend it, exit this activity and open it again in the same browser.
     .missing = Steps to do:
-    .complete = The lesson is complete.
+    .complete = You have done all the tasks.
+    .recorded = According to the course platform, you have completed this activity.

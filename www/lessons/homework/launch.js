@@ -1,6 +1,10 @@
 // The script of a package's launch page, which package.js copies into the zip as it is. It frames the
 // lesson, and passes the lesson's messages on to the learning management system (LMS), by the
 // run-time API of SCORM 1.2.
+//
+// That API cannot tell whether a value has arrived. Moodle reports success even if its server is
+// down, and never sends a value again unless it has changed. So this script holds values back while
+// the server does not answer, and keeps a copy of the progress in the browser for the next visit.
 
 /**
  * @typedef {object} Api each function answers with a string, which is "true" after a success
@@ -12,7 +16,10 @@
  */
 
 /** The height of the bar that Moodle keeps at the top of the window, with a margin, in px. */
-const TOP_BAR_HEIGHT = 70;
+const TOP_BAR_HEIGHT = 64;
+const RETRY_MS = 5000;
+/** A server that takes longer than this to answer counts as unreachable. */
+const ANSWER_MS_MAX = 10_000;
 const STEP_PATTERN = /^[1-9]\d?$/;
 
 /**
@@ -31,58 +38,156 @@ function findApi(start) {
   }
 }
 
+/** @param {string} text step numbers, separated by commas. Anything else in it is ignored */
+const parseSteps = (text) =>
+  text
+    .split(',')
+    .filter((part) => STEP_PATTERN.test(part))
+    .map(Number);
+
+/** Whether the server that hosts this page answers a request without a server error. */
+async function doesServerAnswer() {
+  try {
+    const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+    const { status } = await fetch(location.href, { method: 'HEAD', cache: 'no-store', signal });
+    return status < 500;
+  } catch {
+    return false;
+  }
+}
+
 const frame = /** @type {HTMLIFrameElement} */ (document.querySelector('iframe'));
 const statusLine = /** @type {HTMLElement} */ (document.querySelector('p'));
 /** The texts of that line, in the package's language. */
 const texts = statusLine.dataset;
+const { fingerprint } = frame.dataset;
 
 const found = findApi(window);
 const api = String(found?.LMSInitialize('')) === 'true' ? found : undefined;
 const read = (/** @type {string} */ key) => String(api?.LMSGetValue(key) ?? '');
 // Moodle accepts writes in a preview or a review too, where they would overwrite the result.
 const isReview = ['browse', 'review'].includes(read('cmi.core.lesson_mode'));
+const isRecording = api !== undefined && !isReview;
 const wasCompleted = ['completed', 'passed'].includes(read('cmi.core.lesson_status'));
-const countedSteps = new Set(
-  read('cmi.suspend_data')
-    .split(',')
-    .filter((text) => STEP_PATTERN.test(text))
-    .map(Number),
-);
-let currentStep = Number(STEP_PATTERN.exec(read('cmi.core.lesson_location')) ?? 1);
+
+const [savedFingerprint, savedAttempt = '', savedSteps = ''] = read('cmi.suspend_data').split(';');
+/** False if the teacher has replaced the package by one with other tasks. */
+const isResumed = savedFingerprint === fingerprint;
+/** Ties the browser's copy to the LMS's record, so that no other student or attempt inherits it. */
+const attempt = isResumed ? savedAttempt : Date.now().toString(36);
+const countedSteps = new Set(isResumed ? parseSteps(savedSteps) : []);
+let currentStep = (isResumed && parseSteps(read('cmi.core.lesson_location'))[0]) || 1;
 /** @type {number[] | undefined} unknown until the lesson has opened */
 let requiredSteps;
 
+/** @type {'absent' | 'review' | 'sending' | 'sent' | 'unsent' | 'doubtful'} a key of `texts` */
+let delivery = 'absent';
+if (api) delivery = isReview ? 'review' : 'sent';
+let hasNews = false;
+let isDelivering = false;
+let hasCopy = false;
 /**
- * Sends all progress, and commits it, because a closing tab may send nothing.
- * @param {boolean} isComplete
- * @returns {'absent' | 'review' | 'offline' | 'refused' | 'recorded'} a key of `texts`
+ * Whether the first commit with the completion may have been lost. Moodle leaves it out of later ones.
+ * @type {boolean | undefined}
  */
-function record(isComplete) {
-  if (!api) return 'absent';
-  if (isReview) return 'review';
-  // Moodle would report a success, lose the values, and never send them again.
-  if (!navigator.onLine) return 'offline';
-  const values = {
-    // Moodle would complete a lesson that ends as "not attempted".
-    'cmi.core.lesson_status': isComplete ? 'completed' : 'incomplete',
-    // Without a score, Moodle shows a completed lesson as 0 %.
-    ...(isComplete && { 'cmi.core.score.raw': '100' }),
-    'cmi.core.lesson_location': String(currentStep),
-    'cmi.suspend_data': [...countedSteps].join(),
-    'cmi.core.exit': 'suspend',
-  };
-  const results = Object.entries(values).map(([key, value]) => api.LMSSetValue(key, value));
-  results.push(api.LMSCommit(''));
-  return results.every((result) => String(result) === 'true') ? 'recorded' : 'refused';
+let isCompletionInDoubt;
+
+/** Some hosts allow no requests from a package. There, only the browser's own guess is left. */
+const canAskServer = isRecording && doesServerAnswer();
+const isReachable = async () => ((await canAskServer) ? doesServerAnswer() : navigator.onLine);
+/** Scrolls the LMS's page, so that the status line and the whole lesson are visible. */
+const scrollIntoView = () => document.body.scrollIntoView({ block: 'end' });
+const missingSteps = () => requiredSteps?.filter((step) => !countedSteps.has(step));
+const isComplete = () => missingSteps()?.length === 0;
+
+/** Merges the steps that count with the browser's copy of them, and updates that copy. */
+function syncCopy() {
+  const key = `bivouac/homework/${attempt}`;
+  try {
+    for (const step of parseSteps(localStorage.getItem(key) ?? '')) countedSteps.add(step);
+    localStorage.setItem(key, [...countedSteps].join());
+    hasCopy = true;
+  } catch {
+    // The browser blocks storage, or it is full.
+    hasCopy = false;
+  }
 }
 
-function update() {
-  const missing = requiredSteps?.filter((step) => !countedSteps.has(step));
-  const isComplete = wasCompleted || missing?.length === 0;
-  const progress = isComplete
-    ? texts.complete
-    : missing && `${texts.missing} ${missing.join(', ')}`;
-  statusLine.textContent = `${texts[record(isComplete)]} ${progress ?? ''}`;
+/** The time since this page opened, in SCORM's format, such as `0000:12:05`. */
+function sessionTime() {
+  const seconds = performance.now() / 1000;
+  const hours = String(Math.floor(seconds / 3600)).padStart(4, '0');
+  return hours + new Date(seconds * 1000).toISOString().slice(13, 19);
+}
+
+/**
+ * Sends all progress to the LMS.
+ * @param {'LMSCommit' | 'LMSFinish'} call the second one also ends the session
+ * @returns {boolean} whether the LMS has accepted everything
+ */
+function send(call) {
+  syncCopy();
+  const result = isComplete()
+    ? // Without a score, Moodle shows a completed lesson as 0 %.
+      { 'cmi.core.lesson_status': 'completed', 'cmi.core.score.raw': '100' }
+    : // Moodle would complete a lesson that ends as "not attempted".
+      { 'cmi.core.lesson_status': 'incomplete' };
+  const values = {
+    ...(!wasCompleted && result),
+    'cmi.core.lesson_location': String(currentStep),
+    // The time makes this value new, so that Moodle sends it even if the steps are the same.
+    'cmi.suspend_data': [fingerprint, attempt, [...countedSteps], Date.now()].join(';'),
+    'cmi.core.session_time': sessionTime(),
+    'cmi.core.exit': 'suspend',
+  };
+  const answers = Object.entries(values).map(([key, value]) => api?.LMSSetValue(key, value));
+  answers.push(api?.[call](''));
+  return answers.every((answer) => String(answer) === 'true');
+}
+
+/** Sends the latest progress, and tries again until the server answers before and after that. */
+async function deliver() {
+  hasNews = true;
+  if (isDelivering) return;
+  isDelivering = true;
+  while (hasNews) {
+    let hasArrived = false;
+    if (await isReachable()) {
+      hasNews = false;
+      const isAccepted = send('LMSCommit');
+      const hasSentCompletion = isComplete();
+      hasArrived = isAccepted && (await isReachable());
+      if (hasSentCompletion) isCompletionInDoubt ??= !hasArrived;
+    }
+    if (!hasArrived) {
+      hasNews = true;
+      showStatus('unsent');
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    }
+  }
+  isDelivering = false;
+  showStatus(isCompletionInDoubt ? 'doubtful' : 'sent');
+}
+
+/**
+ * Shows what the student has still to do. It mentions the delivery only at the end, or if there is a
+ * problem, because a phone has no room for a second line.
+ * @param {typeof delivery} next
+ */
+function showStatus(next) {
+  delivery = next;
+  const isWarning = delivery !== 'sending' && delivery !== 'sent';
+  const sentences = [
+    savedFingerprint && !isResumed && countedSteps.size === 0 && texts.changed,
+    isComplete() ? texts.complete : `${texts.missing} ${missingSteps()?.join(', ')}.`,
+    (isWarning || isComplete()) && texts[delivery],
+    delivery === 'unsent' && hasCopy && texts.copy,
+  ];
+  const text = wasCompleted ? texts.recorded : sentences.filter(Boolean).join(' ');
+  // A screen reader would repeat a text that is set again.
+  if (statusLine.textContent === text) return;
+  statusLine.textContent = text ?? '';
+  if (statusLine.classList.toggle('warning', isWarning && !wasCompleted)) scrollIntoView();
 }
 
 /** Moodle's frame can be higher than the window, which would part the question from its picture. */
@@ -99,19 +204,23 @@ addEventListener('message', ({ source, data }) => {
   if (source !== frame.contentWindow || data?.type !== 'bivouac:step') return;
   // A lesson that is dropped onto the frame is not the homework.
   if (data.lesson !== frame.dataset.lesson) return;
-  if (!requiredSteps) document.body.scrollIntoView({ block: 'end' });
+  if (!requiredSteps) scrollIntoView();
   requiredSteps = data.required;
   currentStep = data.step;
   if (data.counts) countedSteps.add(data.step);
-  update();
+  if (isRecording) {
+    syncCopy();
+    deliver();
+  }
+  showStatus(delivery === 'sent' ? 'sending' : delivery);
 });
-addEventListener('online', update);
-addEventListener('offline', update);
 addEventListener('resize', fitIntoWindow);
-addEventListener('pagehide', () => api?.LMSFinish(''));
+// A preview is never finished, because Moodle would turn "not attempted" into "completed".
+addEventListener('pagehide', () => isRecording && send('LMSFinish'));
 // A session cannot begin again in a page that the browser has kept for its Back button.
 addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 
 fitIntoWindow();
-update();
-frame.src = `${frame.dataset.address}.${currentStep}`;
+// The server has only just sent this page, and must learn the attempt before it can go down.
+if (isRecording) send('LMSCommit');
+frame.src = `${frame.dataset.address}.${currentStep}&counted=${[...countedSteps]}`;

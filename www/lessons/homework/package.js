@@ -6,12 +6,13 @@ import { escapeXml } from '../../draw/svg.js';
 import { language, t } from '../../i18n/index.js';
 import launchScript from './launch.js?raw';
 
-/** @typedef {Pick<import('../../store/lesson-state.js').LessonState, 'name' | 'title' | 'packed'>} Lesson */
+/** @typedef {Pick<import('../../store/lesson-state.js').LessonState, 'name' | 'title' | 'packed' | 'fingerprint'>} Lesson */
 
 /** SCORM 1.2 allows no longer title, in characters. */
 const TITLE_LENGTH_MAX = 200;
 /** The texts of the launch page's line. */
-const STATUS_TEXTS = ['recorded', 'absent', 'review', 'offline', 'refused', 'missing', 'complete'];
+const STATUS_TEXTS =
+  'absent review sending sent changed unsent copy doubtful missing complete recorded'.split(' ');
 
 /**
  * An LMS keeps the students' results when a package is replaced by one with the same identifiers.
@@ -37,12 +38,13 @@ const manifest = (name, title) => `<?xml version="1.0" encoding="UTF-8"?>
 `;
 
 /**
- * The line has a fixed height, so that its changes do not resize the picture. The frame may open
- * tabs, or the links in a lesson's text would do nothing.
+ * Returns the HTML of the launch page. On a phone, its margin keeps the lesson's text clear of the
+ * button that Moodle floats over the left edge. The frame may open tabs, because a lesson can
+ * contain links.
  * @param {Lesson} lesson
  * @param {string} title already escaped
  */
-function launchPage({ name, packed }, title) {
+function launchPage({ name, packed, fingerprint }, title) {
   const lesson = packed ? `lesson-text=${packed}` : `lesson=${name}`;
   const address = `embed.html#controls=basic&exits=off&lang=${language}&${lesson}`;
   const texts = STATUS_TEXTS.map(
@@ -57,12 +59,14 @@ function launchPage({ name, packed }, title) {
 <style>
   body { display: flex; flex-direction: column; height: 100dvh; margin: 0; color-scheme: light dark;
     background: Canvas; color: CanvasText; font: 13px/16px system-ui, sans-serif; }
-  p { flex: none; height: 16px; margin: 3px 12px; overflow: auto; }
+  p { flex: none; min-height: 16px; margin: 0; padding: 3px 12px; }
+  p.warning { background: #ffd54a; color: #000; font-weight: bold; }
   iframe { flex: 1; min-height: 0; width: 100%; border: 0; }
-  @media (width < 640px) { p { height: 32px; } }
+  @media (width < 640px) { body { margin-left: 22px; } }
 </style>
 <p role="status" ${texts.join(' ')}></p>
-<iframe title="${title}" data-lesson="${name}" data-address="${escapeXml(address)}"
+<iframe title="${title}" data-lesson="${name}" data-fingerprint="${fingerprint}"
+  data-address="${escapeXml(address)}"
   sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>
 <script src="launch.js"></script>
 </html>
@@ -75,9 +79,7 @@ function launchPage({ name, packed }, title) {
  * @returns {Blob} the zip
  */
 export function buildPackage(lesson, page) {
-  // XML cannot contain control characters.
-  const characters = [...lesson.title.replace(/\p{Cc}/gu, ' ')];
-  const title = escapeXml(characters.slice(0, TITLE_LENGTH_MAX).join(''));
+  const title = escapeXml([...lesson.title].slice(0, TITLE_LENGTH_MAX).join(''));
   const zip = zipSync({
     'imsmanifest.xml': strToU8(manifest(lesson.name, title)),
     'index.html': strToU8(launchPage(lesson, title)),

@@ -105,8 +105,10 @@ export const goal = {
   },
   status: (_, control) => goalStatus(control),
   outcome({ explanation }, { state }) {
-    const title = t(state().answer === 'no' ? 'lesson-unreached' : 'lesson-reached');
-    return taskFeedback(true, title, renderMarkdown(explanation));
+    const { answer, isRevealed } = state();
+    const reached = isRevealed ? 'lesson-solution' : 'lesson-reached';
+    const title = t(answer === 'no' ? 'lesson-unreached' : reached);
+    return taskFeedback(!isRevealed, title, renderMarkdown(explanation));
   },
   reveal: (task, control) => changeSettings(task, control, parseParams(task.solution)),
   countsAfterReveal: () => true,
@@ -226,10 +228,11 @@ export async function judgeMove({ want }, control, settings = {}, judge = untilR
  * @param {LessonController} control
  */
 function missingLineForm(task, control) {
-  const { name, step, settings } = control.state();
+  const lesson = control.state();
+  const { name, step, settings } = lesson;
   const [before, indent, after] = splitAtMissingLine(programIn(control.step().scenario));
-  const line = settings[MISSING_LINE] ?? control.progress.read(name).lines[step] ?? '';
-  const onTyped = withInputValue((text) => control.progress.saveLine(name, step, text));
+  const line = settings[MISSING_LINE] ?? control.progress.read(lesson).lines[step] ?? '';
+  const onTyped = withInputValue((text) => control.progress.saveLine(lesson, text));
   const submit = withSubmittedValue(MISSING_LINE, (text) =>
     changeSettings(task, control, { [MISSING_LINE]: text }),
   );

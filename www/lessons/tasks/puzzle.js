@@ -85,7 +85,7 @@ export const puzzle = {
     const row = html`<p class="lesson-row puzzle">
       ${button('try-moves', t('lesson-puzzle.play'), control.play, 'primary')}
       <span role="status">${t('lesson-puzzle', { count })}. ${problem}</span>
-      ${linkButton('solution', t('lesson-puzzle.solution'), control.reveal)}</p>`;
+      ${linkButton('solution', t('lesson-solution'), control.reveal)}</p>`;
     return html`${taskText(task)}${phase === 'done' ? nothing : row}`;
   },
   status: undefined,
