@@ -53,7 +53,7 @@ for (const [name, { randomScenario }] of Object.entries({ generals, lottery })) 
   });
 }
 
-test('neighbours: the legend has the envelope, the shrug and the dashes as the stage draws them', () => {
+test('neighbours: the legend has the envelope and the dashes as the stage draws them', () => {
   for (const update of ['sync', 'in_place']) {
     const scenario = `v=2&alg=neighbours&n=12&t=1&strategy=split&rounds=2&update=${update}`;
     for (const size of [
@@ -63,7 +63,6 @@ test('neighbours: the legend has the envelope, the shrug and the dashes as the s
       const scene = sceneAt(load(scenario));
       const texts = stageLegend(buildFrame(scene, layOut(scene, size))).map(({ text }) => text);
       assert.match(texts.join(), /a lie.*on its way/, scenario);
-      assert.equal(texts.includes('outvoted'), size.width > 390, scenario);
       // A voter wears its mask, and the legend shows that mask on a disc.
       const needless = needlessEntries(scenario, size).filter((text) => text !== 'liar');
       assert.deepEqual(needless, [], scenario);

@@ -11,7 +11,6 @@ const LAPELS =
   '-6 -66.6 0 -63.6 Q -3.6 -71 -4.6 -81.4 Z';
 const CUFF = 'M 14.2 -48.4 L 20.9 -49 L 20.4 -43.2 L 14.6 -42.8 Z';
 const RAISED_CUFF = 'M 15.4 -81.2 L 20.6 -85.2 L 17.3 -89.3 L 12.2 -85.3 Z';
-const SHRUGGING_CUFF = 'M 23.6 -59.6 L 27.4 -62.4 L 31.6 -56.8 L 27.6 -53.6 Z';
 const ENVELOPE = 'M -15 -12 L 15 -12 L 15 12 L -15 12 Z';
 const EYES = 'M -3.4 -0.4 L -3.4 0 M 3.4 -0.4 L 3.4 0';
 
@@ -99,20 +98,6 @@ export const PARTS = {
     ['coat', CUFF],
     ['coat-shade', CUFF],
   ],
-  outvotedArm: [
-    [
-      'skin',
-      'M 27.4 -60.6 Q 27.6 -64 29 -65.6 Q 30.4 -65.6 30.4 -63.4 L 35.2 -64.2 Q 36.6 -63.4 ' +
-        '35.4 -62 Q 33.4 -59.2 30.2 -57.8 Z',
-    ],
-    [
-      'coat',
-      'M 12.4 -74 C 17 -73.4 18.8 -69.6 19.8 -64 L 21.2 -57.4 L 25.8 -60.6 L 29.6 -55.6 L ' +
-        '22 -48.8 Q 17.4 -46 15.6 -51 L 13.6 -63',
-    ],
-    ['coat', SHRUGGING_CUFF],
-    ['coat-shade', SHRUGGING_CUFF],
-  ],
   cheatedArm: [
     [
       'skin',
@@ -165,14 +150,6 @@ export const PARTS = {
       'figure-line',
       'M 1.9 -2.9 Q 3.6 -3.8 5.3 -2.8 M -1.9 -2.9 Q -3.6 -3.8 -5.3 -2.8 M 0.5 -0.4 L 1.3 3 ' +
         'L -0.2 3.3 M -2.5 5.7 Q 0 7.4 2.5 5.7',
-    ],
-  ],
-  outvotedFace: [
-    ['eyes', EYES],
-    [
-      'figure-line',
-      'M 1.7 -3.9 Q 3.8 -3.8 5.5 -2.2 M -1.7 -3.9 Q -3.8 -3.8 -5.5 -2.2 M 0.5 -0.4 L 1.3 3 ' +
-        'L -0.2 3.3 M -2.3 7 Q 0 5.3 2.3 6.5',
     ],
   ],
   cheatedFace: [

@@ -13,7 +13,7 @@ import { addStyles, RED } from './styles.js';
  *   end at the hips
  * @property {string} coat the letter of the value whose colour it has, or `RED`
  * @property {string} [leftCoat] that of a voter's left half, if it differs
- * @property {'calm' | 'outvoted' | 'cheated'} [mood]
+ * @property {'calm' | 'cheated'} [mood]
  * @property {boolean} [isMasked]
  * @property {boolean} [isCrashed] true for an empty outline
  */

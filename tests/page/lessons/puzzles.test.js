@@ -192,23 +192,18 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
   });
 }
 
-test('no voter shrugs while a question or a puzzle is open', async () => {
+test('faces show no expression while a question or a puzzle is open', async () => {
   /** @param {import('../../../www/store/state.js').State['lesson']} lesson */
-  function shrugging(lesson) {
-    const frame = draw(sceneAt(load(steps[0].scenario), { now: 15_000, lesson }));
-    const marks = marksOf((pen) => drawFrame(pen, frame));
-    return [...new Set(marks.flatMap(({ data }) => (data.mood === 'outvoted' ? data.node : [])))];
-  }
+  const hasExpressions = (lesson) => sceneAt(load(steps[0].scenario), { lesson }).hasExpressions;
   for (const step of [0, MINORITY]) {
     const { store, control } = lessonPage();
     await control.open('neighbours', step);
     const { lesson } = store.state();
     assert.ok(lesson);
     for (const phase of /** @type {const} */ ([lesson.phase, 'checking', 'playing', 'trying']))
-      assert.deepEqual(shrugging({ ...lesson, phase }), [], phase);
-    // The answer to the first question is "0 and 4".
-    assert.deepEqual(shrugging({ ...lesson, phase: 'playing', answer: '1' }), [0, 4]);
-    assert.deepEqual(shrugging({ ...lesson, phase: 'done' }), [0, 4]);
+      assert.equal(hasExpressions({ ...lesson, phase }), false, phase);
+    assert.ok(hasExpressions({ ...lesson, phase: 'playing', answer: '1' }));
+    assert.ok(hasExpressions({ ...lesson, phase: 'done' }));
   }
 });
 

@@ -201,7 +201,6 @@ neighbours-resting =
        *[off] erhaltene Stimme
     }
 neighbours-travelling = unterwegs
-neighbours-outvoted = überstimmt
 neighbours-border = uneinig
 neighbours-turn = Runde { $round }, Zug { $turn }
 neighbours-skipped = schmal: kein Zug
@@ -319,7 +318,6 @@ votes-violation =
 
 reason-neighbours = Nachbarn: { $who }.
     .votes = Erhaltene Stimmen: { $votes }.
-    .outvoted = Er ist überstimmt.
 reason-vote =
     Runde { $round }: { $count ->
         [0] Er hört niemanden

@@ -208,7 +208,6 @@ neighbours-resting =
        *[off] received vote
     }
 neighbours-travelling = on its way
-neighbours-outvoted = outvoted
 neighbours-border = disagree
 neighbours-turn = round { $round }, turn { $turn }
 neighbours-skipped = narrow: no turn
@@ -326,7 +325,6 @@ votes-violation =
 
 reason-neighbours = Neighbours: { $who }.
     .votes = Received votes: { $votes }.
-    .outvoted = It is outvoted.
 reason-vote =
     In round { $round }, { $count ->
         [0] it hears nobody

@@ -18,7 +18,7 @@ import { hasLocalRounds, isSmallVote, isDrawnAsNetwork, isDrawnAsField } from '.
 import { manyRuns } from './many-runs.js';
 import { discRenderer, localRoundsRenderer, neighbourRenderer } from './stage/renderer.js';
 import { explainValue, surroundingsText } from './reason.js';
-import { hasRestingVotes, isOutvoted } from './stage/resting-votes.js';
+import { hasRestingVotes } from './stage/resting-votes.js';
 import { changesWithSize } from './resize.js';
 import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
@@ -81,7 +81,6 @@ export default {
       joinSentences(
         explainValue(...moment),
         showsVotes && surroundingsText(...moment),
-        showsVotes && isOutvoted(scene, node) && t('reason-neighbours.outvoted'),
       ),
     );
   },

@@ -42,7 +42,7 @@ import {
   restingVotes,
   VOTE_RADIUS,
 } from './resting-votes.js';
-import { drawBust, layOutVoters, VOTER_LOOK, voterRadiusMin } from './voters.js';
+import { layOutVoters, VOTER_LOOK, voterRadiusMin } from './voters.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
@@ -180,10 +180,7 @@ function legend(frame, details = []) {
   const omission = algorithm === 'neighbours' && complete && t('field-caption.complete');
   const asked =
     Boolean(settings.sample) && legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
-  const {
-    hasVoters,
-    votes: { showsAll },
-  } = frame.layout;
+  const { showsAll } = frame.layout.votes;
   const resting =
     hasRestingVotes(frame) &&
     (showsAll || chooseFocus(frame) !== null) &&
@@ -196,17 +193,10 @@ function legend(frame, details = []) {
     legendEntry(t('neighbours-travelling'), (pen) =>
       pen.group({ scale: 0.6 }, () => drawPart(pen, envelope, 'a')),
     );
-  const outvoted =
-    hasRestingVotes(frame) &&
-    hasVoters &&
-    frame.hasExpressions &&
-    legendEntry(t('neighbours-outvoted'), (pen) =>
-      drawBust(pen, 13, { id: 1, coat: 'a', mood: 'outvoted' }),
-    );
   const border =
     hasBorders(frame) && legendEntry(t('neighbours-border'), lineSymbol('link-border', 9));
   return {
-    entries: [resting, ...entries, travelling, outvoted, asked, ...details, border],
+    entries: [resting, ...entries, travelling, asked, ...details, border],
     omissions: [omission],
   };
 }

@@ -1,7 +1,7 @@
 // The votes that have arrived. They rest around their receiver, each at the edge on which it came, so
 // a node shows what it would count now. If there is no room for all, the stage shows those of one node.
 
-import { extent, max, range, rollup, sort } from 'd3-array';
+import { extent, range, sort } from 'd3-array';
 import { distanceToSegment } from '../../../draw/arrow.js';
 import { angleBetween, minDistance, pointAround } from '../../../draw/points.js';
 import { boxAround, boxCenter } from '../../../draw/text-layout.js';
@@ -9,7 +9,6 @@ import { clamp } from '../../../trace/clamp.js';
 import { memoize, memoizeWeak } from '../../../trace/memoize.js';
 import { listNeighbours } from '../../../trace/run.js';
 import { sentValue, valueName } from '../../../trace/votes.js';
-import { heldValueName } from '../../../views/stage/dots/nodes.js';
 import { isByzantine, isCrashed } from '../../../views/stage/scene.js';
 import { votesToCount } from '../turns.js';
 import { drawVote } from './glyphs.js';
@@ -63,27 +62,6 @@ export const restingVotes = memoizeWeak((/** @type {Scene} */ scene) =>
     });
   }),
 );
-
-/**
- * Whether a node shows that its resting votes would now make it change. The rules are those of
- * `VoteCounts::winner` in the core. If a coin may let it keep its value, it is not outvoted.
- * @param {Scene} scene
- * @param {number} node
- */
-export function isOutvoted(scene, node) {
-  if (!scene.hasExpressions || !hasRestingVotes(scene)) return false;
-  const { rule, tie } = scene.trace.header.settings;
-  const votes = restingVotes(scene)(node).map(({ value }) => value);
-  const counts = rollup(votes, ({ length }) => length, String);
-  const most = max(counts.values()) ?? 0;
-  if (rule === 'strict' && 2 * most <= votes.length) return false;
-  if (rule === 'two_thirds' && 3 * most < 2 * votes.length) return false;
-  const leaders = [...counts.keys()].filter((value) => counts.get(value) === most);
-  if (most === 0 || (tie === 'own' && leaders.length > 1)) return false;
-  if (tie === 'lowest') leaders.sort();
-  const winners = tie === 'random' ? leaders : [leaders[0]];
-  return !winners.includes(heldValueName(scene, node) ?? '');
-}
 
 /**
  * Lays out the resting votes. `placesAt` gives the circles around a node, by the id of the sender.

@@ -10,7 +10,6 @@ import { valueStyle } from '../../../draw/values.js';
 import { DEFAULT_LOOK, heldValueName } from '../../../views/stage/dots/nodes.js';
 import { isByzantine, isCrashed } from '../../../views/stage/scene.js';
 import { lastSentValues } from '../turns.js';
-import { isOutvoted } from './resting-votes.js';
 
 /** @import { Person } from '../../../draw/cast.js' */
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -56,7 +55,7 @@ export function layOutVoters({ hasIds }, { nodes, r }) {
  * @param {number} r
  * @param {Omit<Person, 'role'>} person
  */
-export const drawBust = (pen, r, person) =>
+const drawBust = (pen, r, person) =>
   pen.group({ y: 1.65 * r, scale: r / 40 }, () => drawPerson(pen, { ...person, role: 'voter' }));
 
 /**
@@ -91,10 +90,9 @@ export const VOTER_LOOK = {
     const values = isMasked
       ? lastSentValues(frame.run, frame.now, id).slice(0, 2)
       : [heldValueName(frame, id) ?? []].flat();
-    const mood = isOutvoted(frame, id) ? 'outvoted' : 'calm';
-    const key = ['voter', id, r, values, mood, isMasked, isDown].join();
+    const key = ['voter', id, r, values, isMasked, isDown].join();
     pen.cached(key, boxAround(ORIGIN, r + 2), (pen) =>
-      drawVoter(pen, r, { id, mood, isMasked, isCrashed: isDown }, values),
+      drawVoter(pen, r, { id, isMasked, isCrashed: isDown }, values),
     );
   },
 };

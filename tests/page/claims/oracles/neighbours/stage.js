@@ -8,7 +8,6 @@ import {
   decisionAt,
   flawOf,
   lastDraw,
-  isOutvoted,
   lastTurn,
   lastValues,
   neighboursOf,
@@ -49,8 +48,7 @@ function checkVoter(own, { run, tick, node, values }, expect) {
   expect(valuesIn(own(/^coat\./)), coat, `the coat of node ${node}`);
   expect(own(/^mask$/).length > 0, isLiar, `the mask of node ${node}`);
   // These styles are the same for all values.
-  const [{ data }] = own(/^(linen|skin|lips|hair|beard|eyes|figure-)/);
-  expect(data.mood === 'outvoted', isOutvoted(run, tick, node), `the shrug of node ${node}`);
+  own(/^(linen|skin|lips|hair|beard|eyes|figure-)/);
 }
 
 const discs = fact('a disc has the state of its node', (moment, run, expect) => {
@@ -221,8 +219,7 @@ export const oracles = [
   messages,
   sentence('decided', ({ run, view }) => view === 'legend' && run.all('decide').length > 0),
   sentence('Byzantine', ({ run, tick }) => run.nodes.some((node) => run.isByzantine(tick, node))),
-  sentence('It is outvoted[.|,|]', ({ run, tick, node = -1 }) => isOutvoted(run, tick, node)),
-  ...labels('on its way', 'outvoted', 'what a liar last said; ≠ if not the same to all'),
+  ...labels('on its way', 'what a liar last said; ≠ if not the same to all'),
   sentence('values of the {number} honest node[s|][ still running|]', ({ run, tick }, count) => {
     return count === runningAt(run, tick).length;
   }),

@@ -317,19 +317,6 @@ export function followsRule(run, turn) {
 }
 
 /**
- * Whether the rule would not let a node keep its value, if it counted the votes that it has.
- * @type {(run: RunRecord, tick: number, node: number) => boolean}
- */
-export function isOutvoted(run, tick, node) {
-  const isVoter = runningAt(run, tick).includes(node) && !decisionAt(run, tick, node);
-  if (!isVoter || run.algorithm !== 'neighbours' || run.settings.sample) return false;
-  const { votes, own } = votesAt(run, tick, node);
-  const values = [...votes.map(({ value }) => value), ...(countsOwnVote(run) && own ? [own] : [])];
-  const held = valueAt(run, tick, node);
-  return !followsRule(run, /** @type {Turn} */ ({ values, before: held, after: held }));
-}
-
-/**
  * Why a counted vote may not be the value that its sender holds.
  * @type {(run: RunRecord, turn: Turn, vote: Message) => string | undefined}
  */
