@@ -1,9 +1,9 @@
 // The part of the state that describes the open lesson, with its selectors and the actions that a
 // lesson blocks.
 
-import { difference } from 'd3-array';
+import { difference, union } from 'd3-array';
 import { defaultNode } from '../trace/run.js';
-import { splitList, parseParams } from '../trace/scenario.js';
+import { splitList, parseParams, withParams } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Action, State } from './state.js' */
@@ -215,18 +215,44 @@ export const isTaskOpen = ({ lesson }) =>
   lesson?.phase === 'playing' ? !lesson.answer : (lesson?.phase ?? 'done') !== 'done';
 
 /**
+ * Returns the items of the list that a puzzle's moves change. The edges 1-0 and 0-1 are the same.
+ * @param {string} scenario
+ * @param {MoveLimit['key']} key
+ */
+const movableItems = (scenario, key) =>
+  splitList(parseParams(scenario)[key]).map((item) => item.split('-').sort().join('-'));
+
+/**
  * How many moves a scenario leaves; negative if it needs too many. Moves are differences
  * from the step's run, so taking one back frees it.
  * @param {MoveLimit} limit
  * @param {string} scenario
  */
 export function movesLeft({ key, moves, scenario: original }, scenario) {
-  const [before, after] = [original, scenario].map((text) =>
-    // The edges 1-0 and 0-1 are the same.
-    splitList(parseParams(text)[key]).map((item) => item.split('-').sort().join()),
-  );
+  const [before, after] = [original, scenario].map((text) => movableItems(text, key));
   if (key === 'inputs') return moves - after.filter((value, node) => value !== before[node]).length;
   return moves - difference(before, after).size - difference(after, before).size;
+}
+
+/**
+ * Takes back the earlier move if a puzzle allows only one, so that a second guess replaces the
+ * first. With more moves, the user must choose which one to take back.
+ * @param {MoveLimit} limit
+ * @param {string} current the scenario before the new move
+ * @param {string} edited the scenario after it
+ */
+export function withoutReplacedMove({ key, moves, scenario }, current, edited) {
+  if (moves !== 1) return edited;
+  const [original, before, after] = [scenario, current, edited].map((text) =>
+    movableItems(text, key),
+  );
+  const [added, removed] = [difference(after, before), difference(before, after)];
+  const items =
+    key === 'inputs'
+      ? after.map((value, node) => (value === before[node] ? original[node] : value))
+      : [...difference(union(original, added), removed)];
+  // Without the key `edges`, the run would get the default graph.
+  return items.length > 0 ? withParams(edited, { [key]: items }) : edited;
 }
 
 /**

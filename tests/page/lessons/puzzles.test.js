@@ -5,8 +5,9 @@ import { test } from 'node:test';
 import { range } from 'd3-array';
 import { NODE_MOVES, toggleEdges } from '../../../www/algorithms/neighbours/actions.js';
 import { readLesson } from '../../../www/lessons/check.js';
+import { parseLesson } from '../../../www/lessons/parse.js';
 import { movesLeft } from '../../../www/store/lesson-state.js';
-import { parseParams, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, splitList, withParams } from '../../../www/trace/scenario.js';
 import { drawFrame } from '../../../www/views/stage/frame.js';
 import { allowedGestures, targetsOf } from '../../../www/views/stage/targets.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
@@ -137,10 +138,13 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
     context.mock.timers.reset();
     assert.equal(store.state().now, 15_000);
 
-    const arrangement = store.state().scenario;
-    await move(last);
-    assert.equal(store.state().scenario, arrangement);
-    assert.match(String(store.state().lesson?.problem), /take it back/);
+    // In a puzzle with one move, a second move replaces the first. That has a test of its own.
+    if (others.length > 0) {
+      const arrangement = store.state().scenario;
+      await move(last);
+      assert.equal(store.state().scenario, arrangement);
+      assert.match(String(store.state().lesson?.problem), /take it back/);
+    }
     assert.equal(await move(index === MINORITY ? 3 : 2), 1);
     assert.equal(await move(last), 0);
     assert.notEqual(phase(), 'done', 'before the arrangement has played');
@@ -170,7 +174,13 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
       context.mock.timers.reset();
       if (!waits) await press(last);
       await settle();
-      assert.deepEqual([store.state().now, store.state().scenario], [15_000, arrangement]);
+      // Masks and edges stay in view while the run plays, but the initial values do not.
+      const hasMoved = !waits && index !== MINORITY;
+      assert.deepEqual(
+        [store.state().now, store.state().scenario !== arrangement],
+        [15_000, hasMoved],
+      );
+      if (hasMoved) await commands.undo().then(settle);
     }
 
     for (const node of [wrongMove, last, ...others]) await press(node);
@@ -191,6 +201,47 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
     assert.deepEqual([...new Set(targets.flatMap(({ gesture }) => gesture ?? []))], [goal?.key]);
   });
 }
+
+for (const [index, [node], editOf] of PUZZLES) {
+  const key = String(steps[index].goal?.key);
+  test(`in a puzzle with one move that changes ${key}, each guess replaces the last`, async () => {
+    const lesson = parseLesson(lessonText('neighbours').replaceAll('moves="3"', 'moves="1"'));
+    /** @param {number[]} guesses */
+    async function settingAfter(...guesses) {
+      const { store, commands, control, settle } = lessonPage({ load: () => lesson });
+      await control.open('neighbours', index);
+      for (const guess of guesses) await commands.editRun(editOf(guess)).then(settle);
+      assert.equal(store.state().lesson?.problem, '');
+      return splitList(parseParams(store.state().scenario)[key]);
+    }
+    // Among these, node 4 has the other value, and node 2 has the edge that the others lack.
+    for (const guesses of [
+      [2, node],
+      [node, 2],
+      [4, 5, 2],
+      [2, 5, 4],
+    ])
+      assert.deepEqual(await settingAfter(...guesses), await settingAfter(...guesses.slice(-1)));
+  });
+}
+
+test('after a failed try, one press on another node moves the mask there', async (context) => {
+  const { store, commands, control, settle, watch, phase } = lessonPage();
+  await control.open('neighbours', LIAR);
+  for (const [node, outcome] of /** @type {const} */ ([
+    [2, 'trying'],
+    [4, 'done'],
+  ])) {
+    await commands.editRun((/** @type {any} */ moment) => NODE_MOVES.faulty(moment, node));
+    await settle();
+    assert.deepEqual([store.state().preview?.parsed?.faulty, store.state().now], [[node], 15_000]);
+    context.mock.timers.enable({ apis: ['setTimeout'] });
+    control.play();
+    await watch();
+    context.mock.timers.reset();
+    assert.equal(phase(), outcome);
+  }
+});
 
 test('faces show no expression while a question or a puzzle is open', async () => {
   /** @param {import('../../../www/store/state.js').State['lesson']} lesson */

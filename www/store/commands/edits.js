@@ -9,7 +9,7 @@ import {
 } from '../history.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { allowsMoves, movesLeft } from '../lesson-state.js';
+import { allowsMoves, movesLeft, withoutReplacedMove } from '../lesson-state.js';
 import { sideEffectNotice } from '../side-effects.js';
 import { editTick, isScenarioError, noticeAction } from '../state.js';
 
@@ -66,13 +66,14 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
         return store.dispatch(outdatedEditAction());
       const edited = computeEdit(moment);
       if (!edited) return;
-      const { text, edit, droppedCount = 0 } = edited;
+      const { edit, droppedCount = 0 } = edited;
       const { history, lesson } = store.state();
-      const scenario = withoutStaleDigestAndTitle(history, text);
       const { limit, editTick: tick = null } = lesson?.rules ?? {};
+      const text = limit ? withoutReplacedMove(limit, moment.scenario, edited.text) : edited.text;
+      const scenario = withoutStaleDigestAndTitle(history, text);
       if (limit && !allowsMoves({ lesson })) return;
-      // The values that a limited move changes are hidden once the run has played on.
-      if (limit && tick !== null && store.state().now > tick)
+      // Once the run has played on, the initial values are hidden, so a press only rewinds to them.
+      if (limit?.key === 'inputs' && tick !== null && store.state().now > tick)
         return store.dispatch({ type: 'seek', now: tick });
       if (limit && movesLeft(limit, text) < 0)
         return store.dispatch({ type: 'lesson', change: { problem: t('notice-no-move') } });
