@@ -246,7 +246,8 @@ export function withoutReplacedMove({ key, moves, scenario }, current, edited) {
   const [original, before, after] = [scenario, current, edited].map((text) =>
     movableItems(text, key),
   );
-  const [added, removed] = [difference(after, before), difference(before, after)];
+  const added = difference(after, before);
+  const removed = difference(before, after);
   const items =
     key === 'inputs'
       ? after.map((value, node) => (value === before[node] ? original[node] : value))
