@@ -38,6 +38,23 @@ test('by keyboard a cell shows its runs, and one opens while the chart stays @ma
   await expect(six).toBeChecked();
   await page.goBack();
   await expect(page).toHaveURL(/n=4&t=1/);
+  await expect(radio(page, 'Generals: 4, traitors: 1.')).toBeChecked();
+});
+
+test('a chart without the scenario on the stage frames nothing, and measures it separately', async ({
+  page,
+}) => {
+  // Among three generals, a lying lieutenant breaks OM(1), but a lying commander does not.
+  await page.goto('./?view=many-runs#v=2&alg=om&n=3&faulty=0');
+  await isIn(page, 'done');
+  await expect(page.locator('[data-figure=stage]')).toContainText('100 of 100 runs');
+  await expect(page.locator('.many-runs :checked[type=radio]')).toHaveCount(0);
+  const cell = radio(page, 'Generals: 3, traitors: 1');
+  await cell.click();
+  await radio(page, 'Run 1:').click();
+  await expect(page).toHaveURL(/faulty=random/);
+  await expect(cell).toBeChecked();
+  await expect(page.locator('[data-figure=stage]')).toHaveCount(0);
 });
 
 test('embed.html draws the formula within its policy, and a bar opens a run @firefox', async ({

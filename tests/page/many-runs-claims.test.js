@@ -3,11 +3,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { range } from 'd3-array';
 import { t } from '../../www/i18n/index.js';
-import { paramKeysWithRole, withParams } from '../../www/trace/scenario.js';
+import { paramKeysWithRole, parseParams, withParams } from '../../www/trace/scenario.js';
 import { settingLabel } from '../../www/store/setting-labels.js';
 import { axisScale } from '../../www/views/many-runs/chart.js';
-import { planSweep, cellPositions, currentCell } from '../../www/views/many-runs/plan.js';
+import { planSweep, cellPositions } from '../../www/views/many-runs/plan.js';
 import { statisticValue, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { isInArea } from './support/area.js';
@@ -266,14 +267,123 @@ function firstPlan(keys) {
   return planSweep(parsed.scenario, parsed, offer, offer.initialChoice);
 }
 
-test('the framed share of A is that of the listed values, and the axis says that its runs shuffle them', () => {
-  for (const inputs of ['a,b,b,b,b', 'b,a,a,b,a', 'b,b,b,b,b', 'a,a,a,a,a', 'c,a,b,c,c']) {
-    const keys = `neighbours&n=5&graph=star&values=3&inputs=${inputs}&update=random&sample=1`;
-    const { axes } = firstPlan(keys);
-    const framed = axes[0].values[currentCell(axes, parse(`v=2&alg=${keys}`).parsed)];
-    assert.equal(framed, (inputs.split('a').length - 1) / 5, keys);
-    assert.match(axes[0].label, /placed at random/);
+/**
+ * Returns the charts of a scenario: the initial one, and one along each axis.
+ * @param {string} text
+ */
+function chartsOf(text) {
+  const { parsed } = parse(text);
+  const offer = uiOf(parsed).manyRuns(parsed);
+  const { show, keys: initialKeys } = offer.initialChoice;
+  return [initialKeys, ...offer.axes.map(({ key }) => [key])].map((keys) =>
+    planSweep(parsed.scenario, parsed, offer, { show, keys }),
+  );
+}
+
+/**
+ * Returns the scenario that a chart presents as the one on the stage: that of its framed point, or
+ * the one that it measures separately.
+ * @param {Plan} plan
+ * @returns {string}
+ */
+const presentedScenario = ({ sweep, stageCell, stageSweep }) =>
+  stageSweep?.text ?? call({ cells: { text: sweep.text, axes: sweep.axes } })[stageCell];
+
+/** A chart may watch the runs for a different time than the stage does. It names these settings. */
+const DURATIONS = ['until', 'rounds', 'blocks', 'stable', 'deadline'];
+
+/**
+ * Asserts that all charts present the same runs as the scenario on the stage, and that these differ
+ * from the stage's runs only in their duration.
+ * @param {string} text
+ */
+function assertPresentsStage(text) {
+  const scenarios = chartsOf(text).map(presentedScenario);
+  const first = parseParams(scenarios[0]);
+  const stage = withParams(text, Object.fromEntries(DURATIONS.map((key) => [key, first[key]])));
+  /** @param {string} scenario */
+  const resultsOf = (scenario) =>
+    [1, 2].map((seed) => {
+      const { verdict, measures, messages, nodes } = run(withParams(scenario, { seed })).report;
+      return { verdict, measures, messages, nodes };
+    });
+  const expected = resultsOf(stage);
+  for (const scenario of new Set(scenarios))
+    assert.deepEqual(resultsOf(scenario), expected, `${scenario} is presented as ${text}`);
+}
+
+/** @type {typeof GENERATORS} */
+const HAND_MADE = {
+  om: (pick) => ({ ...GENERATORS.om(pick), n: pick(3, 4, 7) }),
+  sm: (pick) => ({ n: pick(4, 7), m: pick(null, 0, 1, 2), order: pick(null, 'retreat') }),
+  'two-generals': (pick) => ({ n: 2, t: null, faulty: null, loss: pick(null, 0.25) }),
+  neighbours: (pick) => ({
+    ...GENERATORS.neighbours(pick),
+    ...pick({}, { values: 3, shares: pick('1,2,3', '2,1,1'), inputs: null }),
+    n: 4,
+  }),
+  majority: (pick) => ({ n: 4, inputs: pick(null, 'a,b,b,a'), rounds: pick(null, 3) }),
+  'ben-or': (pick) => ({ n: 6, f: pick(null, 0, 1), inputs: pick(null, 'a,a,a,a,a,b') }),
+  gossip: (pick) => ({ n: 4, ...pick({}, { edges: '0-1,1-2,2-3' }, { graph: 'ring' }) }),
+  lottery: (pick) => ({
+    ...GENERATORS.lottery(pick),
+    n: 4,
+    confirmations: pick(null, 2, 24),
+    power: pick(null, '0.45', '40,30,20,10', '30,30,30,10'),
+  }),
+  floodset: (pick) => ({ n: 4, f: pick(null, 2), inputs: pick(null, '4,3,2,1') }),
+  raft: (pick) => ({ n: 4, requests: pick(null, 'on'), strategy: pick(null, 'silent') }),
+};
+
+for (const [alg, generate] of Object.entries(HAND_MADE)) {
+  if (!isInArea(alg)) continue;
+  test(`a chart of ${alg} frames only the scenario on the stage, or measures it separately`, () => {
+    const texts = range(byLevel(4, 16, 160))
+      .map((seed) => chooser(seed + 1))
+      .map((pick) => withParams('v=2', { alg, ...faultsOf(pick), ...generate(pick) }))
+      .filter((text) => parse(text).errors.length === 0);
+    assert.ok(texts.length > 0);
+    texts.forEach(assertPresentsStage);
+  });
+}
+
+test('the first chart frames an ordinary scenario, and no chart frames one that it changes', () => {
+  for (const keys of [
+    'om&n=4&t=1',
+    'om&n=7&m=2&faulty=5,6',
+    'om&n=7&t=2&m=1',
+    'neighbours&n=12',
+    'neighbours&n=12&t=2&faulty=random',
+    'neighbours&n=25&sample=1',
+    'ben-or&n=6&t=1',
+    'gossip&n=8',
+    'lottery&n=5',
+    'lottery&n=3&t=1&strategy=private',
+    'lottery&n=3&faulty=2&strategy=selfish&power=35,35,30',
+    'floodset&n=4',
+  ]) {
+    const { stageCell, question } = firstPlan(keys);
+    assert.ok(stageCell >= 0 && question !== '', keys);
   }
+  for (const [keys, framed] of [
+    ['om&n=4&faulty=0', 'n loss'],
+    ['neighbours&n=4&inputs=a,a,a,b', 't t loss'],
+    ['lottery&n=4&t=1&strategy=private&power=40,20,20,20', 'confirmations delay'],
+  ]) {
+    const charts = chartsOf(`v=2&alg=${keys}`).filter(({ stageCell }) => stageCell >= 0);
+    assert.equal(charts.map(({ axes }) => axes.map(({ key }) => key)).join(' '), framed, keys);
+  }
+});
+
+test('the first chart of a voter model keeps the listed values', async () => {
+  const keys = 'neighbours&n=6&graph=star&inputs=a,a,a,a,a,b&update=random&sample=1';
+  const plan = firstPlan(keys);
+  const sweep = { ...plan.sweep, text: presentedScenario(plan), axes: [], runs: 400 };
+  const [runs] = await runSweep(pool, sweep);
+  // The chance to win is the share of the degrees, 9 of 10 (Hassin and Peleg). Four standard errors
+  // of 400 runs are 0.06.
+  assert.deepEqual([plan.stageCell, runs.fact, runs.marked], [0, 'winner', 'a']);
+  assert.ok(Math.abs(Number(statisticValue(runs)) - 0.9) < 0.06, `${statisticValue(runs)}`);
 });
 
 /**

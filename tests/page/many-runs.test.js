@@ -9,12 +9,7 @@ import { hasTranslation } from '../../www/i18n/index.js';
 import { parseParams, withParams } from '../../www/trace/scenario.js';
 import { optionLabel } from '../../www/store/setting-labels.js';
 import { resultScale, cellSymbol } from '../../www/views/many-runs/chart.js';
-import {
-  resolveChoice,
-  currentCell,
-  planSweep,
-  cellPositions,
-} from '../../www/views/many-runs/plan.js';
+import { resolveChoice, planSweep, cellPositions } from '../../www/views/many-runs/plan.js';
 import { histogramBars, chooseRunDisplay } from '../../www/views/many-runs/runs.js';
 import { cellName, cellText, expectedText, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
@@ -154,8 +149,11 @@ test('the caption says so if the algorithm is adjusted to the faulty nodes of ea
 });
 
 test('the chart begins at the cell of the scenario, and with a choice that it allows', async () => {
-  const { axes, parsed } = await planFor('v=2&alg=om&n=7&t=2', { show: 'stale', keys: ['power'] });
-  const position = cellPositions(axes)[currentCell(axes, parsed)];
+  const { axes, stageCell } = await planFor('v=2&alg=om&n=7&t=2', {
+    show: 'stale',
+    keys: ['power'],
+  });
+  const position = cellPositions(axes)[stageCell];
   assert.equal(cellName(axes, position), 'Generals: 7, traitors: 2');
 });
 
@@ -205,8 +203,11 @@ test('an axis has the value of the scenario, and the chart begins there', async 
     ['alg=om&n=13&t=1', 'n', 'Generals: 13'],
     ['alg=floodset&n=4&delay=2.5ms', 'delay', 'Network delay: 2.5 ms'],
   ]) {
-    const { axes, parsed, sweep } = await planFor(`v=2&${text}`, { show: 'messages', keys: [key] });
-    const index = currentCell(axes, parsed);
+    const {
+      axes,
+      stageCell: index,
+      sweep,
+    } = await planFor(`v=2&${text}`, { show: 'messages', keys: [key] });
     assert.equal(cellName(axes, [index]).replace(/\s/g, ' '), name);
     const cells = call({ cells: { text: sweep.text, axes: sweep.axes } });
     assert.deepEqual(parse(cells[index]).errors, []);
@@ -300,7 +301,7 @@ test('a chart has the liars that the control would add, and names their strategy
 });
 
 test('a race that was cut off is open, and a slow network is beyond no bound', async () => {
-  const cells = await cellsFor('v=2&alg=lottery&n=2&t=1&strategy=private&power=0.51', null, 20);
+  const cells = await cellsFor('v=2&alg=lottery&n=2&t=1&strategy=private&power=0.51', null, 40);
   const majority = cells[Object.keys(cells).find((name) => name.includes('51')) ?? ''];
   assert.deepEqual(new Set(majority.values), new Set(['1', 'open']));
   assert.match(cellText('', majority), /the merchant loses; still open: \d/);

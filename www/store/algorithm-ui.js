@@ -167,6 +167,10 @@
  *   chart
  * @property {number} [current] the displayed run's value on this axis, if it cannot be read
  *   directly from the setting `key`
+ * @property {boolean} [isApproximate] true if the runs at `current` differ from the displayed
+ *   scenario, for example because the axis gives all honest miners the same hash power
+ * @property {(faultyCount: number) => Record<string, number>} [durationsAt] on the axis of faulty
+ *   nodes, returns settings such as `rounds`, which may differ between runs with and without any
  * @property {(value: number) => Record<string, number>} [tiedSettings] returns the values of other
  *   settings that change along with this one, such as n = 3m + 1. Such an axis cannot be combined
  *   with a second axis

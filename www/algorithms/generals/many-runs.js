@@ -40,7 +40,7 @@ export function manyRuns({ algorithm, n, m, faulty }) {
       settingAxis('t', [0, 1, 2, 3], { label: t('runs-setting-traitors') }),
       settingAxis('m', [1, 2, 3, 4], {
         // Start at m = 1: with n = 3m + 1, m = 0 would leave only the commander.
-        current: Math.max(m, 1),
+        current: m > 0 ? m : NaN,
         tiedSettings: (depth) => ({ n: 3 * depth + 1, t: depth }),
         requiredChanges: { rule: null },
       }),

@@ -1,9 +1,10 @@
 // The charts that the tab "Many runs" offers for the lottery. With an attacker, the initial chart
 // plots the attack's success against the attacker's mining power.
 
-import { bisectLeft } from 'd3-array';
+import { bisectLeft, group } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
 import { settingAxis } from '../../store/controls.js';
+import { splitList } from '../../trace/scenario.js';
 import { attackerPower } from './controls.js';
 import { MINER_ACTIONS } from './moves.js';
 
@@ -29,21 +30,30 @@ const USUAL_CONFIRMATIONS = 6;
  * @param {number} power the attacker's share of the mining power
  * @param {number | null | undefined} safeCount the fewest confirmations with a risk below 1 %, if
  *   there is such a number
- * @param {(confirmations: number) => number} blocksFor
  * @returns {Axis}
  */
-function confirmationsAxis(power, safeCount, blocksFor) {
+function confirmationsAxis(power, safeCount) {
   const needed = Math.max(safeCount ?? Infinity, USUAL_CONFIRMATIONS);
   const values = CONFIRMATION_CHOICES.slice(0, bisectLeft(CONFIRMATION_CHOICES, needed) + 1);
   const most = Math.max(...values);
   const kind = safeCount ? 'safe' : power < 0.5 ? 'beyond' : 'never';
   return settingAxis('confirmations', values, {
-    requiredChanges: { blocks: blocksFor(most) },
     note: t(`runs-confirmations.${kind}`, {
       power: formatPercent(power),
       count: safeCount ?? most,
     }),
   });
+}
+
+/**
+ * Whether all attackers have the same hash power, and so have all honest miners. Only then does the
+ * attackers' share describe the scenario completely.
+ * @param {ParsedScenario} parsed
+ */
+function hasEvenPowers({ faulty, values }) {
+  const powers = splitList(values.power);
+  const sides = group(powers, (_, miner) => faulty.includes(miner));
+  return [...sides.values()].every((side) => new Set(side).size === 1);
 }
 
 /**
@@ -60,6 +70,7 @@ export function manyRuns(parsed) {
   const power = settingAxis('power', [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45], {
     current: Number(Number(attackerPower(parsed)).toFixed(SHARE_DIGITS)),
     unit: 'share',
+    isApproximate: !hasEvenPowers(parsed),
     requiredChanges: values.draw === 'normal' ? { draw: null } : {},
   });
   const measures = [
@@ -68,17 +79,16 @@ export function manyRuns(parsed) {
     'forks',
     'messages',
   ];
-  const extraBlocks = faulty.length > 0 ? EXTRA_BLOCKS.attacked : EXTRA_BLOCKS.honest;
-  const blocksFor = (/** @type {number} */ confirmations) =>
-    Math.max(
-      given.includes('blocks') ? Number(values.blocks) : 0,
-      Math.max(Number(values.confirmations), confirmations) + extraBlocks,
-    );
-  const blocks = blocksFor(USUAL_CONFIRMATIONS);
-  const confirmations = confirmationsAxis(
-    Number(power.current),
-    parsed.safe_confirmations,
-    blocksFor,
+  const spendsTwice = faulty.length > 0 && values.strategy === 'private';
+  const confirmations = confirmationsAxis(Number(power.current), parsed.safe_confirmations);
+  // All charts of a scenario mine the same number of blocks, so that their results agree.
+  const confirmationsMax = Math.max(
+    Number(values.confirmations),
+    ...(spendsTwice ? confirmations.values : [USUAL_CONFIRMATIONS]),
+  );
+  const blocks = Math.max(
+    given.includes('blocks') ? Number(values.blocks) : 0,
+    confirmationsMax + (faulty.length > 0 ? EXTRA_BLOCKS.attacked : EXTRA_BLOCKS.honest),
   );
   // Theory assumes that chance chooses the winners, and that attackers follow their strategy.
   const hasTheory = !parsed.schedule.some(({ kind }) => MINER_ACTIONS.includes(kind));
@@ -110,7 +120,6 @@ export function manyRuns(parsed) {
       ...commonOptions,
     };
   }
-  const spendsTwice = values.strategy === 'private';
   const show = spendsTwice ? 'shipped_lost=1' : 'faulty_blocks';
   return {
     question: hasTheory ? t(spendsTwice ? 'runs-question-merchant' : 'runs-question-attacker') : '',

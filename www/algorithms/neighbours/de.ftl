@@ -1,7 +1,8 @@
 ## Many runs.
 
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
-    .lasting = Wie oft einigen sich die ehrlichen Knoten und sind auch { $rounds } Runden später einig?
+    .lasting = Wie oft einigen sich die ehrlichen Knoten? Gibt es fehlerhafte Knoten, muss die Einigung auch { $rounds } Runden später noch bestehen.
+    .listed = Wie oft gewinnt A mit diesen Anfangswerten?
     .sampled = Wie hängt die Chance, dass A gewinnt, von seinem Anteil am Anfang ab?
 runs-proportional = Chance = Anteil am Anfang, wie im Voter-Modell, wenn alle Läufe fertig werden
 runs-setting-values = Werte

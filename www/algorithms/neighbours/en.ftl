@@ -1,7 +1,8 @@
 ## Many runs.
 
 runs-question-votes = How many rounds do the nodes need to agree?
-    .lasting = How often do the honest nodes agree, and also agree { $rounds } rounds later?
+    .lasting = How often do the honest nodes agree? With faulty nodes, they must still agree { $rounds } rounds later.
+    .listed = How often does A win from these starting values?
     .sampled = How does the chance that A wins depend on its starting share?
 runs-proportional = chance = starting share, as in the voter model if all runs finish
 runs-setting-values = values

@@ -1,6 +1,7 @@
 // The charts that the tab "Many runs" offers for votes. The initial chart shows whether agreement
 // lasts despite liars, or, if the nodes decide by themselves, how many rounds they need. For a
-// sampled vote without liars, it shows how the chance to win depends on the starting share.
+// sampled vote without liars, it shows the chance that A wins: from the listed initial values, or
+// else for each starting share.
 
 import { mean, range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -63,10 +64,31 @@ function shareAxis({ values, shares, inputs }) {
     current: rounded(
       mean(splitList(inputs), (input) => Number(input === 'a')) ?? weights[0] / sum(weights),
     ),
+    isApproximate: new Set(weights.slice(1)).size > 1,
     toScenarioValue: (share) =>
       `[${[share * others, ...Array(others).fill(1 - share)].map(rounded)}]`,
     requiredChanges: { inputs: null },
   });
+}
+
+/**
+ * Returns the initial chart of a sampled vote without liars, which shows the chance that A wins. The
+ * axis of starting shares draws new initial values, so it is not used if the scenario lists them.
+ * @param {ParsedScenario} parsed
+ * @returns {Partial<ManyRuns>}
+ */
+function chanceChart({ n, values }) {
+  if (values.inputs)
+    return {
+      question: t('runs-question-votes.listed'),
+      initialChoice: { show: 'winner=a', keys: ['t'] },
+    };
+  return {
+    question: t('runs-question-votes.sampled'),
+    initialChoice: { show: 'winner=a', keys: ['shares'] },
+    baseline: { label: t('runs-proportional'), at: (share) => share },
+    initialRuns: n <= PRECISE_SWEEP.nodesMax && PRECISE_SWEEP.runs,
+  };
 }
 
 /**
@@ -80,8 +102,11 @@ export function manyRuns(parsed) {
   const stable = Math.max(Number(values.stable), LASTING_ROUNDS);
   const explicitRounds = given.includes('rounds') ? Number(values.rounds) : 0;
   const rounds = n > SMALL_NODES_MAX ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
-  const withFaults = { rounds: Math.max(explicitRounds, rounds), ...(isObserved && { stable }) };
-  const limits = faulty.length > 0 ? withFaults : { rounds: Math.max(explicitRounds, 10 * rounds) };
+  /** @param {number} faultyCount */
+  const durationsAt = (faultyCount) => ({
+    rounds: Math.max(explicitRounds, faultyCount > 0 ? rounds : 10 * rounds),
+    ...(isObserved && { stable: faultyCount > 0 ? stable : Number(values.stable) }),
+  });
   const winners = Array.from(
     VALUE_LETTERS.slice(0, +values.values),
     (letter) => `winner=${letter}`,
@@ -91,10 +116,8 @@ export function manyRuns(parsed) {
   const axes = [
     settingAxis('t', faultyCounts(n), {
       label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
-      requiredChanges: {
-        ...withFaults,
-        ...(algorithm === 'neighbours' && faulty.length === 0 && firstLiars(parsed)),
-      },
+      durationsAt,
+      requiredChanges: algorithm === 'neighbours' && faulty.length === 0 ? firstLiars(parsed) : {},
     }),
     settingAxis('n', isField ? FIELD_SIZES : SWEEP_NODE_COUNTS),
     settingAxis('values', [2, 3, 4, 6, 8], {
@@ -114,14 +137,8 @@ export function manyRuns(parsed) {
     initialChoice: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
     measures: ['rounds', 'messages', ...winners, 'winner_pm'],
     axes: axes.filter((one) => one !== false),
-    fixedSettings: { ...limits, until: null },
+    fixedSettings: { ...durationsAt(faulty.length), until: null },
     runsPerPoint: n > 100 ? 20 : 100,
-    ...(values.sample &&
-      faulty.length === 0 && {
-        question: t('runs-question-votes.sampled'),
-        initialChoice: { show: 'winner=a', keys: ['shares'] },
-        baseline: { label: t('runs-proportional'), at: (share) => share },
-        initialRuns: n <= PRECISE_SWEEP.nodesMax && PRECISE_SWEEP.runs,
-      }),
+    ...(values.sample && faulty.length === 0 && chanceChart(parsed)),
   };
 }

@@ -1,7 +1,7 @@
 // Plans the sweep for the tab "Many runs", from the charts that the algorithm's UI offers and the
 // user's choice among them.
 
-import { sort } from 'd3-array';
+import { range, sort } from 'd3-array';
 import { changesRemovingLies } from '../../store/fault-schedule.js';
 import {
   parseAmount,
@@ -24,6 +24,11 @@ import { MS } from '../../trace/time.js';
  * always states their values.
  */
 const LIMIT_KEYS = ['until', 'rounds', 'blocks'];
+/**
+ * These settings only say how long a run is observed. A sweep may change them and still count as
+ * measuring the scenario on the stage.
+ */
+const DURATION_KEYS = [...LIMIT_KEYS, 'stable', 'deadline'];
 /**
  * The scenario keys that apply only to the displayed run, such as its seed and its title. They are
  * removed from the scenario that the sweep repeats.
@@ -82,17 +87,24 @@ function withCurrentValue(axis, parsed) {
 }
 
 /**
+ * Returns the settings that follow from a value on an axis, such as n = 3m + 1.
+ * @param {Axis} axis
+ * @param {number} value
+ */
+const followingSettings = ({ tiedSettings, durationsAt }, value) => ({
+  ...tiedSettings?.(value),
+  ...durationsAt?.(value),
+});
+
+/**
  * @param {Axis} axis
  * @returns {string[]} the scenario keys that vary along the axis
  */
-const variedKeys = ({ key, tiedSettings, values }) => [
-  key,
-  ...Object.keys(tiedSettings?.(values[0]) ?? {}),
-];
+const variedKeys = (axis) => [axis.key, ...Object.keys(followingSettings(axis, axis.values[0]))];
 
 /**
  * Prepares a scenario for a sweep that varies the number of nodes or of faulty nodes, by removing
- * the settings that fit only one size. If the number of faulty nodes varies, each run picks them at
+ * the settings that depend on that number. If the number of faulty nodes varies, each run picks them at
  * random, unless the scenario's faulty nodes are simply those with the highest ids.
  * @param {string} scenario
  * @param {ParsedScenario} parsed
@@ -103,12 +115,15 @@ function withoutSizeSettings(scenario, parsed, keys) {
   const params = parseParams(scenario);
   const isRandom = params.faulty === 'random' || faulty.some((id) => id < n - faulty.length);
   const isListed = isRandom && params.faulty !== 'random' && !keys.includes('t');
-  return withParams(withoutSizeDependentParams(withParams(scenario, changesRemovingLies(parsed))), {
+  const withoutLies = withParams(scenario, changesRemovingLies(parsed));
+  const general = keys.includes('n')
+    ? withoutSizeDependentParams(withoutLies)
+    : withoutParams(withoutLies, TOLERANCE_KEYS);
+  return withParams(general, {
     schedule: null,
     t: faulty.length || null,
     faulty: isRandom && (faulty.length > 0 || keys.includes('t')) ? 'random' : null,
     ...(isListed && { t: null, faulty }),
-    ...(keys.includes('n') ? { names: null } : { edges: params.edges }),
   });
 }
 
@@ -120,17 +135,61 @@ function axisText(axis) {
   const {
     values,
     unit,
-    tiedSettings,
     toScenarioValue = (value) => (unit === 'ms' ? `${value}ms` : value),
   } = axis;
   const step = (/** @type {number} */ value) =>
-    [toScenarioValue(value), ...Object.values(tiedSettings?.(value) ?? {})].join('-');
+    [toScenarioValue(value), ...Object.values(followingSettings(axis, value))].join('-');
   return `${variedKeys(axis).join('-')}=${values.map(step)}`;
 }
 
 /**
+ * Describes which nodes a scenario makes faulty, so that `t=1` and `faulty=3` compare as equal among
+ * four nodes.
+ * @param {Record<string, string>} params
+ * @param {number} n
+ */
+function faultyNodesText({ t = '0', faulty }, n) {
+  if (faulty === 'random') return t === '0' ? '' : `${t} at random`;
+  return faulty ?? range(n - Number(t), n).join();
+}
+
+/**
+ * Finds the point of a sweep whose runs are those of the scenario on the stage. In case of doubt,
+ * such as when the sweep drops a setting that may have its default value, it finds none.
+ * @param {Axis[]} axes
+ * @param {string} sweepText the scenario of the sweep, without the settings that the axes vary
+ * @param {string} stageText
+ * @param {ParsedScenario} parsed
+ * @returns {number} an index into `cellPositions(axes)`, or -1
+ */
+function findStageCell(axes, sweepText, stageText, parsed) {
+  const { n, faulty, values } = parsed;
+  const position = axes.map((axis) => axis.values.indexOf(currentValue(axis, parsed)));
+  if (position.includes(-1) || axes.some(({ isApproximate }) => isApproximate)) return -1;
+
+  const changes = axes.map((axis, i) => {
+    const value = axis.values[position[i]];
+    return { [axis.key]: value, ...followingSettings(axis, value) };
+  });
+  const cell = parseParams(withParams(sweepText, Object.assign({}, ...changes)));
+  const stage = parseParams(stageText);
+  /** @param {string} key */
+  function isSame(key) {
+    if (key === 't' || key === 'faulty')
+      return faultyNodesText(cell, n) === faultyNodesText(stage, n);
+    if (axes.some((axis) => axis.key === key)) return true;
+    if (key === 'strategy' && faulty.length === 0) return true;
+    const adjustedValue = TOLERANCE_KEYS.includes(key) ? String(faulty.length) : undefined;
+    return (cell[key] ?? adjustedValue) === (stage[key] ?? values[key]);
+  }
+  const [x, y = 0] = position;
+  return Object.keys({ ...cell, ...stage }).every(isSame) ? y * axes[0].values.length + x : -1;
+}
+
+/**
  * Builds the sweep for a scenario and the user's choice of chart, together with the data for the
- * chart's caption.
+ * chart's caption. `stageCell` is the point that the chart frames, because it is the scenario on the
+ * stage. If there is no such point, it is -1, and `stageSweep` measures that scenario separately.
  * @param {string} scenario
  * @param {ParsedScenario} parsed
  * @param {ManyRuns} offer
@@ -150,16 +209,32 @@ export function planSweep(scenario, parsed, offer, choice) {
   const text = withoutParams(sweepBase, [...SINGLE_RUN_KEYS, ...keys]);
   const [fact, marked = null] = show.split('=');
   const isInitialChart =
-    show === offer.initialChoice.show && `${keys}` === `${offer.initialChoice.keys}`;
+    show === offer.initialChoice.show && `${choice.keys}` === `${offer.initialChoice.keys}`;
   const runs = (isInitialChart && offer.initialRuns) || offer.runsPerPoint;
-  const [shownParams, sweepParams] = [scenario, text].map(parseParams);
+  const sweep = { text, axes: axes.map(axisText).reverse(), fact, marked, runs };
+
+  const durations = Object.entries(offer.fixedSettings ?? {}).filter(([key]) =>
+    DURATION_KEYS.includes(key),
+  );
+  const stageText = withoutParams(
+    withParams(scenario, Object.fromEntries(durations)),
+    SINGLE_RUN_KEYS,
+  );
+  const stageCell = findStageCell(axes, text, stageText, parsed);
+
+  const durationsAt = axes.find((axis) => axis.durationsAt)?.durationsAt ?? (() => ({}));
+  const [shownParams, sweepParams, faultFreeParams] = [
+    scenario,
+    withParams(text, durationsAt(1)),
+    withParams('', durationsAt(0)),
+  ].map(parseParams);
   const strategy = keys.includes('t') ? (sweepParams.strategy ?? parsed.values.strategy) : '';
   const placement = keys.includes('t') ? (sweepParams.faulty ?? 'last') : '';
   const adjusted = TOLERANCE_KEYS.filter(
     (key) => isResized && key in parsed.values && !(key in sweepParams) && !keys.includes(key),
   );
   const unlistedKeys = [
-    ...keys,
+    ...keys.filter((key) => !DURATION_KEYS.includes(key)),
     ...adjusted,
     ...SINGLE_RUN_KEYS,
     ...(placement ? ['strategy', 'faulty'] : []),
@@ -168,11 +243,16 @@ export function planSweep(scenario, parsed, offer, choice) {
     algorithm: parsed.algorithm,
     family: parsed.family,
     axes,
-    sweep: { text, axes: axes.map(axisText).reverse(), fact, marked, runs },
+    sweep,
+    stageCell,
+    stageSweep: stageCell < 0 ? { ...sweep, text: stageText, axes: [] } : null,
     settings: Object.entries(sweepParams).filter(
       ([key, value]) =>
         !unlistedKeys.includes(key) &&
         (LIMIT_KEYS.includes(key) || value !== (shownParams[key] ?? parsed.values[key])),
+    ),
+    faultFreeSettings: Object.entries(faultFreeParams).filter(
+      ([key, value]) => value !== sweepParams[key],
     ),
     leftOut: Object.keys(shownParams).filter(
       (key) => !(key in sweepParams) && !unlistedKeys.includes(key),
@@ -195,18 +275,4 @@ export function planSweep(scenario, parsed, offer, choice) {
 export function cellPositions([xAxis, yAxis]) {
   const row = (/** @type {number[]} */ ...y) => xAxis.values.map((_, x) => [x, ...y]);
   return yAxis ? yAxis.values.flatMap((_, y) => row(y)) : row();
-}
-
-/**
- * Finds the combination of settings in a sweep that matches the displayed scenario.
- * @param {Axis[]} axes
- * @param {ParsedScenario} parsed
- * @returns {number} an index into `cellPositions(axes)`. On an axis that lacks the scenario's
- *   value, the first value is used
- */
-export function currentCell(axes, parsed) {
-  const [x, y = 0] = axes.map((axis) =>
-    Math.max(axis.values.indexOf(currentValue(axis, parsed)), 0),
-  );
-  return y * axes[0].values.length + x;
 }

@@ -90,7 +90,7 @@ export function cellName(axes, position) {
  * @param {import('./plan.js').Plan} plan
  */
 export function settingsText(plan) {
-  const { family, adjusted, settings, leftOut, strategy, placement } = plan;
+  const { family, adjusted, settings, faultFreeSettings, leftOut, strategy, placement } = plan;
   /** @param {string[]} setting */
   const settingText = ([key, value]) =>
     t('runs-result', { fact: settingLabel(plan, key), value: optionLabel(plan, key, value) });
@@ -101,6 +101,8 @@ export function settingsText(plan) {
     strategy && t('runs-strategy', { who: settingLabel(plan, 'strategy'), does: strategyLabel }),
     placement && t(`runs-placement.${placement}`),
     settings.length > 0 && t('runs-settings', { settings: settings.map(settingText).join('; ') }),
+    faultFreeSettings.length > 0 &&
+      t('runs-settings.fault-free', { settings: faultFreeSettings.map(settingText).join('; ') }),
     plan.hasSchedule && t('runs-schedule'),
     labels.length > 0 && t('runs-left-out', { settings: labels.join('; ') }),
   );

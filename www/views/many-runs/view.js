@@ -10,9 +10,9 @@ import { button } from '../../ui/buttons.js';
 import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import { defineView } from '../../ui/view.js';
 import { chart, chartFigure } from './chart.js';
-import { resolveChoice, currentCell, chartableFacts, planSweep, cellPositions } from './plan.js';
+import { resolveChoice, chartableFacts, planSweep, cellPositions } from './plan.js';
 import { runsPart } from './runs.js';
-import { cellName, settingsText, quantityName, summaryTexts } from './texts.js';
+import { cellName, cellText, settingsText, quantityName, summaryTexts } from './texts.js';
 
 /** @import { RunSet, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -23,10 +23,11 @@ import { cellName, settingsText, quantityName, summaryTexts } from './texts.js';
 
 /**
  * @typedef {object} SweepJob
- * @property {string} key the sweep as JSON, to detect changes
+ * @property {string} key the sweeps as JSON, to detect changes
  * @property {'running' | 'done' | 'stopped' | 'failed'} phase
  * @property {number} progress from 0 to 1
  * @property {(RunSet | undefined)[]} cells
+ * @property {RunSet} [stageRuns] the runs of the scenario on the stage, if the chart lacks it
  * @property {AbortController} controller
  * @property {string} failure
  */
@@ -51,7 +52,12 @@ const tabState = {
    * chart stays as it is instead of starting a new sweep.
    */
   opened: '',
+  /** The index of the point to which that run belongs. */
+  openedCell: -1,
 };
+
+/** @param {Plan} plan */
+const jobKey = ({ sweep, stageSweep }) => JSON.stringify([sweep, stageSweep]);
 
 /**
  * @param {ManyRuns} offer
@@ -110,10 +116,12 @@ function status({ question, note }, { phase, progress, failure }, toggle) {
  * @param {() => void} update
  * @returns {SweepJob}
  */
-function startSweep({ sweep }, commands, update) {
+function startSweep(plan, commands, update) {
+  const { sweep, stageSweep } = plan;
   tabState.work?.controller.abort();
   const controller = new AbortController();
-  const key = JSON.stringify(sweep);
+  const { signal } = controller;
+  const key = jobKey(plan);
   /** @type {SweepJob} */
   const work = { key, phase: 'running', progress: 0, cells: [], controller, failure: '' };
   const timer = setInterval(update, REDRAW_MS);
@@ -123,17 +131,20 @@ function startSweep({ sweep }, commands, update) {
     controller.abort();
     update();
   };
-  commands
-    .sweep(sweep, {
-      signal: controller.signal,
+  // The workers take their tasks in order, so the scenario on the stage is measured first.
+  Promise.all([
+    stageSweep &&
+      commands.sweep(stageSweep, { signal, onCell: (_, runs) => (work.stageRuns = runs) }),
+    commands.sweep(sweep, {
+      signal,
       onCell: (index, cell) => (work.cells[index] = cell),
       onProgress: (fraction) => (work.progress = fraction),
-    })
-    .then(
-      () => end({ phase: 'done' }),
-      ({ code, message }) =>
-        end(code === 'STOPPED' ? { phase: 'stopped' } : { phase: 'failed', failure: message }),
-    );
+    }),
+  ]).then(
+    () => end({ phase: 'done' }),
+    ({ code, message }) =>
+      end(code === 'STOPPED' ? { phase: 'stopped' } : { phase: 'failed', failure: message }),
+  );
   return work;
 }
 
@@ -145,58 +156,57 @@ function startSweep({ sweep }, commands, update) {
 /**
  * The chart as a lesson shows it. Choosing a point changes the setting of the step.
  * @param {LessonAxis} axis
- * @param {ParsedScenario} parsed
  * @param {Plan} plan
  * @param {SweepJob} work
  */
-function lessonChart(axis, parsed, plan, { cells }) {
+function lessonChart(axis, plan, { cells }) {
   const [key, values] = plan.sweep.axes[0].split('=');
   if (key !== axis.key) return chart(plan, cells, -1, null);
   const pick = (/** @type {number} */ index) => axis.change?.({ [key]: values.split(',')[index] });
-  const selectedIndex = currentCell(plan.axes, parsed);
-  return html`<p class="small">${cells[selectedIndex] && summaryTexts(cells[selectedIndex]).join(': ')}</p>
-    ${chart(plan, cells, selectedIndex, pick)}`;
+  const runs = cells[plan.stageCell];
+  return html`<p class="small">${runs && summaryTexts(runs).join(': ')}</p>
+    ${chart(plan, cells, plan.stageCell, pick)}`;
 }
 
 /** @type {Mount<{ commands: Commands, lessonAxis?: () => LessonAxis }>} */
 export const mount = defineView(({ update, persistentState }, { commands, lessonAxis }) => {
   /**
    * The index of the chart point that the user selected, and the scenario that was displayed at
-   * that time. The selection is ignored once the scenario changes.
+   * that time. The selection is forgotten once the scenario changes.
    */
-  const viewState = persistentState({ picked: { index: 0, scenario: '' } });
+  const viewState = persistentState({
+    picked: /** @type {{ index: number, scenario: string } | null} */ (null),
+  });
 
   /** @param {ManyRunsChoice} choice */
   function choose(choice) {
     Object.assign(tabState, { choice, opened: '' });
-    viewState.picked = { index: 0, scenario: '' };
+    viewState.picked = null;
     update();
-  }
-
-  /** @param {string} scenario */
-  function open(scenario) {
-    tabState.opened = scenario;
-    commands.openRun(scenario);
   }
 
   /**
    * @param {State} state
-   * @param {ParsedScenario} parsed
    * @param {Plan} plan
    * @param {SweepJob} work
    */
-  function results({ scenario, opened }, parsed, plan, { cells }) {
-    const selectedIndex =
-      viewState.picked.scenario === scenario
-        ? viewState.picked.index
-        : currentCell(plan.axes, parsed);
+  function results({ scenario, opened }, plan, { cells, stageRuns }) {
+    const isOpenedFromChart = opened?.text === tabState.opened;
+    const stageCell = isOpenedFromChart ? tabState.openedCell : plan.stageCell;
+    if (viewState.picked?.scenario !== scenario) viewState.picked = null;
+    const selectedIndex = viewState.picked?.index ?? stageCell;
     const pick = (/** @type {number} */ index) => {
       viewState.picked = { index, scenario };
       update();
     };
-    const name = cellName(plan.axes, cellPositions(plan.axes)[selectedIndex]);
+    const open = (/** @type {string} */ text) => {
+      Object.assign(tabState, { opened: text, openedCell: selectedIndex });
+      commands.openRun(text);
+    };
     const runs = cells[selectedIndex];
-    return html`${chart(plan, cells, selectedIndex, pick)}
+    const name = runs ? cellName(plan.axes, cellPositions(plan.axes)[selectedIndex]) : '';
+    return html`${stageCell < 0 ? html`<p data-figure="stage">${cellText(t('runs-stage'), stageRuns)}</p>` : nothing}
+      ${chart(plan, cells, selectedIndex, pick)}
       <p class="quiet small">${settingsText(plan)}</p>
       ${runs ? runsPart(name, runs, { openedScenario: opened?.text ?? '', open }) : nothing}`;
   }
@@ -215,7 +225,7 @@ export const mount = defineView(({ update, persistentState }, { commands, lesson
       const choice = resolveChoice(offer, parsed, requestedChoice);
       const frozenPlan = state.opened?.text === tabState.opened && tabState.plan;
       const plan = frozenPlan || planSweep(state.scenario, parsed, offer, choice);
-      const isCurrent = tabState.work?.key === JSON.stringify(plan.sweep);
+      const isCurrent = tabState.work?.key === jobKey(plan);
       const work = (isCurrent && tabState.work) || startSweep(plan, commands, update);
       Object.assign(tabState, { plan, work });
       const toggle = () => {
@@ -224,10 +234,10 @@ export const mount = defineView(({ update, persistentState }, { commands, lesson
         update();
       };
       if (lessonAxis)
-        return html`${lessonChart(lessonAxis(), parsed, plan, work)}
+        return html`${lessonChart(lessonAxis(), plan, work)}
           ${work.phase === 'done' ? nothing : status(plan, work, toggle)}`;
       return html`<div class="many-runs">${chartSelectors(offer, parsed, choice, choose)}
-        ${status(plan, work, toggle)}${results(state, parsed, plan, work)}</div>`;
+        ${status(plan, work, toggle)}${results(state, plan, work)}</div>`;
     },
     figure: () =>
       tabState.plan && tabState.work?.phase === 'done'
