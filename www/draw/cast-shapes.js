@@ -11,7 +11,6 @@ const LAPELS =
   '-6 -66.6 0 -63.6 Q -3.6 -71 -4.6 -81.4 Z';
 const CUFF = 'M 14.2 -48.4 L 20.9 -49 L 20.4 -43.2 L 14.6 -42.8 Z';
 const RAISED_CUFF = 'M 15.4 -81.2 L 20.6 -85.2 L 17.3 -89.3 L 12.2 -85.3 Z';
-const ENVELOPE = 'M -15 -12 L 15 -12 L 15 12 L -15 12 Z';
 const EYES = 'M -3.4 -0.4 L -3.4 0 M 3.4 -0.4 L 3.4 0';
 
 /** @satisfies {Record<string, [string, string][]>} */
@@ -61,13 +60,8 @@ export const PARTS = {
     ],
   ],
   envelope: [
-    ['message', ENVELOPE],
-    ['flag', 'M -15 -12 L 15 -12 L 0 -3.4 Z'],
-    ['ride', 'M -15 12 L -8 4 M 15 12 L 8 4'],
-  ],
-  smallEnvelope: [
-    ['decided', ENVELOPE],
-    ['flag-rim', 'M -15 -12 L 0 2 L 15 -12'],
+    ['decided', 'M -15 -12 L 15 -12 L 15 12 L -15 12 Z'],
+    ['envelope-flap', 'M -15 -12 L 0 -4.5 L 15 -12'],
   ],
   collar: [
     ['linen', 'M -4.6 -80 L 4.6 -80 L 4 -72 L 0 -63.6 L -4 -72 Z'],

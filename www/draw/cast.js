@@ -37,6 +37,7 @@ addStyles({
   beard: { fill: 'beard', stroke: 'figure-ink', width: 0.5 },
   eyes: { stroke: 'figure-ink', width: 1.9 },
   'figure-line': { stroke: 'figure-ink', width: 0.7 },
+  'envelope-flap': { stroke: 'surface', width: 1.6 },
   'figure-outline': { stroke: 'ink-2', width: 1.4 },
 });
 

@@ -97,7 +97,7 @@ const STYLES = {
     halo: 'paper',
   },
   'disc-name': { fill: 'ink', anchor: 'middle' },
-  'disc-name-inside': { fill: 'ink', weight: 600, anchor: 'middle' },
+  'disc-name-large': { fill: 'ink', weight: 700, anchor: 'middle' },
   badge: { fill: 'ink', stroke: 'paper' },
   'badge-tick': { stroke: 'paper' },
   'lie-faint': { stroke: 'violated', dash: [4, 5], opacity: 0.55 },

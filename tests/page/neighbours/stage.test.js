@@ -5,6 +5,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toggleEdges } from '../../../www/algorithms/neighbours/actions.js';
 import { picture } from '../../../www/algorithms/neighbours/diagram.js';
+import { resolveStyle } from '../../../www/draw/styles.js';
+import { valueStyle } from '../../../www/draw/values.js';
 import { setInputs, toggleFaulty } from '../../../www/store/fault-schedule.js';
 import { drawFrame } from '../../../www/views/stage/frame.js';
 import { linkPath } from '../../../www/views/stage/links.js';
@@ -55,7 +57,7 @@ test('every node has its number, at the same place', () => {
       const names = marksOn(scene, size).filter(({ style }) => style.startsWith('disc-name'));
       assert.equal(names.length, nodes.length, graph);
       // It is left of a voter's head, and on the right of a plain disc.
-      const side = names[0].style === 'disc-name' ? 1 : -1;
+      const side = marksOn(scene, size).some(({ data }) => data.person) ? -1 : 1;
       for (const [id, { x, y }] of names.entries()) {
         const middle = y - (side > 0 ? 0 : 4);
         assert.ok(side * (x - nodes[id].x) > outline.rx / 2, graph);
@@ -106,6 +108,55 @@ test('two envelopes pass each other, and have their letters only if there is roo
       assert.equal(letters.length, hasLetters ? messages.length : 0, `at ${now}`);
     }
   }
+});
+
+test('a liar shows every value that it last sent, or else the mark for different values', () => {
+  const counts = new Set();
+  for (const values of [2, 3, 4, 8]) {
+    const keys = `n=9&values=${values}&faulty=4&strategy=equivocate&update=sync&seed=2`;
+    const run = load(`v=2&alg=neighbours&rounds=1&${keys}`);
+    // It is a person on the laptop, and a disc on the phone.
+    for (const size of SIZES) {
+      const marks = marksOn(sceneAt(run, { now: 15_000 }), size);
+      const received = marks.filter(({ data, text }) => data.vote?.startsWith('4-') && text);
+      const said = [...new Set(received.map(({ text }) => text))].sort();
+      const shown = marks.filter(({ data, text }) => data.node === 4 && text);
+      assert.equal(received.length, 4);
+      assert.deepEqual(
+        shown.map(({ text }) => text),
+        said.length > 2 ? ['≠'] : said,
+        keys,
+      );
+      counts.add(said.length);
+    }
+  }
+  assert.deepEqual([...counts].sort(), [2, 3, 4]);
+});
+
+test('an envelope of either size is filled with the colour of its value', () => {
+  const run = load('v=2&alg=neighbours&n=12&values=3&update=sync&rounds=1');
+  const { header, messages } = run.trace;
+  for (const size of [{ width: 832, height: 470 }, SIZES[1]]) {
+    const marks = marksOn(sceneAt(run, { now: 5000 }), size);
+    for (let id = 0; id < 2 * header.edges.length; id++) {
+      const fills = marks
+        .filter(({ data, text, style }) => data.message === id && !text && !/ride/.test(style))
+        .flatMap(({ style }) => resolveStyle(style).fill ?? []);
+      assert.deepEqual(fills, [valueStyle(header.values[messages.value[id]]).token]);
+    }
+  }
+});
+
+test('the numbers of the nodes are large, and grow with the stage', () => {
+  const sizes = [SIZES[1], SIZES[0], { width: 922, height: 624 }];
+  /** @type {(n: number, size: typeof SIZES[0]) => number} */
+  function numberSize(n, size) {
+    const { text } = draw(sceneAt(load(`v=2&alg=neighbours&rounds=1&n=${n}`)), size);
+    return Number(/font-size="([\d.]+)[^>]*>0</.exec(text)?.[1]);
+  }
+  const [phone, laptop, projector] = sizes.map((size) => numberSize(6, size));
+  assert.ok(phone >= 15 && laptop >= 20 && projector > laptop, `${[phone, laptop, projector]}`);
+  assert.ok(numberSize(25, sizes[2]) >= 16, 'on discs');
 });
 
 test('a click in the table selects its node, whether the table lies or stands upright', () => {

@@ -28,7 +28,7 @@ const KINDS = {
   name: 'name',
   'name-traitor': 'name',
   'disc-name': 'name',
-  'disc-name-inside': 'name',
+  'disc-name-large': 'name',
   label: 'label',
   'label-lie': 'label',
   'disc-letter': 'letter',

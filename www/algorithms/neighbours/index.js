@@ -78,10 +78,7 @@ export default {
     if (isDrawnAsField(scene)) return describeVoter(scene, node, neighbourStatesText);
     const showsVotes = hasRestingVotes(scene) && isSmallVote(scene);
     return describeVoter(scene, node, (...moment) =>
-      joinSentences(
-        explainValue(...moment),
-        showsVotes && surroundingsText(...moment),
-      ),
+      joinSentences(explainValue(...moment), showsVotes && surroundingsText(...moment)),
     );
   },
   story,

@@ -5,6 +5,7 @@ import { addStyles } from '../../draw/styles.js';
 addStyles({
   'link-asked': { stroke: 'accent', width: 11, opacity: 0.25 },
   'link-border': { stroke: 'ink', width: 1.8 },
+  'envelope-letter': { fill: 'surface', size: 13, weight: 700, anchor: 'middle' },
   'voter-tint': { fill: 'value', opacity: 0.16 },
   'voter-rim': { stroke: 'value', width: 1.6 },
   // Styles for the table of values by round.

@@ -213,3 +213,14 @@ export function lastSentValues(run, tick, node) {
  * @param {string[]} values
  */
 export const symbolFor = (values) => (values.length > 1 ? MIXED_VALUES_SYMBOL : values.at(0));
+
+/**
+ * Returns what a liar shows on the stage, where it has room for two values: the values that it last
+ * sent, or `MIXED_VALUES_SYMBOL` if they were more.
+ * @param {{ run: Run, now: number }} scene
+ * @param {number} node
+ */
+export function shownLies({ run, now }, node) {
+  const values = lastSentValues(run, now, node);
+  return values.length > 2 ? [MIXED_VALUES_SYMBOL] : values;
+}

@@ -5,6 +5,7 @@ import { addRoundedRect } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
 import { distanceBetween, ORIGIN } from '../../draw/points.js';
 import { boxAround, boxCenter, FONT_SIZE_MIN } from '../../draw/text-layout.js';
+import { clamp } from '../../trace/clamp.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Frame, Scene } from './scene.js' */
@@ -65,11 +66,12 @@ export function drawGroupTints(pen, frame) {
 }
 
 /**
- * The box of a node's group numeral: at its upper left, or at its lower left if only that is free.
+ * The box of a node's group numeral: at its upper corner, or at its lower one if only that is free.
  * @param {Frame['layout']} layout
  * @param {number} id
  */
-export function numeralBox({ nodes, centers = nodes, outline, orbit = 0, numeralOffset }, id) {
+export function numeralBox(layout, id) {
+  const { nodes, centers = nodes, outline, orbit = 0, numeralOffset, numeralSide = -1 } = layout;
   if (numeralOffset)
     return boxAround(
       { x: nodes[id].x + numeralOffset.x, y: nodes[id].y + numeralOffset.y },
@@ -78,8 +80,9 @@ export function numeralBox({ nodes, centers = nodes, outline, orbit = 0, numeral
   const { x, y } = centers[id];
   const cornerFactor = outline.isBox ? 1 : 0.8;
   const clearance = outline.isBox ? 0 : outline.rx + orbit + MARK_RADIUS;
+  const xMax = layout.size.width - MARK_RADIUS;
   const corners = [-1, 1].map((side) => ({
-    x: Math.max(MARK_RADIUS, x - cornerFactor * (outline.rx + orbit) - 2),
+    x: clamp(x + numeralSide * (cornerFactor * (outline.rx + orbit) + 2), MARK_RADIUS, xMax),
     y: Math.max(MARK_RADIUS, y + side * (cornerFactor * (outline.ry + orbit) + 2)),
   }));
   const isFree = (/** @type {typeof ORIGIN} */ corner) =>

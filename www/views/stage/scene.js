@@ -38,6 +38,8 @@ import { shownEntry } from '../story/displayed.js';
  *   between two of `nodes`, if that link is not straight
  * @property {(message: number) => number | undefined} [cutFraction] how far along its route a
  *   message gets if its link is cut
+ * @property {number} [numeralSide] 1 puts the numeral of a partition's group to the right of a node,
+ *   and the default of -1 to the left
  * @property {Point} [numeralOffset] from a node to its partition's numeral, if the usual corner is taken
  * @property {number} [orbit] the width of a ring around each node that other marks keep free, in px
  * @property {boolean} nodesOnly true if the renderer draws only the nodes, without the usual links

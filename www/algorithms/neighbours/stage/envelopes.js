@@ -67,11 +67,9 @@ export function layOutEnvelopes(scene, { nodes, r, bendOf }, votes) {
   };
 }
 
-/** @param {number} [half] half the width of an envelope */
-export const envelopePart = (half) => (half === HALF_WIDTH.large ? 'envelope' : 'smallEnvelope');
-
 /**
- * Draws an envelope. A large one has its letter, and an arrowhead in front. A false vote has a red frame.
+ * Draws an envelope in the colour of its value. A large one also has the letter, and an arrowhead in
+ * front. A false vote has a red frame.
  * @param {Pen} pen
  * @param {Message} message
  */
@@ -90,8 +88,8 @@ export function drawEnvelope(
       if (isLarge) drawArrow(pen, { from: ORIGIN, to: tip }, `ride.${value}`);
       if (carriesFalseValue)
         addRect(pen, boxAround(ORIGIN, half + 2.5, 0.8 * half + 2.5)).paint('flag-lie');
-      pen.group({ scale: half / 15 }, () => drawPart(pen, envelopePart(half), value));
-      if (isLarge) pen.text(valueStyle(value).letter, 0, 8, `value-text.${value}`);
+      pen.group({ scale: half / 15 }, () => drawPart(pen, 'envelope', value));
+      if (isLarge) pen.text(valueStyle(value).letter, 0, 7.5, 'envelope-letter');
     }),
   );
 }

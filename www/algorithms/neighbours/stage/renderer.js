@@ -19,7 +19,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { findFlaw, lastSentValues, lastTurn, MIXED_VALUES_SYMBOL, symbolFor } from '../turns.js';
+import { findFlaw, lastTurn, MIXED_VALUES_SYMBOL, shownLies, symbolFor } from '../turns.js';
 import { runningHonestNodes, valueName } from '../../../trace/votes.js';
 import { nodeLabel } from '../../../ui/names.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
@@ -33,7 +33,7 @@ import { hasLocalRounds, isSmallVote } from '../stage-choice.js';
 import { drawTable, layOutTable, marksSkippedNodes, nodeInTable } from '../table.js';
 import { edgeTargets, inputTargets, moveTargets } from '../targets.js';
 import { borderStyle, hasBorders } from './borders.js';
-import { drawEnvelope, envelopePart, layOutEnvelopes } from './envelopes.js';
+import { drawEnvelope, layOutEnvelopes } from './envelopes.js';
 import { drawVote } from './glyphs.js';
 import {
   drawRestingVotes,
@@ -119,7 +119,8 @@ export const localRoundsRenderer = {
   },
   legend(frame) {
     const mixed = translatedEntry(frame.trace.header, 'votes-said', (pen) => {
-      if (hasLocalRounds(frame)) return drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8);
+      if (hasLocalRounds(frame) || !frame.layout.table)
+        return drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8);
       pen.rect(-9, -7, 18, 14).paint('cell-faulty');
       pen.text(MIXED_VALUES_SYMBOL, 0, 4, 'cell-text-faulty');
     });
@@ -129,7 +130,12 @@ export const localRoundsRenderer = {
       legendEntry(t('neighbours-skipped'), (pen) => pen.rect(-4, -7, 8, 14).paint('cell.u'), {
         width: 8,
       });
-    const hasSymbol = hasLocalRounds(frame) || frame.layout.table !== null;
+    const isMixed = (/** @type {number} */ node) =>
+      isByzantine(frame, node) && shownLies(frame, node).includes(MIXED_VALUES_SYMBOL);
+    const hasSymbol =
+      hasLocalRounds(frame) ||
+      frame.layout.table !== null ||
+      frame.layout.nodes.some((_, node) => isMixed(node));
     return legend(frame, [frame.index.lies.length > 0 && hasSymbol && mixed, skipped]);
   },
   targets(frame) {
@@ -187,11 +193,10 @@ function legend(frame, details = []) {
     legendEntry(t('neighbours-resting', { own: settings.own_vote }), (pen) =>
       drawVote(pen, 'a', 0, 0, VOTE_RADIUS.max),
     );
-  const envelope = envelopePart(frame.layout.halfWidthOf?.(frame.trace.messages.length - 1));
   const travelling =
     showsAll &&
     legendEntry(t('neighbours-travelling'), (pen) =>
-      pen.group({ scale: 0.6 }, () => drawPart(pen, envelope, 'a')),
+      pen.group({ scale: 0.6 }, () => drawPart(pen, 'envelope', 'a')),
     );
   const border =
     hasBorders(frame) && legendEntry(t('neighbours-border'), lineSymbol('link-border', 9));
@@ -360,8 +365,8 @@ const chooseFocus = memoizeWeak((/** @type {Scene} */ scene) => {
 const valueNameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
 
 /**
- * Draws what each liar last sent next to its mask. Ben-Or shows one symbol. Neighbours show up to two
- * values, as squares, so that they do not look like resting votes.
+ * Draws what each liar last sent next to its mask. Ben-Or shows one symbol. Neighbours show
+ * squares, so that they do not look like resting votes.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  */
@@ -370,12 +375,12 @@ function drawLiarsLastVotes(pen, frame) {
   const side = 0.9 * r;
   nodes.forEach(({ x, y }, node) => {
     if (!isByzantine(frame, node)) return;
-    const values = lastSentValues(frame.run, frame.now, node);
+    const values = shownLies(frame, node);
     const symbol = symbolFor(values);
     if (!symbol) return;
     pen.group({ data: { node } }, () => {
       if (hasLocalRounds(frame)) return drawVote(pen, symbol, x + 0.8 * r, y + 0.8 * r, r / 2);
-      values.slice(0, 2).forEach((value, i, { length }) => {
+      values.forEach((value, i, { length }) => {
         const at = { x: x + side * (i - (length - 1) / 2), y: y + side };
         addRect(pen, boxAround(at, side / 2, 0.4 * side + 1)).paint(`dot.${value}`);
         if (side >= FONT_SIZE_MIN)

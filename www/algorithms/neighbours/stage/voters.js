@@ -1,15 +1,17 @@
 // Draws the nodes of a vote as people. Each stands in a disc, with its value on its coat and its
-// number beside its head.
+// number on a plate at the upper left.
 
 import { drawPerson } from '../../../draw/cast.js';
 import { drawCenteredText } from '../../../draw/glyphs.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { RED } from '../../../draw/styles.js';
 import { boxAround, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
+import { PLATE_HEIGHT } from '../../../views/stage/dots/layout.js';
 import { DEFAULT_LOOK, heldValueName } from '../../../views/stage/dots/nodes.js';
 import { isByzantine, isCrashed } from '../../../views/stage/scene.js';
-import { lastSentValues } from '../turns.js';
+import { shownLies } from '../turns.js';
 
 /** @import { Person } from '../../../draw/cast.js' */
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -22,6 +24,11 @@ const RADIUS_MIN = { oneDigit: 23, twoDigits: 27 };
 const VOTERS_MAX = 16;
 /** The middle of a coat is this far below the centre of its disc, in radii. */
 const CHEST = 0.46;
+/**
+ * The font size of a node's number, and how far its plate ends left of the disc's centre and lies
+ * above it, all in radii. `sizeMin` is in px.
+ */
+const NUMBER = { size: 0.54, sizeMin: 15, gap: 0.33, up: 0.55 };
 
 /**
  * The radius from which the discs hold people, in px. A name does not fit beside a head.
@@ -38,15 +45,15 @@ export function voterRadiusMin({ hasPeople, names, trace }) {
  * @param {DotLayout} network
  */
 export function layOutVoters({ hasIds }, { nodes, r }) {
-  return {
-    cross: { y: CHEST * r, r: r / 5 },
-    names: nodes.map(({ x, y }, id) => ({
-      ...boxAround({ x: x - 0.6 * r, y: y - 0.33 * r }, 7),
-      text: String(id),
-      fits: hasIds,
-      size: Math.max(FONT_SIZE_MIN, 0.34 * r),
-    })),
-  };
+  const size = Math.max(NUMBER.sizeMin, NUMBER.size * r);
+  const height = PLATE_HEIGHT * size;
+  const names = nodes.map(({ x, y }, id) => {
+    const text = String(id);
+    const width = Math.max(height, estimateTextWidth(text, size, 700) + 2);
+    const left = x - NUMBER.gap * r - width;
+    return { x: left, y: y - NUMBER.up * r - height / 2, width, height, text, fits: hasIds, size };
+  });
+  return { cross: { y: CHEST * r, r: r / 5 }, names, numeralSide: 1 };
 }
 
 /**
@@ -87,9 +94,7 @@ export const VOTER_LOOK = {
     const { r } = frame.layout;
     const isMasked = isByzantine(frame, id);
     const isDown = isCrashed(frame, id);
-    const values = isMasked
-      ? lastSentValues(frame.run, frame.now, id).slice(0, 2)
-      : [heldValueName(frame, id) ?? []].flat();
+    const values = isMasked ? shownLies(frame, id) : [heldValueName(frame, id) ?? []].flat();
     const key = ['voter', id, r, values, isMasked, isDown].join();
     pen.cached(key, boxAround(ORIGIN, r + 2), (pen) =>
       drawVoter(pen, r, { id, isMasked, isCrashed: isDown }, values),

@@ -40,7 +40,11 @@ const FLAGS_MAX = 100;
 const FLAG_AREA = 3300;
 /** A name that does not fit is shortened to this width, in px. */
 const SHORT_NAME_WIDTH = 64;
-const NAME_HEIGHT = 15;
+/** The height of the plate behind a name, as a multiple of the font size. */
+export const PLATE_HEIGHT = 1.25;
+const NAME_HEIGHT = PLATE_HEIGHT * FONT_SIZE_MIN;
+/** The font size of an id that has room to grow, in radii of its disc. */
+const ID_SIZE = 0.8;
 /** In a network with more links than this, all links are straight. */
 const BENT_LINKS_MAX = 60;
 /** How far the control point of a link may move sideways, in node radii, the best first. */
@@ -140,9 +144,9 @@ function bendLinks(edges, { nodes, r }, area) {
  * @param {Scene} scene
  * @param {Arrangement} arrangement
  * @param {Box} area
- * @param {boolean} hasOrbit if true, an id sits lower, between a level link and a diagonal one
- * @returns {(Box & { text: string, fits: boolean, size?: number })[]} a renderer that moves a name
- *   into its disc gives it a font `size`, and the name then has no plate
+ * @param {boolean} hasOrbit if true, an id grows with its disc, and sits lower, between a level link
+ *   and a diagonal one
+ * @returns {(Box & { text: string, fits: boolean, size: number })[]} `size` is the font size
  */
 function layOutNames({ names, hasIds, trace }, { nodes, r }, area, hasOrbit) {
   /** @type {Box[]} */
@@ -154,12 +158,15 @@ function layOutNames({ names, hasIds, trace }, { nodes, r }, area, hasOrbit) {
   });
   return nodes.map((node, id) => {
     const name = nodeLabel(names, id);
+    const isInOrbit = hasOrbit && !names[id];
+    const size = isInOrbit ? Math.max(FONT_SIZE_MIN, ID_SIZE * r) : FONT_SIZE_MIN;
+    const height = PLATE_HEIGHT * size;
     const plates = [name, shortenToFit(name, SHORT_NAME_WIDTH, FONT_SIZE_MIN), String(id)].map(
       (text) => {
-        const width = Math.max(NAME_HEIGHT, estimateTextWidth(text, FONT_SIZE_MIN) + 4);
-        const [right, up] = hasOrbit && !names[id] ? [0.5 * r + 7, 3] : [0.75 * r, 0.6 * r];
+        const width = Math.max(height, estimateTextWidth(text, size) + 4);
+        const [right, up] = isInOrbit ? [0.5 * r + height / 2 - 0.5, 3] : [0.75 * r, 0.6 * r];
         const x = clamp(node.x + right - width / 2, 0, area.width - width);
-        return { x, y: node.y - up - NAME_HEIGHT, width, height: NAME_HEIGHT, text };
+        return { x, y: node.y - up - height, width, height, text, size };
       },
     );
     const isClear = (/** @type {Box} */ plate) =>

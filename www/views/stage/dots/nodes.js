@@ -88,8 +88,8 @@ function drawDiscs(pen, frame, look) {
     });
     const name = names[id];
     if (!name.fits && !highlight) return;
-    if (!name.size) addRoundedRect(pen, name).paint('label-plate');
-    const style = name.size ? 'disc-name-inside' : 'disc-name';
+    addRoundedRect(pen, name).paint('label-plate');
+    const style = name.size > FONT_SIZE_MIN ? 'disc-name-large' : 'disc-name';
     drawCenteredText(pen, name.text, boxCenter(name), style, name.size);
   });
 }

@@ -59,8 +59,9 @@ const discs = fact('a disc has the state of its node', (moment, run, expect) => 
     const own = (style) => take(pictures.stage, style, ({ data }) => data.node === node);
     const isLiar = run.isByzantine(tick, node);
     const said = run.nodes.length <= TABLE_NODES_MAX ? lastValues(run, tick, node) : [];
-    // A coat has two halves.
-    const values = isLiar ? said.slice(0, 2) : valuesAt(run, tick, [node]);
+    // A liar shows either all that it said, or the mark for different values.
+    const lies = said.length > 2 ? ['≠'] : said;
+    const values = isLiar ? lies : valuesAt(run, tick, [node]);
     if (own(/^(coat|figure-outline)/).length > 0)
       checkVoter(own, { run, tick, node, values }, expect);
     else {
@@ -86,10 +87,12 @@ const messages = fact(
   'a flag, an envelope or a dot has the value of a message',
   (moment, run, expect) => {
     const flying = run.inFlight(moment.tick);
+    // The flap is the same for all values.
+    take(moment.pictures.stage, /^envelope-flap/);
     /** @param {Mark} mark */
     const isMessage = ({ data, isTaken }) => !isTaken && data.node === undefined;
     const styles =
-      /^(flag\.|flag-text|flag-rim\.|decided\.|dot\.|dot-lie|message\.|.*ride\.|value-text)/;
+      /^(flag\.|flag-text|flag-rim\.|decided\.|dot\.|dot-lie|message\.|.*ride\.|envelope-letter)/;
     for (const mark of take(moment.pictures.stage, styles, isMessage)) {
       const meant = flying.filter(({ id }) => id === (mark.data.message ?? id));
       const [value] = valuesIn([mark]);
