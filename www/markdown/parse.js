@@ -2,7 +2,6 @@
 // HTML is treated as text. Links must be web or mail addresses, and images must be embedded as data
 // URLs. Only raster images are shown, up to a number of pixels.
 
-import { imageDimensionsFromData } from 'image-dimensions';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { directiveFromMarkdown } from 'mdast-util-directive';
 import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
@@ -11,8 +10,8 @@ import { directive } from 'micromark-extension-directive';
 import { gfmTable } from 'micromark-extension-gfm-table';
 import { math } from 'micromark-extension-math';
 import { t } from '../i18n/index.js';
+import { countPixels } from './picture-size.js';
 import { truncateForQuote } from './source.js';
-import { tryOrNull } from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
 import { memoize } from '../trace/memoize.js';
 
@@ -50,21 +49,8 @@ const VALUE_DIRECTIVE = /^:[a-hr]\[/;
 /** As in Pandoc, a formula has no space just inside its dollar signs, so "$5 and $10" is text. */
 const SPACED_DOLLARS = /^\$\s|\s\$$/;
 const STEP_DIRECTIVES = ['run', 'show', 'world', 'remark'];
-/** The pixels of all images of a text together. A browser needs four bytes for each. */
+/** The pixels of all images and frames of a text together. A browser needs four bytes for each. */
 const PIXELS_MAX = 25_000_000;
-
-/**
- * The number of pixels of a raster image, from its header. Anything else counts as infinitely
- * large, because a short SVG can keep a browser drawing for hours.
- * @param {string} url a data URL in base64
- */
-function countPixels(url) {
-  const bytes = tryOrNull(() =>
-    Uint8Array.from(atob(url.split(',')[1]), (char) => char.charCodeAt(0)),
-  );
-  const size = bytes && !/^data:image\/svg/i.test(url) && imageDimensionsFromData(bytes);
-  return size ? size.width * size.height : Infinity;
-}
 
 /**
  * The source line on which a Markdown node begins.
@@ -134,15 +120,16 @@ export function parseMarkdown(markdown, pictures, report) {
     if (!(type === 'image' ? IMAGE_URL : LINK_URL).test(url))
       report(target, t(`lesson-problem-address.${type}`, { got: truncateForQuote(url) }));
     if (!('alt' in node)) return { ...node, type, url };
-    if (pixelsOf(url) > pixelsLeft) {
+    const { perFrame, total } = pixelsOf(url);
+    if (total > pixelsLeft) {
       const value = t('lesson-picture-not-shown', {
         description: node.alt ?? '',
         most: PIXELS_MAX,
       });
       return { type: 'emphasis', children: [{ type: 'text', value }] };
     }
-    pixelsLeft -= pixelsOf(url);
-    return { ...node, type, url, data: { pixels: pixelsOf(url) } };
+    pixelsLeft -= total;
+    return { ...node, type, url, data: { pixels: perFrame } };
   }
   /** @param {Nodes} node */
   function resolveChildren(node) {

@@ -1,6 +1,8 @@
 // Lessons with all that an author can write, and texts that try to run a script, to load something
 // or to block the browser.
 
+import { crc32, deflateSync } from 'node:zlib';
+import { range } from 'd3-array';
 import sharp from 'sharp';
 import { lessonText, prose } from './lesson-texts.js';
 
@@ -17,13 +19,63 @@ const CIRCLES = svgOf('<circle cx="100" cy="30" r="26"/><circle cx="135" cy="30"
  * A grey picture as a data URL.
  * @param {number} width
  * @param {number} height
- * @param {'png' | 'jpeg' | 'gif' | 'webp'} [format]
+ * @param {'png' | 'jpeg' | 'gif' | 'webp' | 'avif'} [format]
  */
 export async function pictureAddress(width, height, format = 'png') {
   const picture = sharp({ create: { width, height, channels: 3, background: 'grey' } });
   const bytes = await picture
     .toFormat(format, { effort: format === 'webp' ? 0 : undefined })
     .toBuffer();
+  return `data:image/${format};base64,${bytes.toString('base64')}`;
+}
+
+/** @param {number[]} numbers */
+const bigEndian = (...numbers) => Buffer.from(Uint32Array.from(numbers).buffer).swap32();
+
+/**
+ * Builds an animated PNG with black frames, because sharp cannot write one.
+ * @param {number} side
+ * @param {number} frames
+ */
+function animatedPng(side, frames) {
+  /** @type {(name: string, ...parts: Buffer[]) => Buffer} */
+  function chunk(name, ...parts) {
+    const body = Buffer.concat([Buffer.from(name), ...parts]);
+    return Buffer.concat([bigEndian(body.length - 4), body, bigEndian(crc32(body))]);
+  }
+  const rows = deflateSync(Buffer.alloc(side * (side + 1)));
+  const frameHeader = (/** @type {number} */ sequence) =>
+    chunk('fcTL', bigEndian(sequence, side, side, 0, 0), Buffer.of(0, 1, 0, 10, 0, 0));
+  return Buffer.concat([
+    Buffer.from('89504e470d0a1a0a', 'hex'),
+    chunk('IHDR', bigEndian(side, side), Buffer.of(8, 0, 0, 0, 0)),
+    chunk('acTL', bigEndian(frames, 0)),
+    frameHeader(0),
+    chunk('IDAT', rows),
+    ...range(1, frames).flatMap((i) => [
+      frameHeader(2 * i - 1),
+      chunk('fdAT', bigEndian(2 * i), rows),
+    ]),
+    chunk('IEND'),
+  ]);
+}
+
+/**
+ * A square animation as a data URL.
+ * @param {number} side
+ * @param {number} frames
+ * @param {'png' | 'gif' | 'webp'} format
+ */
+export async function animationAddress(side, frames, format) {
+  // The frames differ, because the encoder would merge equal ones.
+  const pixels = Buffer.concat(range(frames).map((i) => Buffer.alloc(side * side, 40 * i)));
+  const size = { width: side, height: side * frames, pageHeight: side };
+  const bytes =
+    format === 'png'
+      ? animatedPng(side, frames)
+      : await sharp(pixels, { raw: { ...size, channels: 1 } })
+          .toFormat(format, { effort: 1 })
+          .toBuffer();
   return `data:image/${format};base64,${bytes.toString('base64')}`;
 }
 

@@ -35,6 +35,6 @@ lesson-problem-unit =
        *[markup] der Zeichen * _ ` $ [ { "{" }
     }
 
-lesson-picture-not-shown = { $description } (Dieses Bild wird nicht gezeigt. Erlaubt: PNG, JPEG, GIF und
-    WebP, mit zusammen bis zu { $most } Pixeln.)
+lesson-picture-not-shown = { $description } (Dieses Bild wird nicht gezeigt. Erlaubt sind PNG, JPEG, GIF
+    und WebP mit insgesamt höchstens { $most } Pixeln, wobei jedes Einzelbild einer Animation zählt.)
 lesson-line = Zeile { $line }

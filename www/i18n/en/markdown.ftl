@@ -34,6 +34,6 @@ lesson-problem-unit =
        *[markup] of the characters * _ ` $ [ { "{" }
     }
 
-lesson-picture-not-shown = { $description } (This picture is not shown. Allowed: PNG, JPEG, GIF and WebP,
-    with up to { $most } pixels in all.)
+lesson-picture-not-shown = { $description } (This picture is not shown. Pictures must be PNG, JPEG,
+    GIF or WebP files with at most { $most } pixels in total, counting every frame of an animation.)
 lesson-line = Line { $line }
