@@ -125,8 +125,10 @@ const LISTS = ['inputs', 'edges', 'power', 'schedule'];
  * @param {ParsedScenario} before
  * @param {string[]} touched
  * @param {string} what
+ * @param {Record<string, string>} preset the settings of the example with which the walk began. These
+ *   may be removed silently
  */
-function assertAnnounced(page, before, touched, what) {
+function assertAnnounced(page, before, touched, what, preset) {
   const notices = page
     .state()
     .notices.map(({ message }) => message)
@@ -150,6 +152,8 @@ function assertAnnounced(page, before, touched, what) {
       ? after.values[key]
       : before.values[key] === after.values[key];
     if (isKept || key === 'title' || expectedKeys.includes(key)) continue;
+    const [oldValue, newValue] = [before, after].map(({ scenario }) => parseParams(scenario)[key]);
+    if (!LISTS.includes(key) && !newValue && oldValue === preset[key]) continue;
     const label = settingLabel(before, key).toLowerCase();
     assert.ok(notices.toLowerCase().includes(label), `${key}: ${what}`);
   }
@@ -170,6 +174,7 @@ for (const { example, extraStep, randomScenario } of ALGORITHMS) {
    */
   async function walk(start, steps, pick, ...kinds) {
     const page = await open(start, 8);
+    const preset = EXAMPLES.some(({ text }) => text === start) ? parseParams(start) : {};
     for (let step = 0; step < steps; step++) {
       page.dispatch({ type: 'seek', now: pick(0, page.state().ticks / 2, Infinity, Infinity) });
       page.dispatch(selectAction('node', pick(0, page.parsed().n >> 1, page.parsed().n - 1)));
@@ -177,7 +182,7 @@ for (const { example, extraStep, randomScenario } of ALGORITHMS) {
       const kind = pick('control', 'control', 'control', 'click', 'click', 'anotherRun', ...kinds);
       const touched = await STEPS[kind](page, pick);
       const what = `${kind} ${touched} at ${now} in ${before.scenario} gives ${page.state().scenario}`;
-      assertAnnounced(page, before, touched, what);
+      assertAnnounced(page, before, touched, what, preset);
       // A run that is too large is refused, not made smaller, and has no stage to go on with.
       if (page.parsed().cost.band === 'refuse') return;
       assert.equal(page.state().phase, 'ready', what);
@@ -217,6 +222,39 @@ test('a change leaves alone what was useless before it, and names what it has ma
     assert.ok(scenario.includes(kept), scenario);
     assert.equal(/“(.*?)”/.exec(message)?.[1] ?? '', notice, keys);
   }
+});
+
+test('no choice in a menu reports that it removed a setting of an example', async () => {
+  const examples = EXAMPLES.filter(({ name }) => ALGORITHMS.some((it) => it.example === name));
+  for (const { text } of examples) {
+    const page = await open(text, 0);
+    const keys = Object.keys(parseParams(text)).filter((key) => !LISTS.includes(key));
+    const labels = keys.map((key) => settingLabel(page.parsed(), key));
+    for (const { name, choices } of page.controls().filter(({ widget }) => widget === 'select')) {
+      for (const choice of choices) {
+        await page.openRun(text, { from: 'example' });
+        await page.move(name, choice);
+        const message = page.state().notices[0]?.message ?? '';
+        const reported = labels.filter((label) => message.includes(`the setting “${label}”`));
+        assert.deepEqual(reported, [], `${name}=${choice} in ${text}`);
+      }
+    }
+  }
+});
+
+test('a removed setting is reported if the user may have chosen it, but not if a lesson did', async () => {
+  const text = 'v=2&alg=neighbours&n=9&tie=own';
+  const page = await open(text, 0);
+  /** @type {(from: 'link' | 'lesson', tie?: string) => Promise<number>} */
+  async function countNotices(from, tie) {
+    await page.openRun(text, { from });
+    if (tie) await page.move('tie', tie);
+    await page.move('asked', 'voter');
+    return page.state().notices.length;
+  }
+  assert.equal(await countNotices('link'), 1);
+  assert.equal(await countNotices('lesson'), 0);
+  assert.equal(await countNotices('lesson', 'lowest'), 1);
 });
 
 test('a search keeps the traitors, and the next change applies to the run that it found', async () => {

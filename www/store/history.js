@@ -16,6 +16,7 @@ import { baseAlgorithm, parseParams, withoutParams } from '../trace/scenario.js'
  *   change
  * @property {boolean} isUserAuthored true if the user produced the scenario by editing, rather than
  *   by opening a link, file or example
+ * @property {boolean} isFromLesson true if a lesson opened the scenario
  */
 /** @typedef {{ steps: Step[], currentIndex: number }} History */
 
@@ -98,12 +99,16 @@ export function withPlayhead(history, tick) {
  * Adds a scenario that was opened, and makes it the current step. Steps that were undone are
  * dropped.
  * @param {History} history
- * @param {{ text: string, edit?: FaultEdit | null, isUserAuthored?: boolean }} opened
+ * @param {{ text: string, edit?: FaultEdit | null, isUserAuthored?: boolean,
+ *   isFromLesson?: boolean }} opened
  * @returns {History}
  */
-export function withStep(history, { text, edit = null, isUserAuthored = false }) {
+export function withStep(
+  history,
+  { text, edit = null, isUserAuthored = false, isFromLesson = false },
+) {
   if (currentStep(history)?.text === text) return history;
-  const newStep = { text, tick: 0, edit, isUserAuthored };
+  const newStep = { text, tick: 0, edit, isUserAuthored, isFromLesson };
   const steps = [...history.steps.slice(0, history.currentIndex + 1), newStep].slice(-STEPS_MAX);
   return { steps, currentIndex: steps.length - 1 };
 }

@@ -100,7 +100,9 @@ const REDUCERS = {
   },
   record: ({ history, opened }, { scenario: text, at }) => {
     if (!text || !opened) return {};
-    const step = { text, edit: opened.edit, isUserAuthored: SOURCES[opened.from].isUserAuthored };
+    const { edit, from } = opened;
+    const { isUserAuthored } = SOURCES[from];
+    const step = { text, edit, isUserAuthored, isFromLesson: from === 'lesson' };
     return { history: withPlayhead(withStep(opened.baseHistory ?? history, step), at) };
   },
   parsed: (state, { preview, ui = null, comparison = null, scenario, notices }) => ({

@@ -3,10 +3,12 @@
 
 import { t, tFor } from '../i18n/index.js';
 import { parseParams } from '../trace/scenario.js';
+import { findExample } from './examples.js';
 import { optionLabel, settingLabel } from './setting-labels.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { AlgorithmUi } from './algorithm-ui.js' */
+/** @import { History } from './history.js' */
 /** @import { Notice } from './state.js' */
 
 /**
@@ -14,6 +16,7 @@ import { optionLabel, settingLabel } from './setting-labels.js';
  * @property {ParsedScenario} before
  * @property {ParsedScenario} after
  * @property {string[]} touched what the user has set: names of controls, `seed`, or kinds of edit
+ * @property {History} history the undo history, which shows where the settings came from
  */
 
 /** The settings that are lists with one item per node. */
@@ -24,12 +27,24 @@ const LIST_KEYS = [...PER_NODE_KEYS, 'edges', 'shares', 'names', 'latency'];
 const UNCOMPARED_KEYS = ['title', 'd', 'at', 'positions', 'schedule'];
 
 /**
+ * Returns the settings of the example or lesson that the user has been editing. It returns none for
+ * another link or a file, because the user may have written those.
+ * @param {History} history
+ */
+function presetParams({ steps, currentIndex }) {
+  const origin = steps.slice(0, currentIndex + 1).findLast((step) => !step.isUserAuthored);
+  return origin && (origin.isFromLesson || findExample(origin.text))
+    ? parseParams(origin.text)
+    : {};
+}
+
+/**
  * The keys that at least one of the two scenarios sets, and whose value has changed. The keys of
  * controls are left out, because `controlTexts` reports them in the words of the control.
  * @param {AlgorithmUi} ui
  * @param {Change} change
  */
-function changedKeys(ui, { before, after, touched }) {
+function changedKeys(ui, { before, after, touched, history }) {
   const [oldParams, newParams] = [before.scenario, after.scenario].map(parseParams);
   const oldNames = ui.controls(before).map(({ name }) => name);
   const controlKeys = ui
@@ -43,8 +58,12 @@ function changedKeys(ui, { before, after, touched }) {
   const keys = Object.keys({ ...oldParams, ...newParams })
     .filter((key) => before.values[key] !== after.values[key])
     .filter((key) => isRemovedList(key) || !skippedKeys.includes(key));
+  // Users do not miss a setting that they never chose, except for a list, which the stage shows.
+  const preset = presetParams(history);
+  const isMissed = (/** @type {string} */ key) =>
+    LIST_KEYS.includes(key) || oldParams[key] !== preset[key];
   return {
-    removedKeys: keys.filter((key) => !newParams[key]),
+    removedKeys: keys.filter((key) => !newParams[key] && isMissed(key)),
     setKeys: keys.filter((key) => newParams[key]),
   };
 }

@@ -138,6 +138,7 @@ export function createCheckerCommands(
       ui,
       preview,
       opened,
+      history,
       check: { report, triesOtherFaulty },
     } = state();
     const before = preview?.parsed;
@@ -149,7 +150,7 @@ export function createCheckerCommands(
     const after = await parse(scenario);
     if (!ui || !before || !after || !report || state().opened !== opened) return false;
     set({ report: { ...report, scenario } });
-    const changes = sideEffectNotice(ui, { before, after, touched: ['seed'] });
+    const changes = sideEffectNotice(ui, { before, after, touched: ['seed'], history });
     const notice = triesOtherFaulty
       ? { ...changes, ...otherFaultyNotice(changes?.message) }
       : changes;

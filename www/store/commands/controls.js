@@ -122,7 +122,7 @@ export function createChangeControl(store, client, { afterEdits }, loadUi) {
     });
     const edited = withoutStaleDigestAndTitle(history, changed);
     const { text, after } = await withoutConflicts(client, edited, before);
-    const change = { before: (series.before ??= parsed), touched: series.touched };
+    const change = { before: (series.before ??= parsed), touched: series.touched, history };
     return { text, notice: after && sideEffectNotice(ui, { ...change, after }) };
   }
 

@@ -82,7 +82,8 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const error = preview?.errors.find(isScenarioError);
       if (error) return store.dispatch(noticeAction(error.code, errorText(error)));
       const before = moment.parsed;
-      const change = { before, after: preview?.parsed ?? before, touched: [edit.kind] };
+      const after = preview?.parsed ?? before;
+      const change = { before, after, touched: [edit.kind], history: store.state().history };
       const notice = lesson ? null : sideEffectNotice(moment.run.ui, change, droppedCount);
       await open(scenario, { from: 'faults', edit, notice, confirmed: true });
     });
