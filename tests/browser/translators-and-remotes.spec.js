@@ -43,7 +43,7 @@ test('verdicts and sentences still change after the browser has translated them'
 
 for (const [name, address, later] of [
   ['details', '?view=details#v=2&alg=om&n=7&t=2', 'ArrowRight'],
-  ['tables', '?view=diagram#v=2&alg=gossip&n=7&client=conflicting&payments=2', 'End'],
+  ['tables', '?view=diagram#v=2&alg=gossip&n=7&client=conflicting&payments=2&at=0ms', 'End'],
 ]) {
   test(`translated ${name} still change while they have the focus`, async ({ page }) => {
     await open(page, `./${address}`);

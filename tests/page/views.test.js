@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readViewOptions, toViewOptions } from '../../www/store/address.js';
+import { defaultStartTick, readViewOptions, toViewOptions } from '../../www/store/address.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { activeView, algorithmDiagram, TABS, VIEWS, viewTitle } from '../../www/views/index.js';
 import { describe } from './support/core.js';
@@ -38,6 +38,11 @@ test('a link opens the view that it names, and Share writes the same name', () =
     const state = stateOf(`view=${name}`);
     assert.deepEqual([activeView(state), toViewOptions(state)], [name, { view: name }]);
   }
+});
+
+test('a link without a time opens at the end only if it names a view of the Diagram tab', () => {
+  for (const [name, { tab }] of Object.entries(VIEWS))
+    assert.equal(defaultStartTick(name), tab === 'diagram' ? Infinity : 0, name);
 });
 
 test('any other name opens Story', () => {

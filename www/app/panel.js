@@ -4,11 +4,13 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
+import { DIAGRAM_VIEWS } from '../store/address.js';
 import { defineView, switchView } from '../ui/view.js';
 import {
   activeView,
-  algorithmDiagram,
+  availableViews,
   firstView,
+  shownView,
   TABS,
   titleKey,
   VIEWS,
@@ -64,12 +66,10 @@ function tabList(store, active) {
  */
 function diagramButtons(store, active) {
   if (VIEWS[active].tab !== 'diagram') return nothing;
-  const algorithmViews = algorithmDiagram(store) ? ['diagram'] : [];
-  const names = [...(store.run()?.ui.blocks ? ['blocks'] : []), ...algorithmViews, 'spacetime'];
-  const shownView = names.includes(active) ? active : (algorithmViews[0] ?? 'spacetime');
+  const names = DIAGRAM_VIEWS.filter((name) => availableViews(store).includes(name));
   return html`<div class="view-choice" role="group" aria-labelledby="tab-diagram">
     ${(names.length > 1 ? names : []).map(
-      (name) => html`<button id="view-${name}" aria-pressed=${name === shownView}
+      (name) => html`<button id="view-${name}" aria-pressed=${name === shownView(store, active)}
         @click=${() => store.dispatch({ type: 'view', view: name })}>${viewTitle(store.state(), name)}</button>`,
     )}<button class="enlarge" aria-pressed="false" @click=${toggleEnlarged}
       >${icons.enlarge}${t('panel-enlarge')}</button></div>`;

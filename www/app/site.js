@@ -5,6 +5,7 @@ import { changeLanguage } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';
 import {
   buildLink,
+  defaultStartTick,
   parseAssignmentAddress,
   LINK_LENGTH_MAX,
   linkFragment,
@@ -64,7 +65,8 @@ async function openCurrentAddress({ openRun, programs }, lessons) {
   const notice = tooLong
     ? { code: 'E_LONG', message: t('notice-link-too-long', { max: LINK_LENGTH_MAX }) }
     : null;
-  return openRun(fragment || DEFAULT_SCENARIO, { from: 'link', notice });
+  const defaultTick = defaultStartTick(readViewOptions(href()).view);
+  return openRun(fragment || DEFAULT_SCENARIO, { from: 'link', notice, defaultTick });
 }
 
 /**
@@ -80,9 +82,8 @@ export function startSite(engine, query) {
    */
   function currentAddress() {
     const state = store.state();
-    return (
-      (state.scenario && buildLink(href(), linkFragment(state), toViewOptions(state))) || href()
-    );
+    const fragment = linkFragment(state, state.view);
+    return (state.scenario && buildLink(href(), fragment, toViewOptions(state))) || href();
   }
   const { store, commands, lessons, mount } = createPage({
     engine,

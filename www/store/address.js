@@ -58,18 +58,30 @@ function scenarioInQuery(address) {
   return /%26/i.test(value) || text === value ? decodeValue(value) : text;
 }
 
+/** The views of the tab "Diagram". */
+export const DIAGRAM_VIEWS = ['blocks', 'diagram', 'spacetime'];
+
+/**
+ * Returns the tick at which a link opens if it names no time. A diagram is empty at the start of a
+ * run, so a link to one opens at the end.
+ * @param {string} [view] the view that the link names
+ */
+export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? Infinity : 0);
+
 /**
  * The URL fragment, without #, that reproduces the current run and playhead, or the current step of
  * a lesson.
  * @param {State} state
+ * @param {string} [view] the view that the link will name
  * @returns {string}
  */
-export function linkFragment(state) {
+export function linkFragment(state, view) {
   const { phase, scenario, preview, lesson } = state;
   if (lesson) return lessonAddress(lesson);
   if (!scenario) return '';
-  const tick = phase === 'ready' ? state.now : (preview?.parsed?.at ?? 0);
-  return withComparison(withStartTick(scenario, tick), state.comparison?.scenario);
+  const defaultTick = defaultStartTick(view);
+  const tick = phase === 'ready' ? state.now : (preview?.parsed?.at ?? defaultTick);
+  return withComparison(withStartTick(scenario, tick, defaultTick), state.comparison?.scenario);
 }
 
 /**

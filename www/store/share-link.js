@@ -11,6 +11,7 @@ import {
   withoutParams,
   withParams,
 } from '../trace/scenario.js';
+import { defaultStartTick } from './address.js';
 
 /** @import { State } from './state.js' */
 
@@ -40,9 +41,11 @@ export const checksum = (text) => (fnv1a(decodeValue(text)) & 0xffff).toString(1
 /**
  * The fragment of a shared link: the scenario, the playhead and a checksum.
  * @param {Pick<State, 'scenario' | 'now'>} state
+ * @param {string} [view] the view that the link will name
  */
-export function shareFragment({ scenario, now }) {
-  const settingsText = withoutParams(withStartTick(scenario, now), paramKeysWithRole('text'));
+export function shareFragment({ scenario, now }, view) {
+  const text = withStartTick(scenario, now, defaultStartTick(view));
+  const settingsText = withoutParams(text, paramKeysWithRole('text'));
   const plain = `${scenarioWith({ c: checksum(settingsText) })}&${settingsText}`;
   if (plain.length <= UNPACKED_LENGTH_MAX) return plain;
   // The checksum comes last here, because base64url may end in punctuation, which chat tools strip

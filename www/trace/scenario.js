@@ -73,14 +73,10 @@ export const parseParams = (text) =>
   );
 
 /**
- * Whether `withParams` can edit a text. Compressed and version 1 texts must first be converted by
- * the core.
+ * Whether `withParams` can edit a text. A compressed text must first be decompressed by the core.
  * @param {string} text
  */
-export function isEditable(text) {
-  const { v, z } = parseParams(text);
-  return v !== '1' && z === undefined;
-}
+export const isEditable = (text) => parseParams(text).z === undefined;
 
 /**
  * Splits a comma-separated value into items. Commas inside parentheses or quotes do not split.
@@ -145,10 +141,11 @@ export const scenarioWith = (params) => withParams('v=2', params);
  * Sets the tick at which a scenario opens.
  * @param {string} text
  * @param {number} tick
+ * @param {number} [defaultTick] where the scenario would open without `at`, which is then left out
  * @returns {string} the scenario with its initial playhead (`at`) set to the tick
  */
-export const withStartTick = (text, tick) =>
-  withParams(text, { at: tick > 0 ? formatScenarioTime(tick) : null });
+export const withStartTick = (text, tick, defaultTick = 0) =>
+  withParams(text, { at: tick === defaultTick ? null : formatScenarioTime(tick) });
 
 /**
  * Separates a named moment, such as `at=first-lie`, from a scenario, because the core accepts only

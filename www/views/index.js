@@ -90,6 +90,28 @@ export const firstView = ({ ui }, tab) => (tab === 'diagram' && ui?.blocks ? 'bl
 export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
 
 /**
+ * Returns the names of the views that the current run has. Not every algorithm has blocks or a
+ * diagram of its own.
+ * @param {Pick<Store, 'run'>} store
+ */
+export function availableViews(store) {
+  /** @type {Record<string, unknown>} */
+  const isMissing = { blocks: !store.run()?.ui.blocks, diagram: !algorithmDiagram(store) };
+  return Object.keys(VIEWS).filter((name) => !isMissing[name]);
+}
+
+/**
+ * Returns the view that is shown when `name` is requested. A diagram that the run does not have is
+ * replaced with the next one that it has.
+ * @param {Pick<Store, 'run'>} store
+ * @param {string} name
+ */
+export function shownView(store, name) {
+  const names = availableViews(store);
+  return [name, 'diagram'].find((candidate) => names.includes(candidate)) ?? 'spacetime';
+}
+
+/**
  * The name of the view that the panel shows. Falls back to the story if the URL names the stage or
  * an unknown view.
  * @param {Pick<State, 'view'>} state

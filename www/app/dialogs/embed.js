@@ -5,10 +5,11 @@ import { html, nothing } from 'lit';
 import { escapeXml } from '../../draw/svg.js';
 import { t } from '../../i18n/index.js';
 import { isSingleFileBuild } from '../../platform/browser.js';
+import { toViewOptions } from '../../store/address.js';
 import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { runTitle } from '../../ui/names.js';
-import { viewTitle } from '../../views/index.js';
+import { activeView, availableViews, shownView, viewTitle } from '../../views/index.js';
 import { FRAME_CHOICES } from '../frame.js';
 
 /** @import { Store } from '../../store/store.js' */
@@ -28,7 +29,7 @@ const SANDBOX_FLAGS = 'allow-scripts allow-popups allow-popups-to-escape-sandbox
 const EMBED_CHOICES = { ...FRAME_CHOICES, kind: ['site', 'strict'] };
 
 /** @param {string} key */
-const defaultChoice = (key) => EMBED_CHOICES[key][0];
+const defaultChoice = (key) => EMBED_CHOICES[key]?.[0];
 
 /**
  * Returns the HTML that embeds a run: an iframe, and a plain link that survives if a sanitizer
@@ -46,8 +47,6 @@ const embedHtml = ({ address, link, title, sandbox }) => `<iframe src="${escapeX
  * @param {Store} store
  * @param {() => void} redraw
  * @param {(text: string, label: string, id: string) => unknown} copyField shows a text to copy
- * @returns {(home: string, text: string) => unknown} renders the section, given the page's URL and
- *   the fragment to embed
  */
 export function createEmbedSection(store, redraw, copyField) {
   /** @type {Record<string, string>} */
@@ -59,7 +58,7 @@ export function createEmbedSection(store, redraw, copyField) {
     nameOf = (/** @type {string} */ value) => t(`embed-${key}.${value}`),
   ) {
     const items = selectOptions(
-      EMBED_CHOICES[key],
+      key === 'view' ? ['stage', ...availableViews(store)] : EMBED_CHOICES[key],
       chosenOptions[key] ?? defaultChoice(key),
       nameOf,
     );
@@ -75,9 +74,25 @@ export function createEmbedSection(store, redraw, copyField) {
     );
   }
 
-  return (pageUrl, text) => {
+  /**
+   * Makes the frame show the open tab. The Story is open by default, so it stands for the stage, and
+   * so does a lesson, which has no tabs.
+   */
+  function selectOpenView() {
     const state = store.state();
-    const { kind, ...parameters } = chosenOptions;
+    const view = shownView(store, activeView(state));
+    chosenOptions.view = view === 'story' || state.lesson ? 'stage' : view;
+  }
+
+  /**
+   * @param {string} pageUrl
+   * @param {string} text the fragment to embed
+   */
+  function render(pageUrl, text) {
+    const state = store.state();
+    // A view may depend on the selection: Details, for example, shows the selected node.
+    const viewOptions = state.lesson ? {} : toViewOptions(state);
+    const { kind, ...parameters } = Object.assign(viewOptions, chosenOptions);
     const nonDefaultOptions = Object.entries(parameters).filter(
       ([key, value]) => value !== defaultChoice(key),
     );
@@ -96,5 +111,6 @@ export function createEmbedSection(store, redraw, copyField) {
       ${copyField(code, t('embed-code'), 'embed-code')}
       <p class="small buttons"><a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a>
         ${guideLink('embedding', t('embed-guide'))}</p>`;
-  };
+  }
+  return { selectOpenView, render };
 }

@@ -43,15 +43,14 @@ const MAIL_LINK_LENGTH_MAX = 2000;
  * Returns the URL fragment to share: the current lesson step, or else the scenario with its run's
  * digest, and with the earlier scenario if two runs are being compared.
  * @param {Store} store
+ * @param {string} [view] the view that the link will name
  * @returns {string}
  */
-function fragmentToShare(store) {
+function fragmentToShare(store, view) {
   const state = store.state();
   if (state.lesson) return linkFragment(state);
-  const fragment = shareFragment({
-    ...state,
-    scenario: scenarioToShare(state, store.run()?.report.digest),
-  });
+  const shared = scenarioToShare(state, store.run()?.report.digest);
+  const fragment = shareFragment({ scenario: shared, now: state.now }, view);
   if (!state.comparison) return fragment;
   const { scenario, runs } = state.comparison;
   return withComparison(
@@ -99,7 +98,8 @@ export function createShareDialog(store, { href, commands }, redraw) {
   function currentLink() {
     if (!hasAddress()) return null;
     const state = store.state();
-    return buildLink(href(), fragmentToShare(store), state.lesson ? {} : toViewOptions(state));
+    const options = state.lesson ? {} : toViewOptions(state);
+    return buildLink(href(), fragmentToShare(store, state.view), options);
   }
 
   /** @param {string | null} text */
@@ -133,6 +133,7 @@ export function createShareDialog(store, { href, commands }, redraw) {
   return {
     onOpen() {
       saveStatus.clear();
+      embedSection.selectOpenView();
       return copy(currentLink());
     },
     body() {
@@ -145,7 +146,7 @@ export function createShareDialog(store, { href, commands }, redraw) {
         : nothing;
       return html`${link ? linkSection(link) : tooLongNotice}
         ${lesson ? nothing : section('export', exportSection(link ?? fragmentToShare(store)), isLong)}
-        ${link && section('embed', embedSection(href(), fragmentToShare(store)))}
+        ${link && section('embed', embedSection.render(href(), fragmentToShare(store)))}
         ${lesson?.problems.length === 0 ? section('homework', homeworkSection?.(lesson, saveStatus), false, loadHomework) : nothing}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;
     },

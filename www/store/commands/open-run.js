@@ -43,6 +43,7 @@ import { unlessAborted } from './cancellation.js';
  * @typedef {object} OpenOptions
  * @property {boolean} [confirmed] run even an expensive scenario without asking the user
  * @property {Notice | null} [notice] a problem that was found before the text was parsed
+ * @property {number} [defaultTick] where the playhead starts if the scenario names no time
  */
 /**
  * @typedef {object} DerivedOptions what `openRun` derives from its arguments
@@ -87,7 +88,7 @@ function decidePhase({ confirmed }, { preview, comparison }) {
  * @param {RunRequest} request
  * @param {Preview} preview
  */
-const startTick = ({ at }, { parsed }) => at ?? parsed?.at ?? 0;
+const startTick = ({ at, defaultTick = 0 }, { parsed }) => at ?? parsed?.at ?? defaultTick;
 
 /**
  * Simulates a scenario in the worker and indexes its trace. The page stays responsive meanwhile.
@@ -134,7 +135,7 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
    * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & OpenOptions} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
-  async function openRun(textWithComparison, { confirmed, notice, ...options } = {}) {
+  async function openRun(textWithComparison, { confirmed, notice, defaultTick, ...options } = {}) {
     latestOpening.controller.abort();
     const { text, compare } = splitComparison(textWithComparison);
     dispatch({
@@ -150,7 +151,15 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
     const { signal } = controller;
     const { isExternal, isEdit } = SOURCES[opened.from];
     const isEdited = !isExternal && !confirmed;
-    const request = { ...opened, ...splitNamedMoment(text), confirmed, notice, isEdited, signal };
+    const request = {
+      ...opened,
+      ...splitNamedMoment(text),
+      confirmed,
+      notice,
+      defaultTick,
+      isEdited,
+      signal,
+    };
 
     const parsing = parseAndRecord(request);
     const shownPromise = parsing
