@@ -54,8 +54,6 @@ const WRONG = [
   'v=2&alg=majority&n=4&t=1&strategy=honest&schedule=alter-3-to-0-round-1-says-u',
   'v=2&alg=ben-or&n=5&f=5',
   'v=2&alg=ben-or&n=5&miss=9',
-  'v=2&alg=gossip&n=5&loc=list',
-  'v=2&alg=gossip&n=5&then=om',
   'v=1&alg=gossip&n=5&then=om',
   'v=2&alg=gossip&n=5&latency=1ms,2ms',
   'v=2&alg=gossip&n=5&network=p2psimpy&regions=0,1',

@@ -18,45 +18,30 @@ const TEXT = 'v=2&alg=om&n=4';
 /** @param {{ code: string }[]} notices */
 const codesOf = (notices) => notices.map(({ code }) => code);
 
-/** @type {(text: string, from: SourceName) => string[]} */
-const afterParsing = (text, from) => codesOf(noticesAfterParsing({ from }, parse(text)));
+/** @type {(text: string) => string[]} */
+const afterParsing = (text) => codesOf(noticesAfterParsing({}, parse(text)));
 
 /** @type {(text: string, from: SourceName) => string[]} */
 const afterRun = (text, from) =>
-  codesOf(
-    noticesAfterRun({ text, from, isEdited: from !== 'link' }, parse(text), run(text).report),
-  );
+  codesOf(noticesAfterRun({ from, isEdited: from !== 'link' }, parse(text), run(text).report));
 
-test('an invalid value warns of a different run only if somebody else wrote it', () => {
-  assert.deepEqual(afterParsing(`${TEXT}&seed=x`, 'link'), ['MISMATCH', 'E_VALUE']);
-  assert.deepEqual(afterParsing(`${TEXT}&seed=x`, 'settings'), ['E_VALUE']);
+test('an invalid value, an unknown key and an error in a program each get one notice', () => {
+  assert.deepEqual(afterParsing(`${TEXT}&seed=x`), ['E_VALUE']);
+  assert.deepEqual(afterParsing(`${TEXT}&fbclid_x=1`), ['UNKNOWN']);
+  assert.equal(afterParsing('v=2&alg=program&n=3&py=def%20start(').length, 1);
 });
 
-test('advice and errors in a program do not warn of a different run', () => {
-  assert.deepEqual(afterParsing(`${TEXT}&fbclid_x=1`, 'link'), ['UNKNOWN']);
-  assert.equal(afterParsing('v=2&alg=program&n=3&py=def%20start(', 'link').length, 1);
+test('a wrong checksum does not hide unrelated advice', () => {
+  assert.deepEqual(afterParsing('v=2&c=0000&alg=neighbours&n=3&edges=0-1'), ['E_CUT', 'GROUPS']);
 });
 
-test('a wrong checksum and a conversion that changes the run warn of a different run', () => {
-  assert.deepEqual(afterParsing('v=2&c=0000&alg=om&n=4', 'link'), ['MISMATCH', 'E_CUT']);
-  assert.deepEqual(afterParsing('v=1&alg=gossip&n=4&hello=on', 'link').slice(0, 2), [
-    'MISMATCH',
-    'CONVERTED',
-  ]);
-});
-
-test('a notice from before parsing warns of a different run for a link, but not for an edit', () => {
+test('a notice from before parsing is kept', () => {
   const notice = { code: 'E_LONG', message: '' };
-  const notices = noticesAfterParsing({ from: 'link', notice }, parse(TEXT));
-  assert.deepEqual(codesOf(notices), ['MISMATCH', 'E_LONG']);
-  const removal = { code: 'SIDE_EFFECT', message: '' };
-  assert.deepEqual(noticesAfterParsing({ from: 'controls', notice: removal }, parse(TEXT)), [
-    removal,
-  ]);
+  assert.deepEqual(noticesAfterParsing({ notice }, parse(TEXT)), [notice]);
 });
 
 test('the digest is checked only until the scenario is edited', () => {
-  assert.deepEqual(afterRun(`${TEXT}&d=00000000`, 'link'), ['MISMATCH', 'E_DIGEST']);
+  assert.deepEqual(afterRun(`${TEXT}&d=00000000`, 'link'), ['E_DIGEST']);
   assert.deepEqual(afterRun(`${TEXT}&d=00000000`, 'settings'), []);
 });
 

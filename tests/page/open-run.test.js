@@ -4,16 +4,17 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { loadUi } from '../../www/app/algorithms.js';
-import { scenarioToShare } from '../../www/store/share-link.js';
 import { createRunCommands } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
-import { shareFragment } from '../../www/store/share-link.js';
+import { scenarioToShare, shareFragment, withDigest } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
+import { withParams } from '../../www/trace/scenario.js';
 import { pageWith } from './support/commands.js';
 import { parse, run } from './support/core.js';
 
 /** @import { Opened } from '../../www/store/state.js' */
+/** @import { Changes } from '../../www/trace/scenario.js' */
 
 const TEXT = 'v=2&alg=om&n=4&t=1';
 const { digest } = run(TEXT).report;
@@ -38,30 +39,28 @@ function page() {
 async function opened({ text = TEXT, from = 'link' }) {
   const { store, openRun } = page();
   await openRun(text, { from });
-  const { phase, notices: all, scenario } = store.state();
-  const notices = all.filter(({ code }) => code !== 'MISMATCH');
-  const matchesLink = notices.length === all.length;
-  return { phase, codes: notices.map(({ code }) => code), notices, matchesLink, scenario };
+  const { phase, notices, scenario } = store.state();
+  return { phase, codes: notices.map(({ code }) => code), notices, scenario };
 }
 
 test('a replay with the digest of its link, or its beginning, is the shared run', async () => {
   for (const d of [digest, digest.slice(0, 8)]) {
-    const { phase, codes, matchesLink } = await opened({ text: `${TEXT}&d=${d}` });
-    assert.deepEqual([phase, codes, matchesLink], ['ready', [], true]);
+    const { phase, codes } = await opened({ text: `${TEXT}&d=${d}` });
+    assert.deepEqual([phase, codes], ['ready', []]);
   }
 });
 
 test('a replay that differs from its link says so, and is not the shared run', async () => {
-  const { phase, notices, codes, matchesLink } = await opened({
+  const { phase, notices, codes } = await opened({
     text: `${TEXT}&seed=2&d=${digest}`,
   });
-  assert.deepEqual([phase, codes, matchesLink], ['ready', ['E_DIGEST'], false]);
-  assert.match(notices[0]?.message ?? '', /^This run is not the same/);
+  assert.deepEqual([phase, codes], ['ready', ['E_DIGEST']]);
+  assert.match(notices[0]?.message ?? '', /^This run differs/);
 });
 
 test('a changed scenario no longer expects the digest of its link', async () => {
   const changed = await opened({ text: `${TEXT}&seed=2&d=${digest}`, from: 'settings' });
-  assert.deepEqual([changed.codes, changed.matchesLink], [[], true]);
+  assert.deepEqual(changed.codes, []);
   assert.equal(changed.scenario, `${TEXT}&seed=2`);
 });
 
@@ -75,59 +74,89 @@ test('a link from Share has the digest of its run, and opens without a notice', 
 });
 
 /**
- * The links that Share made in an earlier version, each with the digest that that version gave.
- * @param {string} name
+ * Returns the links that Share made in versions 2 to 4. Each line of the file has the digest that
+ * its version gave, the scenario, and the codes of any advice that the page shows about it.
+ * @param {'unchanged' | 'changed'} name
  */
-const oldLinks = (name) =>
-  readFileSync(new URL(`../data/golden/${name}.tsv`, import.meta.url), 'utf8')
+const earlierLinks = (name) =>
+  readFileSync(new URL(`../data/golden/earlier-links/${name}.tsv`, import.meta.url), 'utf8')
     .trim()
     .split('\n')
     .map((line) => line.split('\t'))
-    .map(([old, scenario]) => ({ old, link: shareFragment({ scenario, now: 0 }) }));
+    .map(([digest, scenario, ...codes]) => ({ digest, scenario, codes }));
 
-// The links of version 2 are to OM(m), Ben-Or, gossip and programs. The others cover all algorithms.
-for (const [version, count] of [
-  [2, 97],
-  [3, 96],
-  [4, 96],
-]) {
-  test(`${count} links of ${version}.0.0 open with their digests`, async () => {
-    const links = oldLinks(`version-${version}/unchanged`);
-    assert.equal(links.length, count);
-    for (const { old, link } of links) {
-      const { store, openRun } = page();
-      await openRun(link, { from: 'link' });
-      assert.equal(store.run()?.report.digest, old, link);
-      // The scenarios of version 4 are random, and many get advice about settings without an effect.
-      const notices = store.state().notices.map(({ code }) => code);
-      assert.ok(version === 4 ? !notices.includes('E_DIGEST') : notices.length === 0, link);
-    }
-  });
-}
-
-test('a link of version 2 whose run has changed says so', async () => {
-  const changed = oldLinks('version-2/others').filter(
-    ({ old, link }) => run(link).report.digest !== old,
-  );
-  assert.ok(changed.length >= 10);
-  for (const { link } of changed)
-    assert.ok((await opened({ text: link })).codes.includes('CHANGED'), link);
+test('links of earlier versions open with their digests', async () => {
+  const links = earlierLinks('unchanged');
+  assert.equal(links.length, 317);
+  for (const { digest, scenario, codes } of links) {
+    const { store, openRun } = page();
+    await openRun(shareFragment({ scenario, now: 0 }), { from: 'link' });
+    const shownCodes = store.state().notices.map(({ code }) => code);
+    assert.deepEqual([store.run()?.report.digest, shownCodes], [digest, codes], scenario);
+  }
 });
 
-test('a link of 3.0.0 or 4.0.0 whose run has changed says so', async () => {
-  for (const { link } of ['version-3/changed', 'version-4/changed'].flatMap(oldLinks))
-    assert.ok((await opened({ text: link })).codes.includes('E_DIGEST'), link);
+test('a link with the digest of an earlier version says so if its run has changed', async () => {
+  for (const { digest, scenario } of earlierLinks('changed')) {
+    const text = shareFragment({ scenario: withDigest(scenario, digest), now: 0 });
+    assert.ok((await opened({ text })).codes.includes('E_DIGEST'), text);
+  }
+});
+
+test('a link or a file of version 1 gets one error, whatever else it contains', async () => {
+  for (const text of [
+    'v=1&alg=om&n=4',
+    'v=1&c=0000&alg=benor&n=7&n=8&bad=1.2&delay=5000&then=om&at=first-lie&A',
+    'v=1&z=S8xJt83PVcuzNVFLSkyxNQYA',
+    'v=1&z=S8xJt83P',
+    'v=1&amp;alg=om&amp;n=4',
+    encodeURIComponent('v=1&alg=om&n=4'),
+    `v=1&alg=om&n=4&compare=${encodeURIComponent(TEXT)}`,
+  ]) {
+    for (const from of /** @type {const} */ (['link', 'file'])) {
+      const { phase, codes } = await opened({ text, from });
+      assert.deepEqual([phase, codes], ['refused', ['E_OLDER']], text);
+    }
+  }
+});
+
+const SHARED_SETTINGS = 'v=2&alg=om&n=7&t=2&strategy=random&loss=0.25&seed=42';
+const WITH_DIGEST = withDigest(SHARED_SETTINGS, run(SHARED_SETTINGS).report.digest);
+const SHARED_LINK = shareFragment({ scenario: WITH_DIGEST, now: 0 });
+
+test('editing a shared link gives one notice, also after the URL has lost its checksum', async () => {
+  for (const [edit, code, codeWithoutChecksum = code] of [
+    [{ seed: 43 }, 'E_CUT', 'E_DIGEST'],
+    [{ n: 8, t: 1, loss: null }, 'E_CUT', 'E_DIGEST'],
+    [{ seed: 'x' }, 'E_VALUE'],
+    [{ alg: 'omm' }, 'E_VALUE'],
+    [{ sed: 43 }, 'MISSPELT'],
+  ].map((row) => /** @type {[Changes, string, string?]} */ (row))) {
+    const { codes, notices } = await opened({ text: withParams(SHARED_LINK, edit) });
+    assert.deepEqual(codes, [code]);
+    assert.match(notices[0].message, /edited or cut off/);
+    const withoutChecksum = await opened({ text: withParams(WITH_DIGEST, edit) });
+    assert.deepEqual(withoutChecksum.codes, [codeWithoutChecksum]);
+  }
+});
+
+test('a shared link that is cut off anywhere gives one notice', async () => {
+  for (let length = 'v=2'.length; length < SHARED_LINK.length; length++) {
+    const text = SHARED_LINK.slice(0, length);
+    const { codes } = await opened({ text });
+    assert.equal(codes.length, 1, `${text}: ${codes}`);
+  }
 });
 
 test('a truncated link opens with its valid part and a warning', async () => {
-  const { phase, codes, matchesLink } = await opened({ text: 'v=2&c=0000&alg=om&n=4' });
-  assert.deepEqual([phase, codes, matchesLink], ['ready', ['E_CUT'], false]);
+  const { phase, codes } = await opened({ text: 'v=2&c=0000&alg=om&n=4' });
+  assert.deepEqual([phase, codes], ['ready', ['E_CUT']]);
 });
 
 test('a valid link with a title and a moment still opens the shared run', async () => {
   const text = 'v=2&alg=lottery&n=3&edges=0-1&power=1,1,0&client=none&blocks=3';
-  const { phase, codes, notices, matchesLink } = await opened({ text });
-  assert.deepEqual([phase, codes, matchesLink], ['ready', ['GROUPS'], true]);
+  const { phase, codes, notices } = await opened({ text });
+  assert.deepEqual([phase, codes], ['ready', ['GROUPS']]);
   assert.match(notices[0]?.message ?? '', /^edges: the honest nodes form 2 groups/);
 });
 
@@ -160,11 +189,7 @@ test('a link that a chat changed opens with a notice, and is the shared run', as
     encodeURIComponent(link),
   ]) {
     const found = await opened({ text });
-    assert.deepEqual(
-      [found.scenario, found.codes, found.matchesLink],
-      [scenario, ['REPAIRED'], true],
-      text,
-    );
+    assert.deepEqual([found.scenario, found.codes], [scenario, ['REPAIRED']], text);
   }
 });
 

@@ -25,7 +25,7 @@ const rows = table
  * @param {{ code: string }} notice
  */
 const isHarmless = ({ code }) =>
-  ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED', 'INEFFECTIVE', 'CONVERTED'].includes(code);
+  ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED', 'INEFFECTIVE'].includes(code);
 
 test('the table has its links', () => assert.ok(rows.length >= 50));
 

@@ -132,7 +132,7 @@ async function checkShow({ scenario, show, task }, { preview }, report) {
 
 /**
  * Converts a scenario from a shared link into plain text that can be edited. Shared links have a
- * checksum, and may be compressed or of version 1.
+ * checksum, and may be compressed.
  * @param {string} scenario
  * @param {Core['preview']} preview
  * @returns {Promise<string>} the plain text

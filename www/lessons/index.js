@@ -8,7 +8,7 @@ import { unpack } from '../platform/packed-text.js';
 import { splitList } from '../trace/scenario.js';
 import { handleClickerPress } from './clicker.js';
 import { createLessonController } from './controller.js';
-import { lessonList, LESSONS, loadLesson, REPLACEMENT_LESSONS } from './list.js';
+import { lessonList, LESSONS, loadLesson } from './list.js';
 import * as panel from './panel.js';
 import { PRACTICE } from './practice.js';
 import { createProgress } from './progress.js';
@@ -68,8 +68,6 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
    * @param {string | null} [seed]
    */
   function open(name, step, seed) {
-    const successor = REPLACEMENT_LESSONS.get(name);
-    if (successor) return control.open(successor, 0);
     return [PRACTICE, ...LESSONS].includes(name)
       ? control.open(name, step, seed)
       : refuse(t('lesson-unknown-lesson', { name }));

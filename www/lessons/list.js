@@ -47,17 +47,6 @@ const COURSES = {
 /** The names of all built-in lessons, in the recommended order. */
 export const LESSONS = Object.values(COURSES).flat();
 
-/** Maps the lessons of version 1 to their replacements, so that old links still work. */
-export const REPLACEMENT_LESSONS = new Map([
-  ['count-sources', 'oral-messages'],
-  ['three-m-plus-one', 'oral-messages'],
-  ['crash-or-lie', 'ben-or'],
-  ['chance', 'ben-or'],
-  ['signatures', 'gossip'],
-  ['longest-chain', 'attacks'],
-  ['selfish-miner', 'attacks'],
-]);
-
 /**
  * Loads a lesson in the user's language, or else in English.
  * @param {string} name

@@ -5,7 +5,6 @@
 import { createAssignmentCommands } from './assignments/commands.js';
 import { createCheckerCommands } from './checker/commands.js';
 import * as checkView from './checker/view.js';
-import { convertOldDrafts } from './drafts/migration.js';
 import { createDrafts } from './drafts/storage.js';
 import { draftList, mountUnsavedWarning } from './drafts/view.js';
 import { createEditorCommands, editedScenario } from './editor/commands.js';
@@ -51,9 +50,8 @@ export function createProgramServices({ store, client, pool, queue }, storage) {
  * @param {Documents} documents
  * @param {HTMLElement} warningContainer where drafts that could not be stored are offered as files
  */
-export async function startProgramServices(parts, documents, warningContainer) {
+export function startProgramServices(parts, documents, warningContainer) {
   const storage = { documents, drafts: createDrafts(window, documents) };
   mountUnsavedWarning(warningContainer, storage);
-  await convertOldDrafts(storage.drafts.all(), documents, parts.client);
   return createProgramServices(parts, storage);
 }

@@ -5,16 +5,14 @@ import { errorText, unappliedFaultText, noticeText } from '../i18n/core-texts.js
 import { hasTranslation, t } from '../i18n/index.js';
 import { decodeValue } from '../trace/scenario.js';
 import { EngineError } from '../worker/supervised-worker.js';
-import { mayPredateVersion3, runMayHaveChangedSinceVersion2 } from './changed-runs.js';
-import { SOURCES } from './scenario-sources.js';
 import { isScenarioError } from './state.js';
 
 /** @import { Preview, RunReport } from '../pkg/types.js' */
 /** @import { RunRequest } from './commands/open-run.js' */
 /** @import { Notice } from './state.js' */
 
-/** @returns {Notice} */
-const mismatchNotice = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
+/** The codes of the core's warnings about a key that it does not know. */
+const UNKNOWN_KEY_CODES = ['UNKNOWN', 'MISSPELT'];
 
 /**
  * Returns a sentence that tells the user which value is used instead of an invalid setting. The
@@ -30,54 +28,66 @@ function fallbackSentences(key, parsed) {
 }
 
 /**
- * The parser's errors and warnings. If they may change the run of a link or a file, they are
- * preceded by a warning that this is not the run that was shared.
- * @param {Pick<RunRequest, 'from' | 'notice'>} request
+ * Returns the notices about the settings that the parser has rejected.
  * @param {Preview} preview
  * @returns {Notice[]}
  */
-export function noticesAfterParsing(request, preview) {
-  const { errors, notices, parsed } = preview;
-  const errorNotices = errors.filter(isScenarioError).map((error) => ({
+const errorNotices = ({ errors, parsed }) =>
+  errors.filter(isScenarioError).map((error) => ({
     code: error.code,
     key: error.key,
     message: [errorText(error), ...fallbackSentences(error.key, parsed)].join(' '),
   }));
-  const warnings = notices.map((notice) => ({
-    code: notice.code,
-    key: 'key' in notice ? notice.key : null,
-    message: noticeText(notice),
-  }));
-  const all = [...(request.notice ? [request.notice] : []), ...errorNotices, ...warnings];
-  // An error in the Python program (`py`) does not trigger the warning, because there is no run at
-  // all in that case.
-  const isIntact =
-    !request.notice &&
-    preview.notices_are_harmless &&
-    errorNotices.every(({ key }) => key === 'py');
-  return isIntact || !SOURCES[request.from].isExternal ? all : [mismatchNotice(), ...all];
+
+/** @param {Preview} preview */
+const hasWrongChecksum = ({ notices }) => notices.some(({ code }) => code === 'E_CUT');
+
+/**
+ * Returns the notices about the parser's errors and warnings. If editing or cutting off a link has
+ * broken both its checksum and a setting, one notice reports both.
+ * @param {Pick<RunRequest, 'notice'>} request
+ * @param {Preview} preview
+ * @returns {Notice[]}
+ */
+export function noticesAfterParsing(request, preview) {
+  const errors = errorNotices(preview);
+  const warnings = preview.notices
+    .filter(({ code }) => code !== 'E_CUT')
+    .map((notice) => ({
+      code: notice.code,
+      key: 'key' in notice ? notice.key : null,
+      message: noticeText(notice),
+    }));
+  const notices = [...(request.notice ? [request.notice] : []), ...errors, ...warnings];
+  if (!hasWrongChecksum(preview)) return notices;
+  const message = t('notice-edited-link');
+  const broken = errors[0] ?? warnings.find(({ code }) => UNKNOWN_KEY_CODES.includes(code));
+  if (!broken) return [{ code: 'E_CUT', message }, ...notices];
+  const combined = { ...broken, message: `${broken.message} ${message}` };
+  return notices.with(notices.indexOf(broken), combined);
 }
 
 /**
- * The notices to show after a run: its digest differs from the link's, the link is so old that the
- * run may have changed, or a scheduled fault had no effect.
- * @param {Pick<RunRequest, 'text' | 'from' | 'isEdited'>} request
+ * Whether a notice about the scenario's text already explains why the run may not be the shared one.
+ * @param {Preview} preview
+ */
+const explainsOtherRun = (preview) => hasWrongChecksum(preview) || preview.errors.length > 0;
+
+/**
+ * The notices to show after a run: its digest differs from the link's, or a scheduled fault had no
+ * effect.
+ * @param {Pick<RunRequest, 'from' | 'isEdited'>} request
  * @param {Preview} preview
  * @param {RunReport} report
  * @returns {Notice[]}
  */
-export function noticesAfterRun({ text, from, isEdited }, { parsed }, report) {
+export function noticesAfterRun({ from, isEdited }, preview, report) {
   const { digest, schedule = [] } = report;
   /** @type {Notice[]} */
   const notices = [];
-  const expected = isEdited ? '' : (parsed?.digest ?? '');
-  if (!digest.startsWith(expected)) {
-    const message = t('notice-other-digest', { expected, digest });
-    notices.push(mismatchNotice(), { code: 'E_DIGEST', message });
-  }
-  const isOld = parsed && !isEdited && mayPredateVersion3(text, parsed);
-  if (isOld && runMayHaveChangedSinceVersion2(parsed, report))
-    notices.push({ code: 'CHANGED', message: t('notice-changed-run') });
+  const expected = isEdited ? '' : (preview.parsed?.digest ?? '');
+  if (!digest.startsWith(expected) && !explainsOtherRun(preview))
+    notices.push({ code: 'E_DIGEST', message: t('notice-other-digest') });
   const ineffectiveEntry = schedule.find(({ missed }) => missed !== null);
   // After changing a control, users do not expect every earlier fault to apply, so do not warn.
   if (ineffectiveEntry && from !== 'controls')

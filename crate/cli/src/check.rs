@@ -126,17 +126,11 @@ fn check_one(
         input.scenario_text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
     let mut notices =
         preview(&REGISTRY, &check::complete_scenario_text(&REGISTRY, &text), Source::File).notices;
-    let lost_notices: Vec<_> =
-        input::notices_lost_by_rewriting(&text).filter(|it| !notices.contains(it)).collect();
-    notices.extend(lost_notices);
+    notices.extend(input::checksum_notice(&text).filter(|it| !notices.contains(it)));
     // Print only a warning about a disconnected network graph, which can explain a violation without
     // any fault, or about a text that may mean something other than its author intended.
-    let is_relevant = |notice: &&Notice| {
-        matches!(
-            notice,
-            Notice::Groups { .. } | Notice::Converted { .. } | Notice::DecimalComma { .. }
-        )
-    };
+    let is_relevant =
+        |notice: &&Notice| matches!(notice, Notice::Groups { .. } | Notice::DecimalComma { .. });
     for notice in notices.iter().filter(is_relevant) {
         eprintln!("bivouac: {}", texts::notice_message(notice));
     }

@@ -273,26 +273,22 @@ fn with_program(text: &str, file: &str) -> io::Result<String> {
 }
 
 /// Applies `settings` to the scenario `text`, and drops the digest and checksum, which no longer
-/// match. A version 1 text is converted first, and the notice about that is printed.
+/// match.
 pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     if settings.is_empty() {
         return text.into();
     }
     let plain = plain_text(&REGISTRY, text);
-    if plain != text {
-        let notices = notices_lost_by_rewriting(text).filter(|notice| !is_error(notice));
-        notices.for_each(|notice| eprintln!("bivouac: {}", texts::notice_message(&notice)));
-    }
     let is_hash = |param: &Param| matches!(param.kind, ParamType::Checksum | ParamType::Digest);
     let is_stale = |key: &str| REGISTRY.params.all().iter().any(|it| it.key == key && is_hash(it));
     Pairs::of(&plain).without(|key, _| is_stale(key)).with(Pairs::of(settings)).to_string()
 }
 
-/// The warnings about `text` that would no longer appear after it is decompressed and rewritten: a
-/// wrong checksum, or a conversion from version 1.
-pub(crate) fn notices_lost_by_rewriting(text: &str) -> impl Iterator<Item = Notice> {
-    let notices = Scenario::read(&REGISTRY, text, Source::File).notices.into_iter();
-    notices.filter(|notice| matches!(notice, Notice::Cut | Notice::Converted { .. }))
+/// Returns the notice about a wrong checksum in `text`, if there is one. It would no longer appear
+/// after the text is rewritten.
+pub(crate) fn checksum_notice(text: &str) -> Option<Notice> {
+    let notices = Scenario::read(&REGISTRY, text, Source::File).notices;
+    notices.into_iter().find(|notice| *notice == Notice::Cut)
 }
 
 /// Whether a word names a program's file. `title=a.py` is a setting.

@@ -115,11 +115,16 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
     // A shard without valid runs is no error if another shard has some.
     let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
     if !(table.has_runs() || (shard.count > 1 && grid.cells().iter().any(is_valid))) {
-        for error in &preview(&REGISTRY, grid.cells()[0].text(), Source::File).errors {
+        let first = preview(&REGISTRY, grid.cells()[0].text(), Source::File);
+        for error in &first.errors {
             eprintln!("bivouac: {}", texts::error_message(error));
             if error.code == "E_VALUE" && (error.got.contains("..") || error.got.contains(',')) {
                 eprintln!("bivouac: for several values, write --vary {}={}", error.key, error.got);
             }
+        }
+        // If the text is no scenario at all, its error is enough.
+        if first.parsed.is_none() {
+            return Ok(EXIT_INPUT);
         }
         return Err(Error::Usage("no cell of the sweep is a scenario that runs".into()));
     }
@@ -174,8 +179,8 @@ fn check(text: &str, grid: &Grid) -> bool {
         | Notice::AttackObstacle { .. } => previews().all(|other| other.notices.contains(notice)),
         _ => true,
     });
-    first.notices.extend(
-        input::notices_lost_by_rewriting(text).filter(|_| plain_text(&REGISTRY, text) != text),
-    );
+    first
+        .notices
+        .extend(input::checksum_notice(text).filter(|_| plain_text(&REGISTRY, text) != text));
     input::check(&first, "")
 }

@@ -232,7 +232,7 @@ fn evaluate(
     if let Some(tries) = subject.strip_prefix("breaks in ") {
         return answer_breaks(registry, checks, tries, &text);
     }
-    // Lessons for version 4 may ask this, but the checker cannot prove it.
+    // An author may well ask this, but the checker cannot prove it.
     if subject == "holds in every run" {
         let values = vec![format!("breaks in {} tries is no", check::DEFAULT_RUNS)];
         return Err(vec![InputError::bad_value("question", subject, Allowed::OneOf { values })]);
@@ -456,12 +456,16 @@ mod tests {
     }
 
     #[test]
-    fn changes_replace_the_faulty_nodes_also_in_a_text_of_version_1() {
+    fn changes_replace_the_faulty_nodes_also_in_a_packed_text() {
         for (scenario, changes, expected) in [
             ("n=4&t=1&faulty=random", "t=2", "n=4&faulty=random&t=2"),
             ("n=4&t=1", "faulty=random", "n=4&t=1&faulty=random"),
             ("n=4&faulty=1&strategy=flip", "t=2", "n=4&strategy=flip&t=2"),
-            ("v=1&alg=om&n=4&t=1&adv=flip", "faulty=0", "v=2&alg=om&n=4&strategy=flip&faulty=0"),
+            (
+                "v=2&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA",
+                "faulty=0",
+                "v=2&alg=om&n=4&seed=77&faulty=0",
+            ),
         ] {
             assert_eq!(apply_changes(&REGISTRY, scenario, changes), expected);
         }

@@ -8,6 +8,8 @@ core-errors =
     .not_allowed = { $key }: „{ $got }“ ist nicht erlaubt. Erlaubt: { $allowed }.
     .unreadable = { $key }: „{ $got }“ ist nicht lesbar. Erlaubt: { $allowed }.
     .too_long = { $key }: { $got } Byte sind zu lang. Erlaubt: { $allowed }.
+    .older = { $key }: Dieses Szenario hat ein altes Format (v=1), das Bivouac nicht mehr öffnen kann.
+        Bitte erstelle den Lauf neu.
     .newer = { $key }: „{ $got }“ braucht eine neuere Version von Bivouac. Diese Version kennt:
         { $allowed }.
     .damaged = { $key }: Dieser Link ist beschädigt. Kopiere den ganzen Link noch einmal. Erlaubt:
@@ -32,9 +34,6 @@ core-notices =
     .E_CUT = Dieser Link wurde abgeschnitten oder geändert: Seine Prüfsumme ist falsch.
     .REPAIRED = Dieser Link wurde repariert: Ein anderes Programm hatte Zeichen eingefügt oder
         geändert.
-    .CONVERTED = Dieses Szenario stammt aus Version 1, und sein Lauf kann jetzt anders sein.
-        Geändert
-        oder entfallen ist: { $differences }.
     .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } Gruppen ohne Verbindung zueinander
         und einigen sich deshalb vielleicht nicht.{ $key ->
             [edges] {""}
@@ -202,7 +201,6 @@ core-allowed =
     .only_with = dieser Schlüssel nur zusammen mit { $needs }
     .all_links = nur graph=complete, weil in diesem Algorithmus jeder Knoten an alle anderen
         sendet
-    .renamed = der Schlüssel { $to }, der ihn in Version 2 ersetzt
     .utf8 = Text in UTF-8, mit %25 für jedes Prozentzeichen
     .entries = höchstens { $max } Einträge
     .bytes = höchstens { $max } Byte

@@ -8,6 +8,8 @@ core-errors =
     .not_allowed = { $key }: “{ $got }” is not allowed. Allowed: { $allowed }.
     .unreadable = { $key }: “{ $got }” cannot be read. Allowed: { $allowed }.
     .too_long = { $key }: { $got } bytes are too long. Allowed: { $allowed }.
+    .older = { $key }: this scenario is in an old format (v=1) that Bivouac can no longer open.
+        Please set up the run again.
     .newer = { $key }: “{ $got }” needs a newer version of Bivouac. This version knows:
         { $allowed }.
     .damaged = { $key }: this link is damaged. Copy the whole link again. Allowed: { $allowed }.
@@ -30,8 +32,6 @@ core-notices =
         }
     .E_CUT = This link was cut off or changed: its checksum is wrong.
     .REPAIRED = This link was repaired: another program had added or changed characters in it.
-    .CONVERTED = This scenario is from version 1, and its run may differ now. What has
-        changed or is gone: { $differences }.
     .GROUPS = { $key }: the honest nodes form { $groups } groups with no connection between them, so
         they may not agree.{ $key ->
             [edges] {""}
@@ -189,7 +189,6 @@ core-allowed =
     .either = either { $one } or { $other }
     .only_with = this key only together with { $needs }
     .all_links = only graph=complete, because in this algorithm each node sends to all others
-    .renamed = the key { $to }, which has taken its place in version 2
     .utf8 = UTF-8 text, with each percent sign written as %25
     .entries = at most { $max } entries
     .bytes = at most { $max } bytes

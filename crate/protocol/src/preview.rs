@@ -24,8 +24,6 @@ pub struct Preview {
     pub errors: Vec<InputError>,
     /// Warnings that do not prevent the run, such as a setting that has no effect.
     pub notices: Vec<Notice>,
-    /// Whether no notice says that the run may differ from the one that the text's author saw.
-    pub notices_are_harmless: bool,
     /// The scenario that remains after invalid keys are dropped, or `None` if not even the
     /// algorithm is known.
     #[cfg_attr(feature = "types", ts(type = "ParsedScenario | null"))]
@@ -145,8 +143,7 @@ pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Previ
         errors.extend(too_many_messages_error(&scenario, Record::Everything));
         describe_scenario(&scenario, protocol_preview.extension)
     });
-    let notices_are_harmless = notices.iter().all(Notice::is_harmless);
-    Preview { ok: errors.is_empty(), errors, notices, notices_are_harmless, parsed }
+    Preview { ok: errors.is_empty(), errors, notices, parsed }
 }
 
 fn describe_scenario(scenario: &Scenario, extension: Extension) -> ParsedScenario {

@@ -3,11 +3,11 @@
 use crate::{Registry, Scenario};
 use bivouac_scenario::{CONSTANTS_KEY, Pairs, escape, unescape};
 
-/// Rewrites `text` so that its settings can be replaced: in the current version, uncompressed and
-/// without a checksum. A text with errors is returned unchanged.
+/// Rewrites `text` so that its settings can be replaced: uncompressed and without a checksum. A
+/// text with errors is returned unchanged.
 pub fn plain_text(registry: &'static Registry, text: &str) -> String {
     let pairs = Pairs::of(text);
-    let needs_rewriting = pairs.get("v") == Some("1") || pairs.has("c") || pairs.has("z");
+    let needs_rewriting = pairs.has("c") || pairs.has("z");
     let parsed = needs_rewriting.then(|| Scenario::parse(registry, text).ok()).flatten();
     parsed.map_or_else(|| text.into(), |scenario| scenario.canonical_text())
 }

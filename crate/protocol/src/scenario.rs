@@ -157,7 +157,9 @@ impl Scenario {
         if repaired_result.error_count() >= result.error_count() {
             return result;
         }
-        repaired_result.notices.insert(0, Notice::Repaired);
+        if repaired_result.scenario.is_some() {
+            repaired_result.notices.insert(0, Notice::Repaired);
+        }
         repaired_result
     }
 

@@ -144,11 +144,6 @@ pub enum Allowed {
     },
     /// The algorithm needs a link between every two nodes, so only the complete graph is valid.
     AllLinks,
-    /// The key belongs to version 1 of the format, and has a new name.
-    Renamed {
-        /// The new key.
-        to: &'static str,
-    },
     /// UTF-8 with valid percent-encoding.
     Utf8,
     /// A list with at most `max` entries.

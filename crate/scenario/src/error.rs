@@ -39,6 +39,8 @@ pub enum Reason {
     Unreadable,
     /// The text or the value has too many bytes.
     TooLong,
+    /// The text uses version 1 of the format, which is no longer supported.
+    Older,
     /// The text uses a newer version of the format than this build understands.
     Newer,
     /// The compressed part of the link cannot be decompressed.
@@ -58,6 +60,7 @@ impl Reason {
             Self::Missing | Self::Unknown | Self::NotAllowed => "E_VALUE",
             Self::Unreadable => "E_ESCAPE",
             Self::TooLong => "E_LONG",
+            Self::Older => "E_OLDER",
             Self::Newer => "E_NEWER",
             Self::Damaged => "E_ZIP",
             Self::ProgramError => "E_PROGRAM",
@@ -101,10 +104,10 @@ impl InputError {
         Self::new(Reason::TooLong, key, &bytes.to_string(), Allowed::Bytes { max })
     }
 
-    /// Whether this error makes the whole text unusable, because the text is from a newer version
-    /// or is too long. After other errors, the valid keys can still be used.
+    /// Whether this error makes the whole text unusable, because the text is too long. After other
+    /// errors, the valid keys can still be used.
     pub(crate) fn is_fatal(&self) -> bool {
-        matches!(self.reason, Reason::Newer | Reason::TooLong)
+        self.reason == Reason::TooLong
     }
 }
 
@@ -146,11 +149,6 @@ pub enum Notice {
         /// The number of connected components that contain honest nodes.
         groups: u32,
     },
-    /// The text was converted from version 1 of the format, and may now give a different run.
-    Converted {
-        /// The settings of the text that have changed or are gone, such as `hello=on`.
-        differences: Vec<String>,
-    },
     /// A setting has no effect, because it only applies to other values of another setting.
     Unused {
         /// The key that has no effect.
@@ -182,12 +180,4 @@ pub enum Notice {
         /// or `late_fork`.
         obstacle: &'static str,
     },
-}
-
-impl Notice {
-    /// Whether the notice is only advice. Otherwise, the run may differ from the one that the
-    /// text's author saw, and the page warns whoever opens the link.
-    pub fn is_harmless(&self) -> bool {
-        !matches!(self, Self::Cut | Self::Converted { .. })
-    }
 }

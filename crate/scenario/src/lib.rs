@@ -43,7 +43,6 @@ mod text;
 pub mod unicode;
 pub mod units;
 mod values;
-mod version_1;
 
 pub use allowed::{Allowed, nearest_name};
 pub use error::{InputError, Notice, Reason, WHOLE_SCENARIO_KEY};

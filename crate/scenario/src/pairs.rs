@@ -38,7 +38,7 @@ pub(crate) fn key_and_value(pair: &str) -> (&str, &str) {
 }
 
 /// What follows `# bivouac:` in a program's first line; empty without such a line.
-pub(crate) fn first_line(program: &str) -> &str {
+fn first_line(program: &str) -> &str {
     let line = program.trim_start_matches('\u{feff}').trim_start().lines().next();
     let comment = line.and_then(|line| line.strip_prefix('#'));
     comment.and_then(|text| text.trim_start().strip_prefix("bivouac:")).unwrap_or_default()

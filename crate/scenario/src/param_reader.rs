@@ -97,12 +97,7 @@ impl ParamReader<'_> {
 
 /// Chooses the ids of the faulty nodes from the setting `t`, which is a count, a share or `random`.
 /// The ids are drawn from `seed` if `at_random` is set, and are otherwise the highest ones.
-pub(crate) fn choose_faulty_ids(
-    n: u32,
-    t: Option<&ParamValue>,
-    at_random: bool,
-    seed: u64,
-) -> Vec<NodeId> {
+fn choose_faulty_ids(n: u32, t: Option<&ParamValue>, at_random: bool, seed: u64) -> Vec<NodeId> {
     let count = match t {
         None => 0,
         Some(&ParamValue::Int(t)) => t.min(n.into()),

@@ -72,7 +72,7 @@ impl ParamReader<'_> {
         let Some(source) = self.settings.string(SCHEDULE_KEY) else { return Vec::new() };
         let alphabet = limits.alphabet;
         let mut schedule = Vec::new();
-        for entry in split_entries(&source, ',').map(str::trim) {
+        for entry in split_entries(&source).map(str::trim) {
             let parsed =
                 read(entry, alphabet, self.settings.table.python).ok_or_else(|| syntax_hint(entry));
             let allowed = match parsed
@@ -99,8 +99,8 @@ impl ParamReader<'_> {
     }
 }
 
-/// Splits a schedule at the separators that are outside parentheses.
-pub(crate) fn split_entries(source: &str, separator: char) -> impl Iterator<Item = &str> {
+/// Splits a schedule at the commas that are outside parentheses.
+fn split_entries(source: &str) -> impl Iterator<Item = &str> {
     let mut depth = 0;
     let mut quote = None;
     let mut escaped = false;
@@ -114,7 +114,7 @@ pub(crate) fn split_entries(source: &str, separator: char) -> impl Iterator<Item
             (None, ')') => depth -= 1,
             _ => {}
         }
-        c == separator && depth == 0
+        c == ',' && depth == 0
     })
 }
 

@@ -3,11 +3,12 @@
 
 use crate::allowed::Allowed;
 use crate::error::{InputError, Notice, Reason};
+use crate::packed;
+use crate::pairs::{key_and_value, split_pairs};
 use crate::param_types::{ParamType, ParamValue};
 use crate::params::{Param, ParamTable, Role};
 use crate::text::{self, Pair, Source, checksum, normalize_escapes};
 use crate::units::parse_millionths;
-use crate::{packed, version_1};
 use bivouac_sim::{MILLION, NodeId, Tick};
 use std::collections::BTreeMap;
 
@@ -28,9 +29,9 @@ pub struct Settings {
 const UNKNOWN_MAX: usize = 64;
 
 impl Settings {
-    /// Parses a scenario's text, decompressing it and converting it from version 1 if necessary.
-    /// Invalid values are left out and added to `errors`. Returns `None` if nothing is usable, for
-    /// example because the algorithm is unknown.
+    /// Parses a scenario's text, decompressing it if necessary. Invalid values are left out and
+    /// added to `errors`. Returns `None` if nothing is usable, for example because the algorithm is
+    /// unknown.
     pub fn parse(
         table: &'static ParamTable,
         text: &str,
@@ -38,24 +39,22 @@ impl Settings {
         errors: &mut Vec<InputError>,
         notices: &mut Vec<Notice>,
     ) -> Option<Self> {
+        if let Some(error) = version_error(text) {
+            errors.push(error);
+            return None;
+        }
         let mut pairs = text::split(text, errors);
         if errors.iter().any(InputError::is_fatal) {
             return None;
         }
-        let is_version_1 = version_1::is_version_1(&mut pairs);
         let unpacked = packed::take_packed_text(table, &mut pairs, errors);
         if let Some(inner) = &unpacked {
             pairs.extend(packed::split_unpacked_pairs(table, inner, errors));
         } else if packed::is_unusable(table, &pairs, errors) {
             return None;
         }
-        if !checksum_matches(table, &pairs, if is_version_1 { text::short_hash } else { checksum })
-        {
+        if !checksum_matches(table, &pairs) {
             notices.push(Notice::Cut);
-        }
-        let converted = is_version_1.then(|| version_1::convert_to_version_2(&pairs, notices));
-        if let Some(converted) = &converted {
-            pairs = text::split(converted, errors);
         }
         if source == Source::Link && pairs.iter().all(|(key, _)| *key != "v") {
             errors.push(InputError::bad_value("v", "", Allowed::First));
@@ -132,9 +131,6 @@ impl Settings {
         }
         let value =
             param.kind.read(key, raw, self.table.python).map_err(|error| match param.kind {
-                _ if key == "v" && is_number(raw) => {
-                    InputError::new(Reason::Newer, key, raw, param.kind.allowed_values(""))
-                }
                 ParamType::Choice { values: [_] } if param.role == Role::Graph => {
                     InputError::bad_escaped_value(key, raw, Allowed::AllLinks)
                 }
@@ -147,21 +143,16 @@ impl Settings {
     }
 
     /// Handles a key that the scenario's algorithm does not have. It is an error if the key belongs
-    /// to another algorithm or to version 1 of the format; any other key is kept without effect.
+    /// to another algorithm; any other key is kept without effect.
     fn add_unknown(&mut self, key: &str, raw: &str) -> Result<Option<Notice>, InputError> {
-        let renamed = version_1::rename_hint(key);
         let error_hint = match self.table.algorithms_for(key) {
-            Some(_) if matches!(renamed, Some(Allowed::Renamed { to }) if self.has_param(to)) => {
-                renamed
-            }
             Some(_) if self.table.role(key) == Some(Role::Graph) => Some(Allowed::AllLinks),
             Some(names) => Some(Allowed::OnlyWith {
                 needs: names.iter().map(|name| format!("alg={name}")).collect(),
             }),
-            None if self.unknown.len() == UNKNOWN_MAX => {
-                Some(Allowed::Entries { max: UNKNOWN_MAX })
+            None => {
+                (self.unknown.len() == UNKNOWN_MAX).then_some(Allowed::Entries { max: UNKNOWN_MAX })
             }
-            None => renamed,
         };
         if let Some(allowed) = error_hint {
             return Err(InputError::bad_escaped_value(key, raw, allowed));
@@ -351,7 +342,7 @@ fn decimal_comma_notice(param: &Param, raw: &str) -> Option<Notice> {
 }
 
 /// Whether the checksum in the key `c` matches the other pairs. A text without a checksum passes.
-fn checksum_matches(table: &ParamTable, pairs: &[Pair], checksum: fn(&str) -> String) -> bool {
+fn checksum_matches(table: &ParamTable, pairs: &[Pair]) -> bool {
     let Some((_, explicit)) = pairs.iter().find(|(key, _)| *key == "c") else { return true };
     let covered = pairs.iter().filter(|(key, _)| table.role(key) != Some(Role::Text));
     *explicit
@@ -376,8 +367,19 @@ fn read_algorithm(
     }
 }
 
-/// Whether `raw` is a positive integer. If an unsupported `v` is such a number, the error says that
-/// the scenario comes from a newer Bivouac, instead of treating the value as a typo.
+/// Returns the error for a text in another version of the format. Its keys may mean something else
+/// there, so any further error would only mislead the user.
+fn version_error(text: &str) -> Option<InputError> {
+    let (key, raw) = split_pairs(text).map(key_and_value).find(|(key, _)| *key == "v")?;
+    let reason = match raw {
+        "1" => Reason::Older,
+        _ if raw != "2" && is_number(raw) => Reason::Newer,
+        _ => return None,
+    };
+    Some(InputError::new(reason, key, raw, Allowed::OneOf { values: vec!["2".into()] }))
+}
+
+/// Whether `raw` is a positive integer.
 fn is_number(raw: &str) -> bool {
     !raw.starts_with('0') && !raw.is_empty() && raw.bytes().all(|byte| byte.is_ascii_digit())
 }

@@ -214,15 +214,13 @@ pub fn without_double_escapes(text: &str) -> [String; 2] {
     [text.replace("%25", "%"), text.replace("%2520", "%20")]
 }
 
-/// Computes the checksum of a link from its pairs other than `v` and `c`. The pairs are
-/// percent-decoded first, because browsers and other programs add escapes.
+/// Computes the checksum of a link from its pairs other than `v` and `c`: the low 16 bits of
+/// FNV-1a-32, as four hex digits. The pairs are percent-decoded first, because browsers and other
+/// programs add escapes.
 pub fn checksum(pairs: &str) -> String {
-    short_hash(unescape(pairs).as_deref().unwrap_or(pairs))
-}
-
-/// The low 16 bits of FNV-1a-32, as four hex digits.
-pub(crate) fn short_hash(pairs: &str) -> String {
-    let hash = pairs
+    let hash = unescape(pairs)
+        .as_deref()
+        .unwrap_or(pairs)
         .bytes()
         .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
     format!("{:04x}", hash & 0xffff)

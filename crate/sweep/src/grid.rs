@@ -409,7 +409,7 @@ mod tests {
     /// come from parsing the complete text.
     #[test]
     fn the_runs_of_a_cell_do_not_depend_on_the_form_of_its_text() {
-        let packed = "v=1&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
+        let packed = "v=2&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
         let checked = "alg=om&n=4&t=1&seed=8";
         let checked = format!("v=2&c={}&{checked}", bivouac_scenario::checksum(checked));
         let mut cells = 0;
@@ -421,7 +421,7 @@ mod tests {
             ("v=2&alg=om&n=4&seed=3&seed=4", vec!["t=0..2"]),
             (checked.as_str(), vec!["n=4..6"]),
             (packed, vec!["n=4..6"]),
-            ("v=1&alg=gossip&n=9&e=1", vec!["alg=gossip,lottery,om,none", "until=1ms,x"]),
+            ("v=2&alg=gossip&n=9", vec!["alg=gossip,lottery,om,none", "until=1ms,x"]),
             ("nonsense", vec!["n=4..5"]),
         ] {
             let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();

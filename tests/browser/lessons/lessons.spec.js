@@ -70,12 +70,6 @@ test('a goal is reached with the keyboard, and the next visit continues after it
   await expect(lesson.getByRole('heading')).toHaveText('Two traitors');
 });
 
-test('a link to a lesson of version 1 leads to its successor', async ({ page }) => {
-  await page.goto('./#lesson=selfish-miner.3');
-  await expect(lessonOf(page).getByRole('heading')).toHaveText('Take a payment back');
-  await expect(page).toHaveURL(/#lesson=attacks$/);
-});
-
 test('a step that tells plays by itself, and its sentences come with their events', async ({
   page,
 }) => {

@@ -12,12 +12,13 @@ import { sampleOf } from '../../page/support/level.js';
  */
 
 /**
- * The page shows the cost of a run apart from its notices.
+ * The page shows the cost of a run apart from its notices. If a value is invalid, the notice about
+ * that also reports a wrong checksum.
  * @param {string[]} codes
  */
 const shown = (codes) =>
   codes
-    .filter((code) => code !== 'E_COST')
+    .filter((code) => code !== 'E_COST' && !(code === 'E_CUT' && codes.includes('E_VALUE')))
     .sort()
     .join(' ');
 
@@ -84,7 +85,7 @@ export async function walk(links) {
 
   function seen() {
     const said = /** @type {NodeListOf<HTMLElement>} */ (
-      document.querySelectorAll('.notice[data-code]:not([data-code=MISMATCH])')
+      document.querySelectorAll('.notice[data-code]')
     );
     const codes = new Set([...said].map(({ dataset }) => dataset.code ?? ''));
     const element = /** @type {HTMLElement | null} */ (document.querySelector('[data-digest]'));

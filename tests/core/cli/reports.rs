@@ -353,7 +353,6 @@ fn an_unknown_key_and_a_wrong_checksum_are_errors() {
     for (text, said) in [
         ("alg=om&n=3&traitors=1", "traitors: this key is unknown. The most similar key is t."),
         ("alg=om&n=3&sed=1", "key is seed."),
-        ("alg=om&n=3&loss_pm=1", "the key loss, which has taken its place"),
         ("v=2&c=0000&alg=om&n=3", "its checksum is wrong"),
     ] {
         for [verb, option] in VERBS {
@@ -486,7 +485,7 @@ fn a_report_has_what_its_readers_rely_on() {
 #[test]
 fn a_run_with_a_random_seed_can_be_repeated() {
     let signed = "v=2&c=0000&alg=om&n=7&t=2&strategy=equivocate&seed=5&d=0123456789abcdef";
-    let packed = "v=1&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
+    let packed = "v=2&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
     for text in ["v=2&alg=ben-or&n=6&t=1", signed, packed] {
         let run = |text: &str, more: &[&str]| call(&[&["run", text], more].concat(), "");
         let (first, second) = (run(text, &["--random-seed"]), run(text, &["--random-seed"]));
@@ -629,22 +628,34 @@ fn a_setting_that_depends_on_another_one_is_named() {
     assert_eq!(call(&used_once, "").err, "");
 }
 
-/// Version 1 counted `delay` in microseconds, and had bandwidth in the network of gossip.
+/// Version 1 had other keys, values and algorithms, but none of them causes a second error.
 #[test]
-fn a_link_of_version_1_is_converted_before_settings_replace_its_own() {
-    let run = call(&["run", "v=1&alg=om&n=7&bad=1.2&adv=flip&delay=5000", "faulty=3,4"], "");
-    assert!(run.out.starts_with("v=2&alg=om&n=7&faulty=3,4&strategy=flip&delay=5ms\n"), "{run:?}");
-    let old = "v=1&alg=gossip&n=5&topo=complete&until=1500000";
-    for words in [
-        &["run", old][..],
-        &["run", old, "strategy=silent", "t=1", "--random-seed"],
-        &["sweep", old, "--seeds=1", "--vary=faulty=[0,1]"],
-        &["sweep", old, "--seeds=1", "faulty=0,1"],
-        &["check", old, "--runs=1"],
+fn a_link_of_version_1_gets_one_error() {
+    for link in [
+        "v=1&alg=om&n=4",
+        "v=1&c=0000&alg=benor&n=7&n=8&bad=1.2&delay=5000&then=om&A",
+        "v=1&z=S8xJt83PVcuzNVFLSkyxNQYA",
+        "v=1&z=S8xJt83P",
+        "v=1&amp;alg=om&amp;n=4",
+        "https://page.example/?s=v%3D1%26alg%3Dom%26n%3D4",
+        "https://page.example/#view=diagram&v=1&alg=om&n=4&adv=flip",
     ] {
-        let answer = call(words, "");
-        assert!(answer.code < 2, "{words:?}: {}", answer.err);
-        assert_eq!(answer.err.matches("is from version 1").count(), 1, "{words:?}: {}", answer.err);
+        for words in [
+            &["run", link][..],
+            &["run", link, "t=1"],
+            &["sweep", link, "--vary=n=4..6"],
+            &["check", link],
+            &["open", link],
+        ] {
+            let answer = call(words, "");
+            let err = answer.err;
+            assert_eq!(
+                (answer.code, answer.out.as_str(), err.lines().count()),
+                (2, "", 1),
+                "{words:?}: {err}"
+            );
+            assert!(err.contains("old format (v=1)"), "{words:?}: {err}");
+        }
     }
 }
 

@@ -238,8 +238,7 @@ fn a_share_link_is_swept_like_its_text() {
     let mut swept = 0;
     for link in packed.filter(|link| bivouac::preview(&REGISTRY, link, bivouac::Source::Link).ok) {
         let answer = call(&["sweep", link, "--vary", "seed=1..2", "--seeds", "1"], "");
-        let notes = answer.err.lines().filter(|line| !line.contains("is from version 1"));
-        assert_eq!((answer.code, notes.count()), (0, 0), "{link}: {}", answer.err);
+        assert_eq!((answer.code, answer.err.as_str()), (0, ""), "{link}");
         swept += 1;
     }
     assert!(swept > 0, "no packed link among the golden ones");

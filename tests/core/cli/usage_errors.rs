@@ -40,15 +40,15 @@ fn every_form_of_a_link_runs_as_its_text() {
     for link in [
         "https://page.example/#v=2&alg=om&n=4&t=1",
         "#v=2&alg=om&n=4&t=1",
-        "https://page.example/?s=v%3D1%26alg%3Dom%26n%3D4%26t%3D1",
-        "https://page.example/?lang=de&s=v%3D1%26alg%3Dom%26n%3D4%26t%3D1&theme=dark",
-        "https://page.example/?s=v=1&alg=om&n=4&t=1",
-        "https://page.example/?s=v%3D1%26alg%3Dom%26n%3D9#v=2&alg=om&n=4&t=1",
+        "https://page.example/?s=v%3D2%26alg%3Dom%26n%3D4%26t%3D1",
+        "https://page.example/?lang=de&s=v%3D2%26alg%3Dom%26n%3D4%26t%3D1&theme=dark",
+        "https://page.example/?s=v=2&alg=om&n=4&t=1",
+        "https://page.example/?s=v%3D2%26alg%3Dom%26n%3D9#v=2&alg=om&n=4&t=1",
     ] {
         let answer = call(&["run", link], "");
         assert_eq!((answer.code, &answer.out), (0, &plain), "{link}: {}", answer.err);
     }
-    for link in ["https://page.example/?s=v%3D1%2", "https://page.example/?s=%ff%26"] {
+    for link in ["https://page.example/?s=v%3D2%2", "https://page.example/?s=%ff%26"] {
         assert_eq!(call(&["run", link], "").code, 2, "{link}");
     }
 }

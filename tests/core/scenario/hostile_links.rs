@@ -95,7 +95,6 @@ fn the_fuzz_targets_pass_with_kept_inputs() {
         let kept = kept.map(|text| text.as_str().expect("a text").to_owned());
         for text in kept.chain(cases().iter().map(text)) {
             target(text.as_bytes());
-            target(text.replacen("v=2", "v=1", 1).as_bytes());
         }
     }
 }

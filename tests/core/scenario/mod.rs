@@ -6,4 +6,3 @@ mod hostile_links;
 mod round_trips;
 mod stored_links;
 mod syntax;
-mod version_1_links;

@@ -156,12 +156,6 @@ fn only_error(text: &str) -> InputError {
 }
 
 #[test]
-fn an_early_link_may_have_a_version_of_the_rules() {
-    let link = format!("v=1&c={}&e=3&alg=om&n=4", checksum("e=3&alg=om&n=4"));
-    assert_eq!(scenario(&link).canonical_text(), "v=2&alg=om&n=4");
-}
-
-#[test]
 fn a_packed_link_equals_its_text() {
     for golden in lines() {
         let text = golden.split('\t').nth(1).expect("a canonical text");

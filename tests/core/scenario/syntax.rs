@@ -130,14 +130,6 @@ fn a_hint_names_the_key_that_was_meant_or_none() {
 }
 
 #[test]
-fn an_old_key_in_a_new_text_names_its_successor() {
-    for (old, to) in [("bad=3", "faulty"), ("adv=flip", "strategy"), ("do=5-heal", "schedule")] {
-        assert_eq!(only_error(&format!("v=2&alg=om&n=4&{old}")).allowed, Allowed::Renamed { to });
-    }
-    assert_eq!(only_error("alg=gossip&n=4&then=om").allowed, Allowed::Nothing);
-}
-
-#[test]
 fn wrong_edges_get_their_error_and_nothing_else() {
     for edges in ["0-1.1-2", "0-34", "0-0"] {
         let error = only_error(&format!("alg=neighbours&n=34&edges={edges}"));

@@ -9,7 +9,7 @@ import { checkAnswers, readLesson } from '../../../www/lessons/check.js';
 import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks/question.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors.js';
-import { pictureAddress, SVG_BOMB, svgAddress } from '../support/authors.js';
+import { animationAddress, pictureAddress, SVG_BOMB, svgAddress } from '../support/authors.js';
 import { ask } from '../support/core.js';
 import { goal, lessonText, prose, question } from '../support/lesson-texts.js';
 import { LESSON_CORE, lessonFrom } from '../support/lessons.js';
@@ -70,16 +70,20 @@ test('a picture does not count as text', async () => {
   assert.ok(children.length === 2 && children.every((/** @type {any} */ it) => it.url === address));
 });
 
+/**
+ * Returns whether each of these pictures is shown in a lesson that has them all.
+ * @param {string[]} addresses
+ */
+async function shown(...addresses) {
+  const text = addresses.map((address) => `![A ring](${address})`).join('\n\n');
+  assert.equal(await problemsOf(text), '');
+  return nodesOf(text).map(({ children: [node] }) => {
+    if (node.type !== 'image') assert.match(toString(node), /^A ring .*not shown.*25,000,000/s);
+    return node.type === 'image';
+  });
+}
+
 test('only raster pictures are shown, up to 25 million pixels in all, and the lesson still opens', async () => {
-  /** @param {string[]} addresses */
-  async function shown(...addresses) {
-    const text = addresses.map((address) => `![A ring](${address})`).join('\n\n');
-    assert.equal(await problemsOf(text), '');
-    return nodesOf(text).map(({ children: [node] }) => {
-      if (node.type !== 'image') assert.match(toString(node), /^A ring .*not shown.*25,000,000/);
-      return node.type === 'image';
-    });
-  }
   const small = await pictureAddress(4, 4);
   const asPng = svgAddress(SVG_BOMB).replace('svg+xml', 'png');
   const asSvg = small.replace('png', 'svg+xml');
@@ -89,6 +93,35 @@ test('only raster pictures are shown, up to 25 million pixels in all, and the le
     const million = await pictureAddress(1000, 1000, format);
     assert.deepEqual(await shown(...Array(26).fill(million)), [...Array(25).fill(true), false]);
   }
+});
+
+for (const format of /** @type {const} */ (['gif', 'png', 'webp'])) {
+  test(`every frame of an animated ${format} counts, whichever type its URL states`, async () => {
+    const fifthOfLimit = await animationAddress(1000, 5, format);
+    for (const address of [fifthOfLimit, fifthOfLimit.replace(format, 'jpeg')])
+      assert.deepEqual(await shown(...Array(6).fill(address)), [...Array(5).fill(true), false]);
+  });
+}
+
+test('a tiny frame counts in full, and a picture with uncountable frames is not shown', async () => {
+  /** @param {string} blocks what follows the header of a GIF with 5,000 × 5,000 pixels, in hex */
+  const gif = (blocks) =>
+    `data:image/gif;base64,${Buffer.from(`47494638396188138813800000000000ffffff${blocks}3b`, 'hex').toString('base64')}`;
+  const onePixel = '2c0000000001000100000202440100';
+  assert.deepEqual(await shown(gif(onePixel)), [true]);
+  const avif = (await pictureAddress(4, 4, 'avif')).replace('avif', 'png');
+  assert.deepEqual(await shown(gif(onePixel.repeat(20_000)), avif), [false, false]);
+  // A stray byte, and extensions for timing and looping whose next piece of data hides a frame.
+  const looping = `21ff0b${Buffer.from('NETSCAPE2.0').toString('hex')}`;
+  for (const malformed of ['00', '21f9010012000000', `${looping}0101110000`])
+    assert.deepEqual(await shown(gif(`${onePixel}${malformed}${onePixel}00`)), [false], malformed);
+});
+
+test('a scenario of version 1 is one problem of its lesson', async () => {
+  const text = lessonText(question('v=1&alg=benor&n=7&bad=0.3&then=om'));
+  const { problems } = await readLesson(text, LESSON_CORE);
+  assert.equal(problems.length, 1);
+  assert.match(problems[0].problem, /old format \(v=1\)/);
 });
 
 test('hostile links, pictures and formulas are refused with their line', async () => {

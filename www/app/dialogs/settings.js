@@ -186,8 +186,8 @@ export function createSettingsDialog(store, { commands }, redraw) {
   }
 
   /**
-   * Returns the dialog's scenario text in a form whose keys can be edited. A compressed text, or
-   * one of version 1, is replaced with the core's normalised text.
+   * Returns the dialog's scenario text in a form whose keys can be edited. A compressed text is
+   * replaced with the core's normalised text.
    */
   const editableText = () => (isEditable(text) ? text : (parsed?.scenario ?? text));
   /** @param {Changes} changes */

@@ -61,12 +61,10 @@ keyboard-key =
 notice-link-too-long = Dieser Link hat mehr als { $max } Zeichen. Die Seite hat ihn nicht geöffnet.
 notice-ignored = Die Seite ignoriert es.
 notice-fallback = Die Seite verwendet { $value }.
-notice-other-digest =
-    Dieser Lauf ist nicht derselbe wie der geteilte. Der Link hat den Digest { $expected }, dieser
-    Lauf hat { $digest }.
-notice-changed-run = Version 3.0 oder eine spätere hat Läufe dieser Art geändert. Ist der Link älter,
-    kann dieser Lauf vom geteilten abweichen.
-notice-not-shared = Das ist nicht der Lauf, der geteilt wurde.
+notice-edited-link = Dieser Link wurde bearbeitet oder abgeschnitten und zeigt deshalb vielleicht nicht
+    den Lauf, der geteilt wurde.
+notice-other-digest = Dieser Lauf weicht von dem ab, der geteilt wurde. Entweder wurden seine
+    Einstellungen geändert, oder er stammt aus einer anderen Version von Bivouac.
 notice-no-move = Wiederhole einen, um ihn aufzuheben.
 notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, weil die Änderung davor entfernt
     hat, worauf sie sich bezog.

@@ -67,12 +67,9 @@ keyboard-key =
 notice-link-too-long = This link has more than { $max } characters. The page did not open it.
 notice-ignored = The page ignores it.
 notice-fallback = The page uses { $value }.
-notice-other-digest =
-    This run is not the same as the shared one. The link has digest { $expected }, this run has
-    { $digest }.
-notice-changed-run = Version 3.0 or a later one has changed runs of this kind. If the link is older,
-    this run may differ from the one that was shared.
-notice-not-shared = This is not the run that was shared.
+notice-edited-link = This link was edited or cut off, so it may not show the run that was shared.
+notice-other-digest = This run differs from the one that was shared. Either its settings were
+    edited, or it was made with another version of Bivouac.
 notice-no-move = Repeat one to take it back.
 notice-outdated-edit = Your last action was not applied, because the change before it removed what
     the action was about.

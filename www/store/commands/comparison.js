@@ -35,7 +35,8 @@ const comparisonResult = (comparison, message) => ({
  *   replaced
  */
 export async function validateComparison(client, comparison, currentPreview) {
-  if (!comparison) return comparisonResult(null);
+  // An unusable scenario has its own error, which is enough.
+  if (!comparison || !currentPreview.parsed) return comparisonResult(null);
   const isNew = !comparison.parsed;
   const { parsed, errors, notices } = isNew
     ? await client.parse(comparison.scenario, true)
@@ -45,10 +46,7 @@ export async function validateComparison(client, comparison, currentPreview) {
   const truncation = notices.find(({ code }) => code === 'E_CUT');
   const reason = truncation ? noticeText(truncation) : error && errorText(error);
   if (reason) return comparisonResult(null, t('comparison-refused', { reason }));
-  if (
-    !parsed ||
-    baseAlgorithm(parsed.algorithm) !== baseAlgorithm(currentPreview.parsed?.algorithm)
-  )
+  if (!parsed || baseAlgorithm(parsed.algorithm) !== baseAlgorithm(currentPreview.parsed.algorithm))
     return comparisonResult(null, t('comparison-refused.algorithm'));
   const scenario = withoutParams(parsed.scenario, ['at', 'd']);
   return comparisonResult({ scenario, parsed, runs: comparison.runs.slice(0, 1) });

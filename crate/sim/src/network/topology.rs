@@ -71,7 +71,7 @@ pub fn adjacency_lists(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Ne
 
 /// The random nodes that a client is linked to, ascending. `count - 1` are drawn without
 /// replacement, and one more from all nodes. That one may be a duplicate, which is removed.
-pub fn client_draws(n: u32, count: u32, seed: u64) -> Vec<NodeId> {
+fn client_draws(n: u32, count: u32, seed: u64) -> Vec<NodeId> {
     let mut nodes: Vec<NodeId> = (0..n).collect();
     let further = nodes.len().min(count as usize - 1);
     let mut draws = Draws::new(seed, Purpose::CLIENT_LINKS, &[u64::from(n), 1]);
