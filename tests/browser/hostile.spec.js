@@ -38,7 +38,10 @@ for (const [what, link] of Object.entries(UNSOUND)) {
     const { errors, notices } = /** @type {Preview} */ (parse(link));
     expect(errors.length + notices.length).toBeGreaterThan(0);
     await page.goto(`./#${link}`);
-    const said = [...errors.map(errorText), ...notices.map(noticeText)];
+    const warnings = notices.map((notice) =>
+      notice.code === 'E_CUT' ? 'This link was edited or cut off' : noticeText(notice),
+    );
+    const said = [...errors.map(errorText), ...warnings];
     for (const sentence of said) {
       await expect(page.getByText(sentence).first()).toBeVisible();
     }
