@@ -57,7 +57,7 @@ test('a badge is a plain statement, and in a narrow bar one stands for all', () 
   const labels = (/** @type {string} */ text) =>
     badges(load(text), Infinity).map(({ label }) => label);
   assert.deepEqual(labels(DOUBLE_SPEND), [
-    'Same chain',
+    'Common prefix',
     'A confirmed block was not final',
     'A coin was spent twice',
   ]);

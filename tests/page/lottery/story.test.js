@@ -120,3 +120,11 @@ test('the Story reports a chosen win once, and a link can name its moment', () =
   assert.equal(storyTexts(run).filter((text) => text.includes('block 1')).length, 1, scenario);
   assert.equal(momentOf(run, 'first-block'), 5000, scenario);
 });
+
+test('a green badge below rival tips speaks only of their common prefix', () => {
+  const run = load('v=2&alg=lottery&n=4&blocks=6&t=1&power=40,30,20,10&delay=250ms&seed=58');
+  const badge = badges(run, Infinity).find(({ name }) => name === 'same_chain');
+  assert.ok(run.report.measures.heads > 1);
+  assert.deepEqual([badge?.verdict, badge?.label], ['held', 'Common prefix']);
+  assert.match(badge?.help ?? '', /chains may differ/);
+});

@@ -76,7 +76,8 @@ property-delivery = Am Ende hat jeder korrekte Knoten jede Zahlung.
 property-payments-convergence = Am Ende haben keine zwei korrekten Knoten verschiedene Versionen
     einer Zahlung.
 property-same-chain = Am Ende haben alle korrekten Miner die bestätigten Blöcke ihrer längsten
-    Kette, außer vielleicht deren neuesten Block.
+    Kette, außer vielleicht deren neuesten Block. Nach diesem gemeinsamen Präfix dürfen sich ihre
+    Ketten unterscheiden.
 property-finality = Kein ehrlicher Miner gibt einen bestätigten Block auf, und keine zwei bestätigen
     verschiedene Blöcke auf einer Höhe.
 property-no-double-spend = Nachdem ein ehrlicher Händler geliefert hat, bekommt seine Kette nie die

@@ -70,7 +70,7 @@ property-delivery = In the end every correct node has every payment.
 property-payments-convergence = In the end no two correct nodes have different versions of a
     payment.
 property-same-chain = In the end all correct miners have the confirmed blocks of their longest
-    chain, except perhaps its newest block.
+    chain, except perhaps its newest block. Their chains may differ after this common prefix.
 property-finality = No honest miner gives up a confirmed block, and no two confirm different blocks
     at one height.
 property-no-double-spend = After an honest merchant has shipped, its chain never gets the other

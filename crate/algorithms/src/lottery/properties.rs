@@ -1,5 +1,5 @@
-//! The properties of a lottery: all have the same chain, confirmed blocks stay, and no money is
-//! spent twice (Nakamoto 2008, sections 2 and 11).
+//! The properties of a lottery: the chains have a common prefix, confirmed blocks stay, and no
+//! money is spent twice (Nakamoto 2008, sections 2 and 11).
 
 use super::ending::{Miners, Race};
 use super::miner::Miner;

@@ -1,6 +1,6 @@
 // The badges of a lottery: the definitions of its properties, and the reasons of their violations.
 
-import { fact } from '../oracle.js';
+import { fact, labels } from '../oracle.js';
 import { verdictAt } from '../shared/verdicts.js';
 import { claim, isIn, isValid, lotteryOf, placeOf } from './lottery.js';
 
@@ -59,6 +59,7 @@ export const oracles = [
       return verdict !== 'held' || new Set(heads.map(({ chain }) => chain[height])).size <= 1;
     },
   ),
+  ...labels('Their chains may differ after this common prefix.'),
   claim(
     'No honest miner gives up a confirmed block, and no two confirm different blocks at one height.',
     ({ run, lottery, tick, verdict }) => {

@@ -15,7 +15,7 @@ const PROPERTIES = {
   termination: ['Termination', 'Termination is violated'],
   convergence: ['Convergence', 'The nodes do not converge'],
   delivery: ['Delivery', 'A payment did not arrive'],
-  same_chain: ['Same chain', 'The chains differ'],
+  same_chain: ['Common prefix', 'The chains differ'],
   finality: ['Finality', 'A confirmed block was not final'],
   no_double_spend: ['No double spend', 'A coin was spent twice'],
 };
