@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { after as afterAll, test } from 'node:test';
+import { LIBRARY, programIn } from '../../www/programs/library.js';
 import { nextSeedChanges, visibleControls } from '../../www/store/controls.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { reduce } from '../../www/store/reducer.js';
@@ -15,6 +16,7 @@ import { strategiesOf } from './claims/strategies.js';
 import { never, pageWith as opened, quickClient } from './support/commands.js';
 import { describe, parse } from './support/core.js';
 import { byLevel, sampleOf } from './support/level.js';
+import { scenarioOf } from './support/library.js';
 import { slowTest } from './support/slow-test.js';
 import { uiOf } from './support/store.js';
 import { threads } from './support/workers.js';
@@ -272,6 +274,30 @@ test('a value that does not fit the others moves them', async () => {
     await after('alg=majority&n=3&inputs=a,b,a', ['n', '4']),
     /^alg=majority&n=4&inputs=a,b,a,[ab]$/,
   );
+});
+
+// Castro and Liskov (1999): n replicas tolerate ⌊(n - 1)/3⌋ faults.
+test('PBFT tolerates as many faults as it can once its size changes, but a link keeps its f', async () => {
+  const page = await pageWith('v=2&alg=pbft&n=7');
+  await page.move('loss', '0.01');
+  assert.equal(page.shown('f'), '0');
+  for (const [n, f] of ['30', '41', '51', '61', '72']) {
+    await page.move('n', n);
+    await page.move('t', '1');
+    assert.equal(page.shown('f'), f, `n=${n}`);
+  }
+});
+
+test('a program has a control for f exactly if it reads f', () => {
+  for (const algorithm of LIBRARY) {
+    const { parsed } = parse(scenarioOf(algorithm));
+    const controls = uiOf(parsed).controls(parsed);
+    assert.equal(
+      controls.some(({ name }) => name === 'f'),
+      /me\.f\b/.test(programIn(parsed.scenario)),
+      algorithm.name,
+    );
+  }
 });
 
 test('the depth is lowered only if it exceeds the traitors and the generals are too few', async () => {

@@ -19,6 +19,18 @@ const NODES_MAX = 7;
 const FAULTY_MAX = 3;
 const CLIENTS_MAX = 8;
 
+/**
+ * The stepper for `f`, from which a program computes its quorums or its number of rounds. Until it
+ * is set, it follows the number of faulty nodes.
+ * @param {ParsedScenario} parsed
+ */
+const toleranceControl = (parsed) =>
+  settingControl(parsed, 'f', {
+    widget: 'stepper',
+    label: t('param-f'),
+    choices: integerStrings(0, parsed.n - 1),
+  });
+
 /** @param {ParsedScenario} parsed */
 const clientsControl = (parsed) =>
   settingControl(parsed, 'clients', {
@@ -33,16 +45,20 @@ const clientsControl = (parsed) =>
  */
 export const controls = (parsed) => [
   ...sizeControls(parsed, { nodesMax: NODES_MAX, faultyMax: FAULTY_MAX }),
+  ...(parsed.reads_f ? [toleranceControl(parsed)] : []),
   ...(parsed.clients > 0 ? [clientsControl(parsed)] : []),
   lossControl(parsed),
   delayControl(parsed),
 ];
 
 /**
- * In an election no two nodes may have the same input, so added nodes cannot repeat earlier ones.
+ * PBFT tolerates as many faults as its new size allows, like the protocol in the paper. In an
+ * election no two nodes may have the same input, so added nodes cannot repeat earlier ones.
  * @type {NonNullable<import('../store/algorithm-ui.js').AlgorithmUi['changesWithSize']>}
  */
-export const changesWithSize = ({ n, values }, newSize) =>
-  values.problem === 'election' && values.inputs !== 'shuffled' && newSize > n
-    ? { inputs: null }
-    : {};
+export function changesWithSize({ algorithm, n, values }, newSize) {
+  if (algorithm === 'pbft' && newSize !== n) return { f: Math.floor((newSize - 1) / 3) };
+  const repeatsInputs =
+    values.problem === 'election' && values.inputs !== 'shuffled' && newSize > n;
+  return repeatsInputs ? { inputs: null } : {};
+}

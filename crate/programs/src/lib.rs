@@ -164,6 +164,8 @@ pub struct ProgramPreview {
     /// The functions that are never called: they are neither handlers nor properties, and no code
     /// refers to them. This often indicates a misspelt handler.
     pub uncalled: Vec<String>,
+    /// Whether the program reads `me.f`, so that its runs can depend on the setting `f`.
+    pub reads_f: bool,
 }
 
 impl Protocol for InPython {
@@ -230,8 +232,9 @@ impl Protocol for InPython {
     }
 
     fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
-        let uncalled = scenario.config::<ProgramConfig>().uncalled_functions();
-        let extension = Extension::new(ProgramPreview { uncalled });
+        let config: &ProgramConfig = scenario.config();
+        let uncalled = config.uncalled_functions();
+        let extension = Extension::new(ProgramPreview { uncalled, reads_f: config.mentions_f() });
         ProtocolPreview { extension, ..Default::default() }
     }
 
@@ -282,7 +285,7 @@ fn broken_assumptions(scenario: &Scenario, _: &Trace, faults: &RunFaults) -> Vec
     let config: &ProgramConfig = scenario.config();
     let f = config.f;
     let count = faults.count();
-    let is_broken = count > f && config.program.attribute_names().contains("f");
+    let is_broken = count > f && config.mentions_f();
     Vec::from_iter(is_broken.then(|| Extension::new(Assumption::FewFaulty { f, faulty: count })))
 }
 

@@ -159,6 +159,11 @@ impl ProgramConfig {
         self.program.attribute_names().iter().any(|name| name == "round")
     }
 
+    /// Whether the program has an attribute named `f`, as in `me.f`.
+    pub(crate) fn mentions_f(&self) -> bool {
+        self.program.attribute_names().contains("f")
+    }
+
     /// Whether the scenario has a liveness property written in Python (`eventually_…`).
     pub(crate) fn has_eventually(&self) -> bool {
         self.properties.iter().flat_map(|it| &it.names).any(|name| is_eventual(name))
