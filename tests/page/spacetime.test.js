@@ -5,12 +5,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT_PALETTE } from '../../www/draw/palette.js';
 import { serializeSvg, svgPen } from '../../www/draw/svg.js';
+import { LIBRARY } from '../../www/programs/library.js';
 import { TIME_SCALES, cachedTimeScale } from '../../www/trace/time-scale.js';
 import { messageLine, visibleMessages, pointOn } from '../../www/views/spacetime/arrows.js';
 import { drawSpacetime, hitTest, nodePoint } from '../../www/views/spacetime/draw.js';
 import { layOutSpacetime, zoomToFit } from '../../www/views/spacetime/layout.js';
 import { findPhases } from '../../www/views/spacetime/phases.js';
 import { nextMessage } from '../../www/views/spacetime/view.js';
+import { scenarioOf } from './support/library.js';
 import * as stage from './support/stage.js';
 import { load } from './support/store.js';
 
@@ -50,6 +52,16 @@ function draw(scene, layout) {
   drawSpacetime(pen, scene, layout);
   return serializeSvg(tree);
 }
+
+test('beside the lanes, the name of a phase is broken between its words and never cut', () => {
+  for (const algorithm of LIBRARY) {
+    const scene = sceneOf(scenarioOf(algorithm));
+    const texts = draw(scene, whole(scene, 'events')).match(/(?<=>)[^<]+(?=<\/text>)/g) ?? [];
+    assert.doesNotMatch(texts.join('\n'), /\w…\w/, algorithm.name);
+    const [first] = findPhases(scene.run);
+    if (first) assert.ok(texts.join('').includes(first.name), algorithm.name);
+  }
+});
 
 test('later moments are never above earlier ones, and a height leads back to its moment', () => {
   for (const text of [SEVEN, VOTE, 'v=2&alg=ben-or&n=6&t=1', 'v=2&alg=om&n=1&t=0']) {

@@ -30,14 +30,14 @@ export function overlaps(a, b) {
 
 /**
  * Breaks a text between its parts so that every line fits.
- * @param {string} text
+ * @param {string | string[]} text or its parts
  * @param {number} width in px
  * @param {number} size the font size in px
  * @param {string} [separator] between two parts; a line never begins or ends with it
  * @returns {string[]} lines; a part that is too long for a line has one of its own
  */
 export function wrapText(text, width, size, separator = ' ') {
-  const [first, ...parts] = text.split(separator);
+  const [first, ...parts] = Array.isArray(text) ? text : text.split(separator);
   const lines = [first];
   for (const part of parts) {
     const extendedLine = `${lines[lines.length - 1]}${separator}${part}`;
@@ -46,6 +46,13 @@ export function wrapText(text, width, size, separator = ' ') {
   }
   return lines;
 }
+
+/**
+ * Splits a name from a program where a line may break: `RequestVote` into `Request` and `Vote`, and
+ * `last_index=2` into `last_`, `index=` and `2`.
+ * @param {string} name
+ */
+export const identifierParts = (name) => name.split(/(?<=\p{Ll})(?=\p{Lu})|(?<=[_=-])/u);
 
 /** Shortening keeps at least this many characters, even if they do not fit. */
 const SHORTENED_LENGTH_MIN = 4;

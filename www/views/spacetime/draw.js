@@ -7,6 +7,7 @@ import { drawCrown, drawCross, drawMask, addRect, addRoundedRect } from '../../d
 import { estimateTextWidth } from '../../draw/pen.js';
 import {
   boxAround,
+  identifierParts,
   shortenToFit,
   placeLabel,
   FONT_SIZE_MIN,
@@ -49,6 +50,8 @@ import { focusedIds, spacetimeFormat, lastDrawnTick } from './scene.js';
 const BANDS_MAX = 400;
 /** The font size of a phase's name at scale 1. */
 const NAME_SIZE = FONT_SIZE_MIN;
+/** The room in px that a line of a phase's name leaves free, because its font is bold. */
+const NAME_MARGIN = 10;
 /**
  * The radius of a node at scale 1, in px. Below `minRadius`, a node is drawn as its number only.
  */
@@ -131,28 +134,40 @@ function drawBands(pen, scene, layout) {
   /** @type {Box[]} */
   const occupiedBoxes = [];
   for (const band of labelledBands.filter(isVisible)) {
-    const box = placeLabel(nameBoxes(band, layout), occupiedBoxes);
+    const lines = nameLines(band, layout);
+    const box = placeLabel(nameBoxes(band, lines.length, layout), occupiedBoxes);
     if (!box) continue;
     const size = layout.scale * NAME_SIZE;
-    const text = shortenToFit(band.name, box.width, size, 600);
-    pen.text(text, box.x + box.width / 2, box.y + size, 'band-text', { size });
+    for (const [i, line] of lines.entries()) {
+      const text = shortenToFit(line, box.width, size, 600);
+      pen.text(text, box.x + box.width / 2, box.y + size + i * NAME_ROW, 'band-text', { size });
+    }
   }
 }
 
 /**
+ * Breaks the name of a phase into lines, if it has to fit beside the lanes.
+ * @param {Phase} band
+ * @param {SpacetimeLayout} layout
+ */
+const nameLines = ({ name }, { isSideways, lanes }) =>
+  isSideways ? [name] : wrapText(identifierParts(name), lanes.start - NAME_MARGIN, NAME_SIZE, '');
+
+/**
  * Returns the boxes in which the name of a phase or round may be written, the best first.
  * @param {Phase} band
+ * @param {number} lineCount
  * @param {SpacetimeLayout} layout
  * @returns {Box[]}
  */
-function nameBoxes({ name, from, until, isInLowerHalf }, layout) {
+function nameBoxes({ name, from, until, isInLowerHalf }, lineCount, layout) {
   const { time, lanes, scale } = layout;
   const start = Math.max(layout.along(from), time.start);
   const end = Math.min(layout.along(until), time.end);
   const row = scale * NAME_ROW;
   if (!layout.isSideways) {
     const tops = [start, start + row].filter((top) => top <= end);
-    return tops.map((y) => ({ x: 2, y, width: lanes.start - 2, height: row - 1 }));
+    return tops.map((y) => ({ x: 2, y, width: lanes.start - 2, height: lineCount * row - 1 }));
   }
   const half = estimateTextWidth(name, scale * NAME_SIZE, 600) / 2 + 1;
   const x = clamp((start + end) / 2, time.start + half, time.end - half);

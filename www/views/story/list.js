@@ -1,24 +1,42 @@
 // The tab "Story": the story as a numbered list, in which clicking an entry seeks to its moment.
 
 import { html, nothing } from 'lit';
+import { join } from 'lit/directives/join.js';
+import { identifierParts } from '../../draw/text-layout.js';
 import { noRunNote } from '../placeholder.js';
 import { t } from '../../i18n/index.js';
 import { selectAction, sideBySideRuns } from '../../store/state.js';
 import { hasOnlyRounds, isLockstep } from '../../trace/lockstep.js';
 import { timeText } from '../../ui/names.js';
-import { coloredText } from '../../ui/values.js';
+import { coloredText, replaceMarkup } from '../../ui/values.js';
 import { defineView, isHovered } from '../../ui/view.js';
 import { currentEntryIndex, firstSentence, listedEntries, displayedStory } from './displayed.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Entry } from './entries.js' */
 
+/** Matches the start of a program's message, such as `RequestVote(`, or a field such as `term=2`. */
+const IDENTIFIER = /\b\w+(\((?=\w+=)|=\S*)/;
+
+/**
+ * Renders a sentence so that a line can break between the identifiers of a message. An identifier
+ * that is longer than a line breaks between its words.
+ * @param {string} sentence
+ */
+function breakableText(sentence) {
+  const identifier = (/** @type {string[]} */ [name]) =>
+    html`<span class="identifier">${join(identifierParts(name), html`<wbr>`)}</span>`;
+  return coloredText(sentence).map((part) =>
+    typeof part === 'string' ? replaceMarkup(part, IDENTIFIER, identifier) : part,
+  );
+}
+
 /**
  * Renders the text of a story entry, with its violation in red.
  * @param {Pick<Entry, 'text' | 'failure'>} entry
  */
 export const entryText = ({ text, failure }) =>
-  html`${failure ? html`<b class="wrong">${coloredText(failure)}</b>` : nothing} ${coloredText(text)}`;
+  html`${failure ? html`<b class="wrong">${coloredText(failure)}</b>` : nothing} ${breakableText(text)}`;
 
 /**
  * The round of an entry, or else its time if the run has no common rounds. Runs
