@@ -234,7 +234,7 @@ test('a notice and the result of a search leave the stage as it is', async ({ pa
   const before = await page.evaluate(lookAtStage);
   await page.locator('.notice button').click();
   await page.locator('[data-action=find-failure]').click();
-  await page.locator('.check-result .check-held').waitFor();
+  await page.locator('#find-failure .check-held').waitFor();
   expect(await page.evaluate(lookAtStage)).toEqual(before);
   await page.locator('.control [data-step=more]').first().click();
   await expect(page.locator('.check-held')).toHaveCount(0);

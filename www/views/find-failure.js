@@ -9,18 +9,23 @@ import { defineView } from '../ui/view.js';
 /** @import { Commands } from '../store/commands/index.js' */
 
 /**
- * One button both starts and stops the checker's search for a failing run, so that the keyboard
- * focus is not lost when the search starts.
+ * One button starts the checker's search for a failing run, stops it, and then opens its result. So
+ * it needs little room in the bar, and the keyboard focus stays on it.
  * @type {import('../ui/view.js').Mount<{ commands: Commands }>}
  */
-export const mount = defineView(({ store }, { commands }) => {
+export const mount = defineView(({ store, query }, { commands }) => {
   async function toggle() {
     const { check, stopCheck } = await commands.programs();
     return store.state().check.isBusy ? stopCheck() : check();
   }
 
+  function searchAgain() {
+    query('[data-action=find-failure]').focus();
+    return toggle();
+  }
+
   return {
-    reads: ['check', 'preview', 'lesson', 'phase', 'programs'],
+    reads: ['check', 'preview', 'lesson', 'phase', 'programs', store.run],
     render(state, run) {
       // The search works by adding faults, which is impossible in a large run that is computed
       // without messages.
@@ -28,10 +33,17 @@ export const mount = defineView(({ store }, { commands }) => {
       const parsed = usableSettings(state);
       if (state.lesson || !parsed || isTooLarge || state.ui?.guaranteesNothing) return nothing;
       const view = state.programs?.checkView;
+      const result = view?.searchResult(state);
+      const hasFailed = Boolean(run?.report.violations.length);
+      if (hasFailed && !result && !state.check.isBusy) return nothing;
       const label = view?.buttonText(state, 'check-find') ?? t('check-find');
-      return html`<div class="check-result" role="status">${view?.searchStatus(state)}</div>
-        ${view?.progress(state.check)}
-        ${linkButton('find-failure', label, toggle)}`;
+      const popover = html`<div id="search-result" popover><p>${result?.sentences}</p>
+        ${hasFailed ? nothing : linkButton('search-again', label, searchAgain)}</div>`;
+      return html`${view?.progress(state.check)}
+        <div role="status"><button class="plain link" data-action="find-failure"
+          popovertarget=${result ? 'search-result' : nothing} @click=${result ? nothing : toggle}
+          >${result?.summary ?? label}</button></div>
+        ${result ? popover : nothing}`;
     },
   };
 });

@@ -20,8 +20,8 @@ import { resultWithoutRun } from './placeholder.js';
 
 /** A badge's font size, and its width apart from the text (icon, padding and gap), in px. */
 const BADGE_DIMENSIONS = { size: 13, frame: 40 };
-/** In less room, in px, the badges get no second row. */
-const TWO_ROWS_WIDTH_MIN = 320;
+/** With less room, in px, or with more badges than this, a second row would crowd the bar. */
+const TWO_ROWS = { widthMin: 320, badgesMax: 3 };
 
 /**
  * Explains a violation, with values written as on the stage. An algorithm can override the wording
@@ -209,7 +209,8 @@ function countRows(all, width) {
  */
 export function verdicts(state, run, width = Infinity) {
   const all = shownBadges(state, run);
-  const isNarrow = countRows(all, width) > (width < TWO_ROWS_WIDTH_MIN ? 1 : 2);
+  const rowsMax = width < TWO_ROWS.widthMin || all.length > TWO_ROWS.badgesMax ? 1 : 2;
+  const isNarrow = countRows(all, width) > rowsMax;
   const summary = isNarrow && summaryBadge(all);
   const changedNames = state.changedResults?.properties ?? [];
   const button = summary

@@ -8,14 +8,19 @@ import { showsCounterexample } from '../../store/counterexample.js';
 import { joinSentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 
-/** @import { CheckReport, Condition, ModelReport } from '../../pkg/types.js' */
+/** @import { CheckReport, ModelReport } from '../../pkg/types.js' */
 /** @import { Check, State } from '../../store/state.js' */
 
 /**
- * The translation key for each bound of the generals' theorems.
+ * The translation key for each condition of the generals' theorems.
  * @type {Record<string, string>}
  */
-const BOUNDS = { 'n>=3m+1': 'check-bound.generals', 'm>=traitors': 'check-bound.rounds' };
+const BOUNDS = {
+  'n>=3t+1': 'check-bound.generals',
+  'n>=2t+m+1': 'check-bound.generals',
+  'm>=traitors': 'check-bound.rounds',
+  'rule=recursive': 'condition-rule.broken',
+};
 
 /**
  * Renders the progress bar of a check. It is not a live region, because it changes too often to
@@ -75,29 +80,32 @@ function headline({ result, heading, runs, unjudged }) {
 }
 
 /**
- * Renders the result of a check as one line, which expands to say what was searched.
- * @param {Check} check
+ * The sentences that limit what a search without a finding shows.
+ * @param {CheckReport} report
  * @param {boolean} [addsFaulty] true if the search adds faulty nodes by itself, so that the
  *   result need not explain how
- * @param {Condition[]} [conditions] those of the algorithm's theorem. With too few generals or
- *   rounds, a search without a finding gets no tick, which would look like a guarantee
  */
-export function result({ report, message }, addsFaulty = false, conditions = []) {
-  if (!report) return message;
-  const { violation, model, early_end, unjudged } = report;
-  const warnings = joinSentences(
-    report.result === 'not_found' && model.t === 0 && !addsFaulty && t('core-check.no_faulty'),
+const warningsText = ({ result, model, unjudged }, addsFaulty = false) =>
+  joinSentences(
+    result === 'not_found' && model.t === 0 && !addsFaulty && t('core-check.no_faulty'),
     unjudged > 0 && t('core-check.unjudged', { unjudged }),
   );
-  const isGood = !violation && unjudged < report.runs;
-  const notes = joinSentences(early_end && t(`core-check.${early_end}`), modelText(model));
-  const bound = conditions.find(({ name, holds }) => !holds && name in BOUNDS);
-  const line =
-    isGood && bound ? html`<b>${t(BOUNDS[bound.name])}</b>` : resultLine(isGood, headline(report));
-  return html`<details><summary>${line}
-    <span class="small">${warnings}</span>
+
+/** @param {CheckReport} report */
+const searchedText = ({ early_end, model }) =>
+  joinSentences(early_end && t(`core-check.${early_end}`), modelText(model));
+
+/**
+ * Renders the result of a check as one line, which expands to say what was searched.
+ * @param {Check} check
+ */
+export function result({ report, message }) {
+  if (!report) return message;
+  const isGood = !report.violation && report.unjudged < report.runs;
+  return html`<details><summary>${resultLine(isGood, headline(report))}
+    <span class="small">${warningsText(report)}</span>
     <span class="link small">${t('check-searched')}</span></summary>
-    <p class="small">${notes}</p></details>`;
+    <p class="small">${searchedText(report)}</p></details>`;
 }
 
 /**
@@ -109,17 +117,29 @@ export const buttonText = (state, start) =>
   t(state.check.isBusy ? 'check-stop' : nextSearchRunNumber(state) ? 'check-go-on' : start);
 
 /**
- * Renders the checker's result beside the button "Find a run that fails", unless a search is
- * running or the result is for another scenario.
+ * The result of "Find a run that fails": a summary that fits into the bar below the stage, and the
+ * sentences that explain it.
  * @param {State} state
+ * @returns {{ summary: unknown, sentences: string } | null} null while a search is running, or if
+ *   the result is for another scenario
  */
-export function searchStatus(state) {
-  const { isBusy, report } = state.check;
+export function searchResult(state) {
+  const { isBusy, report, message } = state.check;
+  const isOwnRun = keepsExperiment(state);
   const isCurrent =
-    keepsExperiment(state) && report?.violation
-      ? showsCounterexample(state)
-      : isCheckResultCurrent(state);
-  return !isBusy && isCurrent
-    ? result(state.check, keepsExperiment(state), state.preview?.parsed?.conditions)
-    : nothing;
+    isOwnRun && report?.violation ? showsCounterexample(state) : isCheckResultCurrent(state);
+  if (isBusy || !isCurrent) return null;
+  if (!report) return { summary: t('check-summary.stopped'), sentences: message };
+  if (report.violation) {
+    const sentences = joinSentences(headline(report), searchedText(report));
+    return { summary: t('check-summary.found'), sentences };
+  }
+  const conditions = state.preview?.parsed?.conditions;
+  const bound = conditions?.find(({ name, holds }) => !holds && name in BOUNDS);
+  const warnings = joinSentences(bound && t(BOUNDS[bound.name]), warningsText(report, isOwnRun));
+  return {
+    // A tick looks like a guarantee, so a result with a warning gets none.
+    summary: warnings ? t('check-summary.none') : resultLine(true, t('check-summary.none')),
+    sentences: joinSentences(headline(report), warnings, searchedText(report)),
+  };
 }
