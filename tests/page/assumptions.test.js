@@ -14,15 +14,17 @@ test('generals that succeed beyond the bound end with a headline that says so', 
   for (const [keys, lack] of [
     ['om&n=4&m=2&faulty=0,3', 'generals'],
     ['om&n=6&faulty=0,3&strategy=split', 'generals'],
-    ['om&n=3&m=1', 'generals'],
+    ['om&n=4&m=2&faulty=0', 'generals'],
     ['om&n=7&m=1&t=2', 'rounds'],
     ['sm&n=4&m=1&t=2', 'rounds'],
     ['sm&n=4&t=2'],
     ['om&n=7&t=2'],
+    ['om&n=5&m=2&t=1'],
+    ['om&n=4&m=2'],
   ]) {
     const run = load(`v=2&alg=${keys}`);
     const headline = sentenceAt(run, run.trace.header.ticks);
-    assert.equal(headline.match(/it needs more (\w+)/)?.[1], lack, keys);
+    assert.equal(headline.match(/needs more (\w+)/)?.[1], lack, keys);
     assert.equal(endingOf(run).includes('Unmet assumption'), Boolean(lack), keys);
   }
 });

@@ -1,5 +1,5 @@
 // Describes a scenario before it runs: how many messages it needs, and whether the algorithm's
-// conditions (such as n >= 3f + 1) hold.
+// conditions (such as n >= 5f + 1) hold.
 
 import { html } from 'lit';
 import { errorText } from '../i18n/core-texts.js';
@@ -18,11 +18,11 @@ import { MS } from '../trace/time.js';
  */
 const CONDITION_SUFFIXES = {
   'rule=recursive': 'rule',
-  'n>=3m+1': 'generals',
+  'n>=3t+1': 'generals',
+  'n>=2t+m+1': 'generals',
   'm>=traitors': 'depth',
-  'n>=2f+1': '2f',
-  'n>=3f+1': '3f',
-  'n>=5f+1': '5f',
+  'n>=2f+1': 'nodes',
+  'n>=5f+1': 'nodes',
   'f>=faulty': 'faults',
   'honest_power>faulty_power': 'power',
   'block_gap>=10*delay': 'block-gap',
@@ -50,6 +50,7 @@ function conditionItem({ name, left, right, holds }, algorithm) {
     leftMs,
     rightMs,
     below: right - 1,
+    formula: name.replace('n>=', '').replaceAll('+', ' + '),
     algorithm: algorithm.toUpperCase(),
   };
   const status = holds ? 'holds' : 'broken';
@@ -66,7 +67,7 @@ const programCondition = ({ left, right }) =>
   html`<li class="condition">${t('condition-program', { left, right })}</li>`;
 
 /**
- * Renders the algorithm's preconditions, such as n >= 3f + 1, and whether the scenario meets each.
+ * Renders the algorithm's preconditions, such as n >= 5f + 1, and whether the scenario meets each.
  * @param {ParsedScenario} parsed
  */
 export const conditionList = ({ algorithm, conditions, has_program }) =>

@@ -1,4 +1,4 @@
-//! Whether an algorithm's theorem applies. Its conditions, such as `n >= 3m + 1`, can be checked
+//! Whether an algorithm's theorem applies. Its conditions, such as `n >= 3t + 1`, can be checked
 //! before a run. Its assumptions, such as "no message is lost", are checked after the run, up to
 //! its last violation. They explain why there was no guarantee, but need not be the cause of the
 //! violation.
@@ -22,12 +22,12 @@ pub struct Theorem {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Condition {
-    /// The inequality as text, such as `n>=3m+1`. The page uses it to select the explanation.
+    /// The inequality as text, such as `n>=3t+1`. The page uses it to select the explanation.
     pub name: &'static str,
     /// The value of the left side in this scenario, such as `n`.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub left: u64,
-    /// The value of the right side in this scenario, such as `3m + 1`.
+    /// The value of the right side in this scenario, such as `3t + 1`.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub right: u64,
     /// Whether `left >= right`.

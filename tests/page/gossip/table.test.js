@@ -146,8 +146,8 @@ test('the page says what each way to decide needs, and where that is not given',
     )?.decide[name];
     return conditionsOf(text ?? '');
   };
-  assert.deepEqual(needs('om', 3), { 'n>=3m+1': true, 'm>=traitors': true });
-  assert.deepEqual(needs('om', 4), { 'n>=3m+1': false, 'm>=traitors': true });
+  assert.deepEqual(needs('om', 3), { 'n>=3t+1': true, 'm>=traitors': true });
+  assert.deepEqual(needs('om', 4), { 'n>=3t+1': false, 'm>=traitors': true });
   assert.deepEqual(needs('ben-or', 3), { 'n>=5f+1': false, 'f>=faulty': true });
   assert.deepEqual(needs('majority', 3), {});
   assert.deepEqual(needs('neighbours', 3), {});

@@ -16,7 +16,7 @@ import {
 } from '../../../www/programs/checker/fault-model.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { isSameRunScenario, withParams } from '../../../www/trace/scenario.js';
-import { buttonText, result, searchStatus } from '../../../www/programs/checker/view.js';
+import { buttonText, result, searchResult } from '../../../www/programs/checker/view.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
 import { runCheck } from '../../../www/programs/checker/job.js';
 import { pageWithPrograms } from '../support/commands.js';
@@ -228,7 +228,8 @@ test('a check that finds nothing names its runs, and says that this is no proof'
   assert.match(markupOf(result(check)), /Läufe: 50\. Das ist kein Beweis\./);
 });
 
-// Lamport, Shostak and Pease (1982): theorem 1 needs n > 3m, and both theorems need m >= t.
+// Lamport, Shostak and Pease (1982): OM(m) needs n > 3t and n > 2t + m (lemma 1), and both
+// algorithms need m >= t.
 test('a search without a finding has a tick only if there are enough generals and rounds', async () => {
   const workers = {
     request: async (/** @type {any} */ request) =>
@@ -239,9 +240,10 @@ test('a search without a finding has a tick only if there are enough generals an
       const scenario = `v=2&alg=${alg}&n=${n}&m=${m}&t=${t}`;
       const page = await visit(scenario, workers);
       await page.check();
-      const markup = markupOf(searchStatus(page.state()));
-      const lack = alg === 'om' && n <= 3 * m ? 'generals' : m < t ? 'rounds' : undefined;
-      assert.equal(markup.match(/theorem needs more (\w+)/)?.[1], lack, scenario);
+      const markup = markupOf(Object.values(searchResult(page.state()) ?? {}));
+      const lack =
+        alg === 'om' && n <= 2 * t + Math.max(m, t) ? 'generals' : m < t ? 'rounds' : undefined;
+      assert.equal(markup.match(/does not cover so few (\w+)/)?.[1], lack, scenario);
       assert.equal(markup.includes('check-held'), !lack, scenario);
     }
 });

@@ -12,7 +12,7 @@ import {
 } from '../../store/controls.js';
 import { CORE_LIMITS, parseParams } from '../../trace/scenario.js';
 import { strategyDropDown } from '../../ui/setting-fields.js';
-import { COMMANDER } from './orders.js';
+import { COMMANDER, LOYAL_MIN } from './orders.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -25,8 +25,6 @@ import { COMMANDER } from './orders.js';
 const GENERALS_MAX = 13;
 /** @type {Record<string, number>} */
 const DEPTH_MAX = { om: 4, sm: CORE_LIMITS.signed_depth };
-/** At least this many generals stay loyal, so that agreement means something. */
-const LOYAL_MIN = 2;
 const MESSENGERS_MAX = 12;
 const UNRELIABLE_NETWORK_KEYS = ['loss', 'churn', 'until', 'network', 'latency'];
 
@@ -34,7 +32,7 @@ const UNRELIABLE_NETWORK_KEYS = ['loss', 'churn', 'until', 'network', 'latency']
 
 /**
  * The depth m after the generals or traitors have changed. It is lowered only if it exceeds the
- * traitors and the generals are too few for it, because then even fewer traitors can break OM(m).
+ * traitors and the generals are too few for it, because a greater depth needs more generals.
  * @param {Army} army
  */
 function fittingDepth({ n, traitors, m, parsed }) {

@@ -8,7 +8,8 @@ runs-setting-traitors = Verräter
 runs-setting-m = m, mit m Verrätern unter 3m + 1
 runs-fact-heard_attack = Nachrichten „Angriff“
 runs-fact-heard_retreat = Nachrichten „Rückzug“
-runs-bound-n-3m-1 = mehr als drei Generäle je Verräter, der vertragen werden soll
+runs-bound-n-3t-1 = mehr als drei Generäle je Verräter, der vertragen werden soll
+runs-bound-n-2t-m-1 = mehr als 2t + m Generäle für t Verräter bei Tiefe m
 runs-bound-rule-recursive = der Satz gilt nur für die Regel von OM(m)
 runs-bound-m-traitors = höchstens m Verräter bei Tiefe m
 
@@ -387,7 +388,7 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
         } sich entschieden.
     .quiet = Diese Runde hat keine Nachrichten.
     .bound =
-        Hier ging nichts schief, aber zum Schutz vor allen Lügen braucht es mehr { $name ->
+        Hier ging nichts schief, aber gegen { $traitors } Verräter braucht dieser Algorithmus mehr { $name ->
             [few_traitors] Runden
            *[other] Generäle
         }.
@@ -487,7 +488,7 @@ sm-story-assumption =
     .few_traitors =
         SM({ $m }) verträgt { $m ->
             [0] keinen Verräter
-           *[other] { $m } Verräter
+           *[other] höchstens { $m } Verräter
         }, aber dieser Lauf kommt auf { $traitors }.
 
 ## The names of settings and of their values
@@ -505,6 +506,7 @@ about-om = { core-algorithms.om }
     .guarantee-3 = [termination:Terminierung]: Jeder loyale General entscheidet sich. Das dauert m +
         1 [round:Runden].
     .assumption-1 = Es gibt höchstens m [traitor:Verräter] und mindestens 3m + 1 [general:Generäle].
+        Bei nur t < m Verrätern reichen 2t + m + 1 Generäle.
     .assumption-2 = Jede Nachricht kommt an. Der Empfänger weiß, wer sie gesendet hat. Der Empfänger
         bemerkt eine [silence:fehlende Nachricht].
     .step-order = Schritt 1. Der Befehlshaber sendet seinen Befehl an jeden anderen General.

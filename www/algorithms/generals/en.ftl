@@ -8,7 +8,8 @@ runs-setting-traitors = traitors
 runs-setting-m = m, with m traitors among 3m + 1
 runs-fact-heard_attack = messages “attack”
 runs-fact-heard_retreat = messages “retreat”
-runs-bound-n-3m-1 = more than three generals for each traitor to tolerate
+runs-bound-n-3t-1 = more than three generals for each traitor to tolerate
+runs-bound-n-2t-m-1 = more than 2t + m generals to tolerate t traitors at depth m
 runs-bound-rule-recursive = the theorem is only about the rule of OM(m)
 runs-bound-m-traitors = at most m traitors at depth m
 
@@ -395,9 +396,12 @@ story-generals = Watch whether the loyal generals decide the same.
         } decided.
     .quiet = This round has no messages.
     .bound =
-        Nothing failed in this run, but to be safe against all lies, it needs more { $name ->
+        Nothing failed in this run, but this algorithm needs more { $name ->
             [few_traitors] rounds
            *[other] generals
+        } to tolerate { $traitors ->
+            [one] 1 traitor
+           *[other] { $traitors } traitors
         }.
     .nobody = No lieutenant stayed loyal and running.
     .agreed =
@@ -488,8 +492,8 @@ sm-story-assumption =
     .few_traitors =
         SM({ $m }) tolerates { $m ->
             [0] no traitor
-            [one] 1 traitor
-           *[other] { $m } traitors
+            [one] at most 1 traitor
+           *[other] at most { $m } traitors
         }, but this run reaches { $traitors }.
 
 ## The names of settings and of their values
@@ -507,6 +511,7 @@ about-om = { core-algorithms.om }
     .guarantee-3 = [termination:Termination]: Every loyal general decides. This takes m +
         1 [round:rounds].
     .assumption-1 = There are at most m [traitor:traitors] and at least 3m + 1 [general:generals].
+        If there are only t < m traitors, 2t + m + 1 generals are enough.
     .assumption-2 = Every message arrives. The receiver knows who sent it. The receiver notices
         a [silence:missing message].
     .step-order = Step 1. The commander sends its order to every other general.

@@ -11,6 +11,8 @@ import { eventsByKind } from '../../trace/events-by-kind.js';
 
 /** The commander's node id. */
 export const COMMANDER = 0;
+/** It takes this many loyal generals to violate agreement or validity. */
+export const LOYAL_MIN = 2;
 
 /**
  * Whether the run is OM(m) or SM(m), in which lieutenants relay the order. Otherwise it is the two

@@ -30,6 +30,7 @@ import {
   hasRelays,
   usesFlatMajority,
   isSigned,
+  LOYAL_MIN,
   generalsReport,
   silenceEvents,
 } from './orders.js';
@@ -42,8 +43,6 @@ import { tallyArguments } from './votes.js';
 
 /** A report through more generals than this is too long to be quoted in a headline. */
 const QUOTED_RELAYS_MAX = 2;
-/** The assumptions about the number of generals and of rounds. */
-const BOUNDS = ['generals_for_traitors', 'generals_for_depth', 'few_traitors'];
 
 export const story = defineStory((run) => ({
   startText: joinSentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
@@ -53,13 +52,15 @@ export const story = defineStory((run) => ({
 
 /**
  * Green verdicts look like a guarantee, so a run without a violation begins its ending with a warning
- * if the theorem needs more generals or rounds.
+ * if as many traitors could have caused one. They can whenever there are too few generals or rounds,
+ * provided that at least two generals are loyal.
  * @param {Run} run
  * @param {string} ending
  */
 function withBoundWarning({ trace: { header }, report }, ending) {
-  const bound = header.broken_assumptions.find(({ name }) => BOUNDS.includes(name));
-  if (!bound || report.violations.length > 0) return ending;
+  const bound = header.broken_assumptions.find((assumption) => 'traitors' in assumption);
+  if (!bound || header.n - bound.traitors < LOYAL_MIN || report.violations.length > 0)
+    return ending;
   return joinSentences(t('story-generals.bound', bound), ending, assumptionsText(header));
 }
 

@@ -64,63 +64,32 @@ cost-offer =
     }
 
 condition-generals =
-    .holds = { $left } Generäle reichen für OM: n ≥ 3m + 1 = { $right }.
-    .broken = { $left } Generäle sind zu wenige: 3m + 1 = { $right }. Nichts ist garantiert.
+    Der Korrektheitsbeweis setzt mindestens { $formula } = { $right } { $right ->
+        [one] General
+       *[other] Generäle
+    } voraus
+    .holds = { condition-generals }, und dieser Lauf hat { $left }.
+    .broken = { condition-generals }, aber dieser Lauf hat nur { $left }.
 condition-depth =
-    .holds = { $algorithm }({ $left }) toleriert { $right } Verräter.
-    .broken = { $algorithm }({ $left }) toleriert { $right } Verräter nicht. Nichts ist garantiert.
+    Der Korrektheitsbeweis für { $algorithm }({ $left }) erlaubt { $left ->
+        [0] keine Verräter
+        [one] höchstens einen Verräter
+       *[other] höchstens { $left } Verräter
+    }
+    .holds = { condition-depth }, und dieser Lauf hat { $right }.
+    .broken = { condition-depth }, aber dieser Lauf hat { $right }.
 condition-rule =
-    .broken = Der Satz gilt für OM(m). Wenn jede Nachricht zählt, garantiert er nichts.
-condition-2f =
-    .holds =
-        { $left ->
-            [one] 1 Knoten reicht
-           *[other] { $left } Knoten reichen
-        }, um Ausfälle zu tolerieren: n ≥ 2f + 1 = { $right }.
-    .broken =
-        { $left ->
-            [one] 1 Knoten ist
-           *[other] { $left } Knoten sind
-        } zu wenig: 2f + 1 = { $right }. Sie können verschieden entscheiden oder für immer warten.
-condition-3f =
-    .holds =
-        { $left ->
-            [one] 1 Knoten reicht
-           *[other] { $left } Knoten reichen
-        }: n ≥ 3f + 1 = { $right }.
-    .broken =
-        { $left ->
-            [one] 1 Knoten ist
-           *[other] { $left } Knoten sind
-        } zu wenig: 3f + 1 = { $right }. Nichts ist garantiert.
-condition-5f =
-    .holds =
-        { $left ->
-            [one] 1 Knoten reicht
-           *[other] { $left } Knoten reichen
-        }, um Lügen zu tolerieren: n ≥ 5f + 1 = { $right }.
-    .broken =
-        { $left ->
-            [one] 1 Knoten ist
-           *[other] { $left } Knoten sind
-        } zu wenig: 5f + 1 = { $right }. Sie können verschieden entscheiden oder für immer warten.
+    .broken = Der Korrektheitsbeweis für OM(m) gilt nicht für die Regel, bei der jede Nachricht zählt.
+condition-nodes = Der Korrektheitsbeweis setzt mindestens { $formula } = { $right } Knoten voraus
+    .holds = { condition-nodes }, und dieser Lauf hat { $left }.
+    .broken = { condition-nodes }, aber dieser Lauf hat nur { $left }.
 condition-faults =
-    .holds =
-        Das Protokoll toleriert { $left ->
-            [one] 1 fehlerhaften Knoten
-           *[other] { $left } fehlerhafte Knoten
-        }. Es { $right ->
-            [one] ist 1
-           *[other] sind { $right }
-        }.
-    .broken =
-        Das Protokoll toleriert { $left ->
-            [one] 1 fehlerhaften Knoten
-           *[other] { $left } fehlerhafte Knoten
-        }, aber es { $right ->
-            [one] ist 1
-           *[other] sind { $right }
-        }. Nichts ist garantiert.
+    Der Korrektheitsbeweis erlaubt höchstens f = { $left } { $left ->
+        [one] fehlerhaften
+       *[other] fehlerhafte
+    } Knoten
+    .holds = { condition-faults }, und dieser Lauf hat { $right }.
+    .broken = { condition-faults }, aber dieser Lauf hat { $right }.
 condition-program =
     Das Programm soll { $left ->
         [one] 1 fehlerhaften Knoten
@@ -140,7 +109,7 @@ condition-block-gap =
         Laufzeit ({ $rightMs } ms).
     .broken =
         Zwischen zwei Blöcken liegen nur { $leftMs } ms. Das ist weniger als das Zehnfache der
-        längsten Laufzeit ({ $rightMs } ms). Darum wird es Forks geben.
+        längsten Laufzeit ({ $rightMs } ms). Darum kann es häufig Forks geben.
 
 param-n = Knoten
 param-rule = Nötige Stimmen

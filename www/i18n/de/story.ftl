@@ -58,14 +58,14 @@ story-assumption =
     .few_traitors =
         OM({ $m }) verträgt { $m ->
             [0] keinen Verräter
-           *[other] { $m } Verräter
+           *[other] höchstens { $m } Verräter
         }, aber dieser Lauf kommt auf { $traitors }.
     .generals_for_traitors =
         { $traitors ->
             [one] 1 Verräter erfordert
            *[other] { $traitors } Verräter erfordern
         } mindestens { $needed } Generäle.
-    .generals_for_depth = OM({ $m }) braucht mindestens { $needed } Generäle.
+    .generals_for_depth = Gegen { $traitors } Verräter braucht OM({ $m }) mindestens { $needed } Generäle.
     .crash = Ein ausgefallener General zählt als Verräter.
     .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber dieser Lauf kommt auf { $faulty }.
     .enough_nodes = f = { $f } braucht mindestens { $needed } Knoten.

@@ -66,72 +66,38 @@ cost-offer =
 
 ## The conditions of an algorithm: $left is at least $right, and so more than $below.
 
+# A condition that fails does not mean that a run can fail, so these speak only of the proof.
 condition-generals =
-    .holds = { $left } generals are enough for OM: n ≥ 3m + 1 = { $right }.
-    .broken = { $left } generals are too few: 3m + 1 = { $right }. Nothing is guaranteed.
+    The correctness proof requires at least { $formula } = { $right } { $right ->
+        [one] general
+       *[other] generals
+    }
+    .holds = { condition-generals }, and this run has { $left }.
+    .broken = { condition-generals }, but this run has only { $left }.
 condition-depth =
-    .holds =
-        { $algorithm }({ $left }) tolerates { $right ->
-            [one] 1 traitor
-           *[other] { $right } traitors
-        }.
-    .broken =
-        { $algorithm }({ $left }) does not tolerate { $right ->
-            [one] 1 traitor
-           *[other] { $right } traitors
-        }. Nothing is guaranteed.
+    The correctness proof of { $algorithm }({ $left }) allows { $left ->
+        [0] no traitors
+        [one] at most one traitor
+       *[other] at most { $left } traitors
+    }
+    .holds = { condition-depth }, and this run has { $right }.
+    .broken = { condition-depth }, but this run has { $right }.
 condition-rule =
-    .broken = The theorem is about OM(m). If every message counts, it guarantees nothing.
-condition-2f =
-    .holds =
-        { $left ->
-            [one] 1 node is
-           *[other] { $left } nodes are
-        } enough to tolerate crashes: n ≥ 2f + 1 = { $right }.
-    .broken =
-        { $left ->
-            [one] 1 node is
-           *[other] { $left } nodes are
-        } too few: 2f + 1 = { $right }. They may decide different values or wait for ever.
-condition-3f =
-    .holds =
-        { $left ->
-            [one] 1 node is
-           *[other] { $left } nodes are
-        } enough: n ≥ 3f + 1 = { $right }.
-    .broken =
-        { $left ->
-            [one] 1 node is
-           *[other] { $left } nodes are
-        } too few: 3f + 1 = { $right }. Nothing is guaranteed.
-condition-5f =
-    .holds =
-        { $left ->
-            [one] 1 node is
-           *[other] { $left } nodes are
-        } enough to tolerate lies: n ≥ 5f + 1 = { $right }.
-    .broken =
-        { $left ->
-            [one] 1 node is
-           *[other] { $left } nodes are
-        } too few: 5f + 1 = { $right }. They may decide different values or wait for ever.
+    .broken = The correctness proof of OM(m) does not cover the rule in which every message counts.
+condition-nodes =
+    The correctness proof requires at least { $formula } = { $right } { $right ->
+        [one] node
+       *[other] nodes
+    }
+    .holds = { condition-nodes }, and this run has { $left }.
+    .broken = { condition-nodes }, but this run has only { $left }.
 condition-faults =
-    .holds =
-        The protocol tolerates { $left ->
-            [one] 1 faulty node
-           *[other] { $left } faulty nodes
-        }. There { $right ->
-            [one] is 1
-           *[other] are { $right }
-        }.
-    .broken =
-        The protocol tolerates { $left ->
-            [one] 1 faulty node
-           *[other] { $left } faulty nodes
-        }, but there { $right ->
-            [one] is 1
-           *[other] are { $right }
-        }. Nothing is guaranteed.
+    The correctness proof allows at most f = { $left } faulty { $left ->
+        [one] node
+       *[other] nodes
+    }
+    .holds = { condition-faults }, and this run has { $right }.
+    .broken = { condition-faults }, but this run has { $right }.
 condition-program =
     The program should tolerate { $left ->
         [one] 1 faulty node
@@ -151,7 +117,7 @@ condition-block-gap =
         ({ $rightMs } ms).
     .broken =
         There are only { $leftMs } ms between two blocks. That is less than ten times the longest
-        delay ({ $rightMs } ms), so there will be forks.
+        delay ({ $rightMs } ms), so forks may be frequent.
 
 ## The name of each setting, and of its options. A family may have param-FAMILY-KEY.
 

@@ -64,15 +64,19 @@ story-assumption =
     .few_traitors =
         OM({ $m }) tolerates { $m ->
             [0] no traitor
-            [one] 1 traitor
-           *[other] { $m } traitors
+            [one] at most 1 traitor
+           *[other] at most { $m } traitors
         }, but this run reaches { $traitors }.
     .generals_for_traitors =
         { $traitors ->
             [one] 1 traitor needs
            *[other] { $traitors } traitors need
         } at least { $needed } generals.
-    .generals_for_depth = OM({ $m }) needs at least { $needed } generals.
+    .generals_for_depth =
+        OM({ $m }) needs at least { $needed } generals to tolerate { $traitors ->
+            [one] 1 traitor
+           *[other] { $traitors } traitors
+        }.
     .crash = A crashed general counts as a traitor.
     .few_faulty = At most f = { $f } nodes may be faulty, but this run reaches { $faulty }.
     .enough_nodes = f = { $f } needs at least { $needed } nodes.

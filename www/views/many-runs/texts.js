@@ -183,7 +183,7 @@ export function expectedText({ formula, statistic }) {
 }
 
 /**
- * Describes why the algorithm guarantees nothing for a sweep's combination of settings.
+ * Describes why the algorithm's theorem does not cover a sweep's combination of settings.
  * @param {RunSet} runs
  * @returns {string} the fault-tolerance bound that the runs exceed; empty if they exceed none, or
  *   there is no UI text for it

@@ -7,7 +7,8 @@ om-help =
         Generäle Verräter.
     .t = Wie viele Generäle Verräter sind: eine Zahl, ein Anteil wie 0.25 oder random. Ohne
         weitere Angabe sind es die letzten.
-    .m = Wie oft eine Nachricht weitergegeben wird. OM(m) wird mit m Verrätern fertig.
+    .m = Wie oft eine Nachricht weitergegeben wird. OM(m) wird mit m Verrätern fertig, wenn es
+        mindestens 3m + 1 Generäle gibt.
     .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder eins davon zufällig.
     .rule = Wie Generäle entscheiden: nach OM(m), oder indem sie jede Nachricht als Stimme
         zählen.

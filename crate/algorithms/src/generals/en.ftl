@@ -7,7 +7,8 @@ om-help =
         are traitors.
     .t = How many generals are traitors: a number, a share such as 0.25, or random. By default
         they are the last ones.
-    .m = How many times a message is passed on. OM(m) tolerates m traitors.
+    .m = How many times a message is passed on. OM(m) tolerates m traitors among 3m + 1 or more
+        generals.
     .order = What the commander orders: attack, retreat, or one of them at random.
     .rule = How generals decide: by OM(m), or by counting every message as a vote.
     .tie = What generals do after a tie if every message counts: retreat, or obey what the

@@ -1,5 +1,9 @@
 //! The conditions under which OM(m) and SM(m) are guaranteed to work (Lamport, Shostak, Pease 1982,
 //! Theorems 1 and 2), and the check of which assumptions a run has broken.
+//!
+//! Theorem 1 asks for more than 3m generals, because it allows for m traitors. With t <= m traitors,
+//! its induction over Lemma 1 needs only more than 2t + m generals. That bound is exact: with fewer
+//! generals, traitors who always say "retreat" outvote a loyal commander's order to attack.
 
 use super::params::{OmConfig, Rule, SmConfig};
 use bivouac_protocol::Scenario;
@@ -31,8 +35,9 @@ pub enum GeneralsAssumption {
     FewTraitors { m: u32, traitors: u32, has_crash: bool },
     /// With `traitors` traitors, any algorithm with oral messages needs at least `needed` generals.
     GeneralsForTraitors { traitors: u32, needed: u32, has_crash: bool },
-    /// OM(m) with the depth `m` needs at least `needed` generals.
-    GeneralsForDepth { m: u32, needed: u32 },
+    /// OM(m) needs at least `needed` generals to tolerate `traitors` traitors, who are fewer than
+    /// `m`. A smaller depth would need fewer generals.
+    GeneralsForDepth { m: u32, traitors: u32, needed: u32, has_crash: bool },
     /// Every message arrives before the time limit.
     Timely,
     /// In lockstep, every message of a loyal general arrives within its round.
@@ -44,11 +49,21 @@ fn oral_conditions(scenario: &Scenario) -> Vec<Condition> {
     let &OmConfig { m, rule, .. } = scenario.config();
     match rule {
         Rule::Recursive => vec![
-            Condition::at_least("n>=3m+1", scenario.n.into(), 3 * u64::from(m) + 1),
+            generals_condition(scenario, m, scenario.faulty.len() as u32),
             depth_condition(scenario, m),
         ],
         Rule::Flat => vec![Condition::at_least("rule=recursive", 0, 1)],
     }
+}
+
+/// The condition that there are enough generals for `traitors` traitors at the depth `m`.
+fn generals_condition(scenario: &Scenario, m: u32, traitors: u32) -> Condition {
+    let (name, needed) = if traitors < m {
+        ("n>=2t+m+1", 2 * traitors + m + 1)
+    } else {
+        ("n>=3t+1", 3 * traitors + 1)
+    };
+    Condition::at_least(name, scenario.n.into(), needed.into())
 }
 
 fn depth_condition(scenario: &Scenario, m: u32) -> Condition {
@@ -64,14 +79,17 @@ fn broken_oral_assumptions(
     let &OmConfig { m, rule, .. } = scenario.config();
     let traitors = faults.count();
     let has_crash = has_crash(faults);
-    let needed = 3 * m.max(traitors) + 1;
-    let enough_generals = if traitors >= m {
-        GeneralsAssumption::GeneralsForTraitors { traitors, needed, has_crash }
+    // Lemma 1 says nothing about the flat rule, so only the bound for all algorithms applies to it.
+    let depth = if rule == Rule::Recursive { m } else { traitors };
+    let condition = generals_condition(scenario, depth, traitors);
+    let needed = condition.right as u32;
+    let enough_generals = if traitors < depth {
+        GeneralsAssumption::GeneralsForDepth { m, traitors, needed, has_crash }
     } else {
-        GeneralsAssumption::GeneralsForDepth { m, needed }
+        GeneralsAssumption::GeneralsForTraitors { traitors, needed, has_crash }
     };
     faults.list_broken_assumptions(&[
-        (enough_generals, scenario.n >= needed),
+        (enough_generals, condition.holds),
         check_few_traitors(m, faults),
         (GeneralsAssumption::RecursiveRule, rule == Rule::Recursive),
         check_timely(scenario, m, trace, faults),

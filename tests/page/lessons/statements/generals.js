@@ -84,6 +84,18 @@ const keepsGuarantees = (algorithm, n, m) => (pick) => {
 };
 
 /**
+ * Whether 2t + m + `more` generals withstand t < m traitors.
+ * @type {(more: number) => Trial}
+ */
+const outvotesFewerThanM = (more) => (pick) => {
+  const m = pick(2, 3);
+  const t = pick(...range(1, m));
+  const n = 2 * t + m + more;
+  const scenario = army(pick, 'om', n, m, someOf(pick, t, n));
+  return [scenario, succeeds(scenario)];
+};
+
+/**
  * Whether some lies of m traitors split the loyal lieutenants.
  * @type {(n: number, m: number, rule: string) => Trial}
  */
@@ -256,6 +268,13 @@ export const GENERALS = [
       return keepsGuarantees('om', 3 * m + pick(1, 2), m)(pick);
     },
     butNot: keepsGuarantees('om', 6, 2),
+    tries: SOME_TRIES,
+  },
+  {
+    says: about('about-om', 'If there are only t < m traitors, 2t + m + 1 generals are enough'),
+    source: `${LAMPORT}, lemma 1 and the induction of theorem 1`,
+    always: outvotesFewerThanM(1),
+    butNot: outvotesFewerThanM(0),
     tries: SOME_TRIES,
   },
   {

@@ -88,8 +88,13 @@ function isQuoted(quotation, { path, value }) {
 /** @param {RunRecord} run */
 const traitorsOf = (run) => untilViolation(run).faulty.length;
 /** @param {RunRecord} run */
-const hasTooFewGenerals = (run) =>
-  run.algorithm === 'om' && run.nodes.length <= 3 * Math.max(traitorsOf(run), depthOf(run));
+function hasTooFewGenerals(run) {
+  const [n, t] = [run.nodes.length, traitorsOf(run)];
+  // Section 2 of the paper is about every rule, and Lemma 1 only about that of OM(m).
+  return run.algorithm === 'om' && (n <= 3 * t || (!isFlat(run) && n <= 2 * t + depthOf(run)));
+}
+/** With fewer than two loyal generals, no lie can violate a property. */
+const hasTwoLoyal = (/** @type {RunRecord} */ run) => run.nodes.length - traitorsOf(run) >= 2;
 
 const start = [
   sentence('{nodes} [is a traitor|are traitors].', ({ run }, nodes) =>
@@ -290,11 +295,15 @@ const assumptions = [
       traitors === traitorsOf(run) && needed === 3 * traitors + 1 && run.nodes.length < needed,
   ),
   sentence(
-    'OM({number}) needs at least {number} generals.',
-    ({ run }, m, needed) => m === depthOf(run) && needed === 3 * m + 1 && run.nodes.length < needed,
+    'OM({number}) needs at least {number} generals to tolerate {number} traitor[s|].',
+    ({ run }, ...[m, needed, traitors]) =>
+      m === depthOf(run) &&
+      traitors === traitorsOf(run) &&
+      needed === 2 * traitors + m + 1 &&
+      run.nodes.length < needed,
   ),
   sentence(
-    '{OM|SM}({number}) tolerates [no|{number}] traitor[s|], but this run reaches {number}.',
+    '{OM|SM}({number}) tolerates [no|at most {number}] traitor[s|], but this run reaches {number}.',
     ({ run }, ...[name, m, tolerated = 0, traitors]) =>
       name.toLowerCase() === run.algorithm &&
       m === depthOf(run) &&
@@ -318,15 +327,18 @@ const assumptions = [
     ({ run }) => traitorsOf(run) > untilViolation(run).everChosen.length,
   ),
   sentence(
-    'Nothing failed in this run, but to be safe against all lies, it needs more {generals|rounds}.',
-    ({ run }, what) =>
+    'Nothing failed in this run, but this algorithm needs more {generals|rounds} to tolerate {number} traitor[s|].',
+    ({ run }, what, traitors) =>
       run.report.violations.length === 0 &&
+      traitors === traitorsOf(run) &&
+      hasTwoLoyal(run) &&
       (what === 'generals' ? hasTooFewGenerals(run) : traitorsOf(run) > depthOf(run)),
   ),
   fact(
     'the ending says if there are too many traitors or too few generals',
     ({ story }, run, expect) => {
       const { text } = story[story.length - 1];
+      if (run.report.violations.length === 0 && !hasTwoLoyal(run)) return;
       const isBeyond = hasTooFewGenerals(run) || traitorsOf(run) > depthOf(run);
       expect(text.startsWith('Nothing failed'), isBeyond && run.report.violations.length === 0);
       expect(/at least \d+ generals/.test(text), hasTooFewGenerals(run), 'too few generals');
