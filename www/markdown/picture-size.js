@@ -19,8 +19,9 @@ const colourTableLength = (flags) => (flags & 0x80 ? 6 << (flags & 7) : 0);
  * @param {string} block the first 19 bytes of an extension block
  */
 function hasWrongLength(block) {
-  if (block.startsWith('!\xf9')) return block[2] !== '\x04';
-  return block.startsWith('!\xff\x0bNETSCAPE2.0') && (block[14] !== '\x03' || block[18] !== '\0');
+  if (block.startsWith('!\xf9')) return block.charCodeAt(2) !== 4;
+  if (!block.startsWith('!\xff\x0bNETSCAPE2.0')) return false;
+  return block.charCodeAt(14) !== 3 || block.charCodeAt(18) !== 0;
 }
 
 /**
