@@ -258,7 +258,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
   const lesson = frame.locator('#lesson');
   for (const [heading, outcome] of [
     ['Question', 'The answer'],
-    ['Goal', 'Goal reached'],
+    ['Goal', 'Solution'],
   ]) {
     await expect(lesson.locator('h2')).toHaveText(heading);
     await expect(shown(frame)).toBeAttached();

@@ -154,13 +154,13 @@ export const mount = defineView(({ el, store, query }, control) => {
       stepShowsPart(state, 'program') ? programListing(programIn(scenario)) : nothing,
     ];
     return html`<div class="lesson-inner">
-      ${lessonHeader(text.title, stepLinks(lesson, text, control), control)}
       <h2 id="lesson-heading" tabindex="-1" dir="auto">${heading}</h2>
       <div class="lesson-text">${renderMarkdown(body)}</div>
       ${task ? task.kind.render(task, control, tools) : tools}
       ${task && html`<div role="status">${creditNote(lesson, control)}${task.kind[lesson.phase === 'done' ? 'outcome' : 'status']?.(task, control)}</div>`}
       ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
-      ${lessonFooter(lesson, text.steps.length, control)}</div>${endMark}`;
+      ${lessonFooter(lesson, text.steps.length, control)}
+      ${lessonHeader(text.title, stepLinks(lesson, text, control), control)}</div>${endMark}`;
   };
   return {
     reads: ['lesson', 'preview', 'phase', hasEnded, isWaiting],

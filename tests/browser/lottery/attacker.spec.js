@@ -90,7 +90,7 @@ test('a clicker shows how to cheat the merchant', async ({ page }) => {
   await page.keyboard.press('PageDown');
   await page.locator('[data-action=to-end]').waitFor();
   await page.keyboard.press('PageDown');
-  await expect(page.locator('#lesson .outcome')).toContainText('Goal reached');
+  await expect(page.locator('#lesson .outcome')).toContainText('Solution');
 });
 
 test('the curve of the risk agrees with the goal, and sets the confirmations', async ({ page }) => {
