@@ -28,7 +28,7 @@ const toleranceControl = (parsed) =>
   settingControl(parsed, 'f', {
     widget: 'stepper',
     label: t('param-f'),
-    choices: integerStrings(0, parsed.n - 1),
+    choices: integerStrings(0, Math.min(parsed.n - 1, FAULTY_MAX)),
   });
 
 /** @param {ParsedScenario} parsed */
