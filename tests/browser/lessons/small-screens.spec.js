@@ -125,13 +125,16 @@ for (const screen of [PHONES[0], { width: 360, height: 560 }]) {
       await expect.poll(async () => !(await isCut()) || hasArrow(), step).toBe(true);
       const unreachable = () =>
         lesson.locator(':is(button, input, summary):visible').evaluateAll((all) =>
-          all.flatMap((el) => {
-            el.scrollIntoView({ block: 'center' });
-            const { x, y, width, height } = el.getBoundingClientRect();
-            return el.contains(document.elementFromPoint(x + width / 2, y + height / 2))
-              ? []
-              : el.outerHTML;
-          }),
+          // From top to bottom, so that the step ends up scrolled to its end.
+          all
+            .toSorted((a, b) => a.getBoundingClientRect().y - b.getBoundingClientRect().y)
+            .flatMap((el) => {
+              el.scrollIntoView({ block: 'center' });
+              const { x, y, width, height } = el.getBoundingClientRect();
+              return el.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+                ? []
+                : el.outerHTML;
+            }),
         );
       await expect.poll(unreachable, step).toEqual([]);
       await expect.poll(hasArrow, step).toBe(false);
