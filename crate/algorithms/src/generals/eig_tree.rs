@@ -132,11 +132,11 @@ impl EigTree {
         self.levels.iter().enumerate().map(resolve_level).collect()
     }
 
-    /// The number of relay paths in one top-level branch of the tree, which are those that begin
-    /// with the commander and one particular lieutenant.
-    pub(crate) fn branch_size(&self) -> u32 {
-        let relayed: usize = self.levels[1..].iter().map(Vec::len).sum();
-        (relayed / self.child_count(0)) as u32
+    /// The number of relay paths that begin with one particular path of level `depth`, including
+    /// that path itself.
+    pub(crate) fn branch_size(&self, depth: usize) -> usize {
+        let paths: usize = self.levels[depth..].iter().map(Vec::len).sum();
+        paths / self.levels[depth].len()
     }
 
     /// What has been received along each relay path, level by level. Level 0 holds the commander's
