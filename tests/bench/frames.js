@@ -1,5 +1,5 @@
-// How long a frame takes in Chromium while two thousand messages are under way, in a long lottery, and
-// in votes among neighbours.
+// How long a frame takes in Chromium while two thousand messages are under way, with thirteen
+// generals, in a long lottery, and in votes among neighbours.
 
 import { measureFrames } from './support/playback.js';
 import { FRAME } from './support/rows.js';
@@ -59,6 +59,30 @@ for (const [name, text] of Object.entries(RUNS)) {
       { what: `Processor time of a frame with ${name}` },
     ],
     (page, url) => play(page, url, text),
+    5,
+  );
+}
+
+/** In lockstep, each run opens at the start of its last round, which has the most messages. */
+const ARMIES = {
+  'OM(4) with their own messengers': 't=4&messengers=own&at=30s',
+  'OM(2) in lockstep': 't=2&messengers=lockstep&at=25ms',
+  'OM(4) in lockstep': 't=4&messengers=lockstep&at=50ms',
+};
+
+for (const [name, keys] of Object.entries(ARMIES)) {
+  await measurePage(
+    [
+      { what: `A frame with 13 generals, ${name}, p95`, goal: FRAME },
+      { what: `Processor time of a frame with 13 generals, ${name}` },
+    ],
+    async (page, site) => {
+      await page.goto(`${site}#v=2&alg=om&n=13&${keys}`);
+      await page.locator('[data-digest]').first().waitFor();
+      // At full speed, the run would end before the measurement does.
+      await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.25');
+      return measureFrames(page, WATCHED_MS);
+    },
     5,
   );
 }

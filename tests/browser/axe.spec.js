@@ -61,10 +61,11 @@ const STATES = {
   'with the space-time view': async (page) => {
     await openView(page, 'spacetime');
   },
-  'with the tree of a general': async (page) => {
+  'with the tree of a general, and a lie in its table focused': async (page) => {
     await page.goto('./#v=2&alg=om&n=7&t=2&at=100s');
     await page.locator('#tab-details').click();
     await page.locator('svg.tree [data-message] path').first().waitFor();
+    await page.locator('#stage table button').first().focus();
   },
   'with Events': async (page) => {
     await page.keyboard.press('End');
@@ -113,8 +114,8 @@ const STATES = {
     await page.locator('.same-inboxes li').first().waitFor();
   },
   'in a lesson with an inbox': async (page) => {
-    await page.goto('./?lesson#lesson=oral-messages.6');
-    await page.locator('[data-answer=a]').click();
+    await page.goto('./?lesson#lesson=three-generals.5');
+    await page.locator('[data-answer=held]').click();
     await goToEnd(page);
     await page.locator('.inbox-total .value-r:visible').last().waitFor();
   },

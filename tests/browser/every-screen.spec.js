@@ -13,9 +13,11 @@ import { expect, test } from './support/test.js';
 /** @import { Frame, Page } from '@playwright/test' */
 /** @import { NamedStep as Step } from '../page/support/lessons.js' */
 
-/** An inbox, three worlds, a tree, a puzzle, two charts, the execution graph and the blocks. */
+/** An inbox, three worlds, a table of reports, a puzzle, two charts, the execution graph and the blocks. */
 const SAMPLE =
   /three-generals\.[123]|oral-messages\.2|neighbours\.4|attacks\.4|sample=3|view=(diagram|blocks)/;
+/** The largest army in which the stage follows one lieutenant. No lesson has that size. */
+const THIRTEEN = 'v=2&alg=om&n=13&t=2&messengers=lockstep';
 const PROJECTOR = { viewport: { width: 1920, height: 1080 } };
 const LAPTOP = { viewport: { width: 1280, height: 600 } };
 const SCREENS = {
@@ -67,17 +69,16 @@ async function audit(frame, moment, required) {
 
 /**
  * @param {Step} step
- * @param {boolean} isPhone a phone shows one of three worlds, and a map before a tree of reports
- * @param {'start' | 'end'} moment
+ * @param {boolean} isPhone a phone shows one of three worlds
  */
-function subjectOf({ scenario, show: { worlds, parts, view, follow } }, isPhone, moment) {
+function subjectOf({ scenario, show: { worlds, parts, view, follow } }, isPhone) {
   if (worlds.length === 3 && isPhone) return ['.world > canvas'];
   if (worlds.length > 0) return worlds.map((_, i) => `[data-world="${i}"]`);
   if (parts.includes('chart')) return ['.runs-figure'];
   if (view === 'blocks') return ['.block-levels'];
-  const hasTree = follow !== null && /alg=om&.*\b[mt]=2/.test(scenario);
-  if (hasTree && isPhone) return [moment === 'end' ? '#stage .inbox' : SUBJECT_BY_VIEW.stage];
-  return [SUBJECT_BY_VIEW[view], ...(follow === null ? [] : ['#stage .inbox'])];
+  // From six generals on, the inbox is part of the animation.
+  const hasSideInbox = follow !== null && Number(new URLSearchParams(scenario).get('n')) < 6;
+  return [SUBJECT_BY_VIEW[view], ...(hasSideInbox ? ['#stage .inbox'] : [])];
 }
 
 /** Runs in the page, so that no key is pressed after the step is done. */
@@ -111,9 +112,7 @@ async function auditStep(frame, step, label = '') {
   if (isEnglish) await expect(frame.locator('#lesson h2')).toHaveText(heading);
   await audit(frame, `${label} 1 start`, [
     // Another view could give the answer away.
-    ...(question && show.view !== 'stage'
-      ? [SUBJECT_BY_VIEW.stage]
-      : subjectOf(step, isPhone, 'start')),
+    ...(question && show.view !== 'stage' ? [SUBJECT_BY_VIEW.stage] : subjectOf(step, isPhone)),
     hasTask ? '.lesson-question' : '.lesson-text p',
     ...(hasControl && !step.isLies ? [CONTROLS] : []),
   ]);
@@ -122,7 +121,7 @@ async function auditStep(frame, step, label = '') {
   await frame.waitForFunction(pressUntilDone, null, { polling: 300 });
   // One can scroll through an explanation on a phone, but not with a clicker.
   const outcome = hasTask ? [isPhone ? '.outcome-head' : '.outcome'] : [];
-  await audit(frame, `${label} 2 end`, [...subjectOf(step, isPhone, 'end'), ...outcome]);
+  await audit(frame, `${label} 2 end`, [...subjectOf(step, isPhone), ...outcome]);
 }
 
 /**
@@ -182,6 +181,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     test.use(options);
     for (const step of steps.filter(isVisited))
       test(step, ({ page }) => visit(page, `lesson=${step}`));
+    test('thirteen generals', ({ page }) => visit(page, THIRTEEN));
   });
 }
 

@@ -1,15 +1,7 @@
-// The headline and the badges judge the whole run, so they give way while the user looks at a part
-// of it, or at an edited copy.
+// The headline and the badges judge the whole run, so they give way while the user looks at an
+// edited copy of it.
 
 import { expect, test } from './support/test.js';
-
-test('the badges of generals give way to the smaller run of a branch', async ({ page }) => {
-  await page.goto('./?node=1&branch=0-2#v=2&alg=om&n=7&t=2&at=9s');
-  await expect(page.locator('#narration')).toContainText('OM(1)');
-  await expect(page.locator('.verdict-item')).toHaveCount(0);
-  await page.keyboard.press('Escape');
-  await expect(page.locator('.verdict-held')).toHaveCount(3);
-});
 
 test('headline and badges of a lottery give way to edited blocks', async ({ page }) => {
   const headline = page.locator('#narration');

@@ -73,6 +73,7 @@ test('the picture and the events can be saved and read again @firefox', async ({
 /** The address of each kind of figure, and a word of its legend. */
 const FIGURES = {
   generals: ['#v=2&alg=om&n=7&t=2&at=last-decision', 'traitor'],
+  ring: ['&layout=ring#v=2&alg=om&n=7&t=2&at=last-decision', 'traitor'],
   neighbours: ['#v=2&alg=neighbours&n=16&graph=grid&at=40ms', 'received vote'],
   lottery: ['#v=2&alg=lottery&n=4&blocks=8&at=900s', 'newest winner'],
   forks: ['#v=2&alg=lottery&n=4&blocks=6&block_time=20ms&at=9s', 'stale', 'tree'],

@@ -19,13 +19,15 @@ const SCREENS = [
   [740, 330],
 ];
 const SAMPLE = ['seven-two', 'crash-gossip'];
-const names = [...scenarios().keys()].filter(
-  (name) => !UNSENT.includes(name) && (IS_LONG || SAMPLE.includes(name)),
+const examples = [...scenarios()].filter(
+  ([name]) => !UNSENT.includes(name) && (IS_LONG || SAMPLE.includes(name)),
 );
+/** The largest army in which the stage follows one lieutenant. No example has that size. */
+const THIRTEEN = ['thirteen generals', 'v=2&alg=om&n=13&t=2&messengers=lockstep'];
 
-for (const name of names) {
+for (const [name, scenario] of [...examples, THIRTEEN]) {
   test(`no text covers another one around ${name}`, async ({ page }) => {
-    await page.goto(`./#${scenarios().get(name)}`);
+    await page.goto(`./#${scenario}`);
     await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
     for (const [width, height] of SCREENS) {
       await page.setViewportSize({ width, height });

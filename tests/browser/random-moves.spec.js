@@ -1,6 +1,7 @@
-// A reader makes random moves in each family. After each, no node has moved unless the network or
-// the algorithm has changed, nothing covers the stage or a text, and the verdicts are those of the
-// scenario in the address. A failure lists the moves, and the seed in the title repeats them.
+// A reader makes random moves in each family. After each, no node has moved unless the network, the
+// algorithm or the followed lieutenant has changed, nothing covers the stage or a text, and the
+// verdicts are those of the scenario in the address. A failure lists the moves, and the seed in the
+// title repeats them.
 // TEST_LEVEL=long makes more moves, in more runs and on more screens.
 
 import { troubles } from './support/covered-texts.js';
@@ -189,7 +190,8 @@ async function check(page) {
   expect(await page.evaluate(troubles), 'texts').toEqual([]);
   // SM(m) needs a line below each camp for its set V, which OM(m) cannot spare on a small screen.
   const { algorithm, n, edges, settings } = trace.header;
-  return { stage, nodes, system: JSON.stringify([algorithm, n, edges, settings.graph]) };
+  const followed = await page.locator('.stage-description caption').allTextContents();
+  return { stage, nodes, system: JSON.stringify([algorithm, n, edges, settings.graph, followed]) };
 }
 
 // The long cases take minutes, so both workers share them.

@@ -2,12 +2,10 @@
 // shows its message, Details shows a general, and a whole visit works by keyboard alone.
 
 import { expect, test } from './support/test.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
-import { decode } from '../../www/trace/decode.js';
-import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
-import { campRenderer } from '../../www/algorithms/generals/stage/renderer.js';
-import { sceneAt } from '../page/support/stage.js';
+import { positionOf, stageOf } from './support/stage.js';
+import { draw, sceneAt } from '../page/support/stage.js';
+import { load } from '../page/support/store.js';
 
 const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
 
@@ -30,25 +28,6 @@ const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 
 /**
- * The page's run, and the places of its messengers on this stage.
- * @param {Page} page
- */
-async function staged(page) {
-  const trace = decode(run(SEVEN).buffer);
-  const index = indexTrace(trace);
-  const box = await page.locator('.stage-canvas').boundingBox();
-  const { width = 0, height = 0 } = box ?? {};
-  const layout = campRenderer.layOut(sceneAt({ trace, index }), { width, height });
-  const spot = (/** @type {number} */ id, /** @type {number} */ tick) => {
-    const { from, to, departed, arrived } = trace.messages;
-    const share = (tick - departed[id]) / Math.max(1, arrived[id] - departed[id]);
-    const { x, y } = layout.route(from[id], to[id]).at(share);
-    return { x, y: y - 20 * layout.riderScale };
-  };
-  return { trace, index, layout, spot };
-}
-
-/**
  * Everybody at which a tick is selected.
  * @param {Page} page
  * @param {number} node
@@ -62,32 +41,30 @@ async function selectedEverywhere(page, node) {
   await expect(page.locator(`.card > header[data-node="${node}"]`)).toBeVisible();
 }
 
-test('a click on a messenger shows the path of its message', async ({ page }) => {
-  await open(page, `${SEVEN}&at=187ms`);
-  const { trace, index, spot } = await staged(page);
-  const tick = await playhead(page);
-  const riding = index.inFlight(tick);
-  expect(riding.length).toBeGreaterThan(0);
-  const apart = riding.find((id) =>
-    riding.every(
-      (other) =>
-        other === id ||
-        Math.hypot(spot(id, tick).x - spot(other, tick).x, spot(id, tick).y - spot(other, tick).y) >
-          60,
-    ),
-  );
-  const id = apart ?? riding[0];
-  await page.locator('.stage-canvas').click({ position: spot(id, tick) });
-  await expect(page.locator(`.card > header[data-message="${id}"]`)).toBeVisible();
-  const hops = [...index.relayPath(id), trace.messages.to[id]];
-  const names = hops.map((node) => (node === 0 ? 'the commander' : `General ${node}`));
-  await expect(page.locator('.relay-path li')).toHaveText(names);
-});
+for (const [where, layout, scenario] of [
+  ['on the ring', 'ring', `${SEVEN}&at=187ms`],
+  ['on its way to an inbox', '', `${SEVEN}&messengers=lockstep&at=28ms`],
+]) {
+  test(`a click on a message ${where} shows its path`, async ({ page }) => {
+    await page.goto(`./?layout=${layout}#${scenario}`);
+    await positionOf(page, 0);
+    const run = load(scenario);
+    const { trace, index } = run;
+    const { width = 0, height = 0 } = (await stageOf(page).boundingBox()) ?? {};
+    const scene = sceneAt(run, { now: await playhead(page), stage: { layout } });
+    const [{ id, x, y }] = draw(scene, { width, height }).messages;
+    await stageOf(page).click({ position: { x, y } });
+    await expect(page.locator(`.card > header[data-message="${id}"]`)).toBeVisible();
+    const hops = [...index.relayPath(id), trace.messages.to[id]];
+    const names = hops.map((node) => (node === 0 ? 'the commander' : `General ${node}`));
+    await expect(page.locator('.relay-path li')).toHaveText(names);
+  });
+}
 
 test('Details shows what a general has heard so far', async ({ page }) => {
   await open(page, `${SEVEN}&at=187ms`);
   await page.locator('#tab-details').click();
-  const { index } = await staged(page);
+  const { index } = load(SEVEN);
   const tick = await playhead(page);
   for (const node of [1, 4, 6]) {
     const [retreat, attack] = index.receivedCounts(tick, node);
@@ -102,8 +79,7 @@ test('Details shows what a general has heard so far', async ({ page }) => {
 
 test('a selection in one view is the selection in all views @main', async ({ page }) => {
   await open(page, `${SEVEN}&at=187ms`);
-  const { layout } = await staged(page);
-  const { x, y } = layout.nodes[3];
+  const { x, y } = await positionOf(page, 3);
   await page.locator('.stage-canvas').click({ position: { x, y: y - 8 } });
   await selectedEverywhere(page, 3);
   await page.keyboard.press('Escape');
@@ -119,7 +95,6 @@ test('what the pointer is on in one view is highlighted in the others', async ({
   await open(page, `${SEVEN}&at=187ms`);
   await openView(page, 'diagram');
   await page.locator('.graph [data-node]').first().waitFor();
-  const { layout } = await staged(page);
   const graph = () =>
     page.locator('.graph').evaluate((svg) => new XMLSerializer().serializeToString(svg));
   const stage = () =>
@@ -135,7 +110,7 @@ test('what the pointer is on in one view is highlighted in the others', async ({
   await page.mouse.move(2, 2);
   const [quietGraph, quietStage] = [await graph(), await stage()];
   const box = await page.locator('.stage-canvas').boundingBox();
-  const { x, y } = layout.nodes[2];
+  const { x, y } = await positionOf(page, 2);
   await page.mouse.move((box?.x ?? 0) + x, (box?.y ?? 0) + y - 8);
   await expect.poll(async () => (await graph()) === quietGraph).toBe(false);
   await page.locator('.graph [data-node="4"]').first().hover();

@@ -17,8 +17,8 @@ const WINDOWS = {
     [360, 480, 0.75],
   ],
 };
-/** A long last sentence, and a switch beside the legend. */
-const RUNS = ['om&n=6&t=2&strategy=equivocate&seed=4', 'raft&n=5'];
+/** Each run has a switch beside the legend, and the first one ends with a long sentence. */
+const RUNS = ['om&n=6&t=2&strategy=equivocate&seed=4', 'om&n=7&t=2', 'om&n=13&t=2', 'raft&n=5'];
 
 /** Runs in the page. */
 const smallTexts = () =>
@@ -38,7 +38,7 @@ for (const [controls, windows] of Object.entries(WINDOWS)) {
       for (const [width, height, share] of windows) {
         const where = `${run} at ${width} x ${height}`;
         await page.setViewportSize({ width, height });
-        for (const part of ['#stage', '.tool-play', '#verdicts'])
+        for (const part of ['#stage', '#stage-toolbar .choices', '.tool-play', '#verdicts'])
           await expect(page.locator(part), where).toBeInViewport({ ratio: 0.999 });
         const stage = await page.locator('#stage').boundingBox();
         expect(stage?.height, where).toBeGreaterThanOrEqual(share * height);
@@ -82,6 +82,7 @@ test.describe('on a phone', () => {
     }) => {
       for (const run of [
         'om&n=4&t=1',
+        'om&n=13&t=2',
         'neighbours&n=9&faulty=0',
         'lottery&n=4&t=1&strategy=private',
         'raft&n=5',

@@ -137,6 +137,12 @@ test('the counts of folded blocks stay on a stage with many low lanes', () => {
   assert.deepEqual(overlapsIn(`${miners}&${pace}&${faults}&seed=1622`), []);
 });
 
+test('the claims about seven generals with two traitors are true', () => {
+  const scenario = 'v=2&alg=om&n=7&m=2&t=2&strategy=equivocate&messengers=lockstep';
+  checker.check(scenario, [...generals.oracles, ...shared.oracles]);
+  assert.deepEqual(checker.takeFailures(), []);
+});
+
 test('a node that only crashes is not called a liar when one of its messages is dropped', () => {
   const scenario = 'v=2&alg=neighbours&n=3&faulty=0&strategy=crash&schedule=drop-0-to-1-round-1';
   checker.check(scenario, [...neighbours.oracles, ...shared.oracles]);
@@ -221,6 +227,12 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
   ],
   ['orders that never leave', generals, 'om&n=4&faulty=0&strategy=split&schedule=crash-0-at-5ms'],
   ['reports through many generals', generals, 'om&n=6&m=4&t=1&messengers=each'],
+  ['ten generals with three traitors', generals, 'om&n=10&m=3&t=3&strategy=random&messengers=each'],
+  [
+    'the totals of the flat rule',
+    generals,
+    'om&n=7&m=3&t=2&rule=flat&messengers=lockstep&loss=0.1',
+  ],
   ['offline generals', generals, 'om&n=6&faulty=4&strategy=equivocate&churn=0.3&seed=8', 55_000],
   ['late orders', generals, 'om&n=3&m=1&schedule=crash-0-at-0ms,restart-0-at-50ms', 55_000],
   ['a late copy', signed, 'sm&n=3&m=1&schedule=duplicate-0-to-2-msg-1-by-8ms'],

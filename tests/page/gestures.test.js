@@ -63,7 +63,7 @@ test('a traitor’s label flips its message, and the label and the selection sta
 });
 
 test('a loyal general’s label selects its message, and stays although the general is deselected', async () => {
-  const page = await open('om&n=7&t=1');
+  const page = await open('sm&n=7&t=1');
   page.dispatch(selectAction('node', 2));
   const label = () =>
     marksOf((pen) => drawFrame(pen, page.currentFrame())).find(
@@ -174,28 +174,33 @@ test('after a win, playback pauses once the block has reached the last miner', a
   }
 });
 
-test('targets have 24 px, and cover neither each other nor a node or a text', async () => {
+test('targets other than cells have 24 px, and none covers another, a node or a text', async () => {
   for (const size of [STAGE_SIZES.laptop, STAGE_SIZES.phone])
-    for (const keys of [
-      'om&n=4&t=1',
-      'om&n=5&m=1&faulty=0,2',
-      'om&n=10&m=1&t=3',
-      'sm&n=4&m=1&faulty=0,3',
-      `${MINERS}&schedule=isolate-0-at-0ms`,
-      'lottery&n=8&t=1&strategy=private&power=0.1&until=5s',
+    for (const [keys, layout] of [
+      ['om&n=4&t=1'],
+      ['om&n=5&m=1&faulty=0,2'],
+      ['om&n=10&m=1&t=3', 'ring'],
+      ['om&n=10&m=1&t=3'],
+      ['om&n=7&t=2'],
+      ['sm&n=4&m=1&faulty=0,3'],
+      [`${MINERS}&schedule=isolate-0-at-0ms`],
+      ['lottery&n=8&t=1&strategy=private&power=0.1&until=5s'],
     ]) {
       const page = await open(keys, { size });
+      page.dispatch({ type: 'stage', options: { layout } });
       page.dispatch(selectAction('node', 0));
       const frame = page.currentFrame();
       const controls = page.controls();
-      const what = `${keys} at ${size.width} px`;
+      const what = `${keys} at ${size.width} px, layout ${layout}`;
       assert.ok(controls.length > 3, what);
-      for (const { name, box } of controls) {
+      for (const { name, box, isCell } of controls) {
         const { x, y } = boxCenter(box);
-        for (const offset of [-11.9, 11.9])
+        // A cell may be smaller, because Details has a button of full size for the same message.
+        const { width, height } = isCell ? box : { width: 24, height: 24 };
+        for (const share of [-0.496, 0.496])
           for (const at of [
-            { x: x + offset, y },
-            { x, y: y + offset },
+            { x: x + share * width, y },
+            { x, y: y + share * height },
           ])
             assert.equal(targetAt(frame, at, 'edit')?.name, name, what);
         assert.equal(

@@ -5,19 +5,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { range } from 'd3-array';
 import { selectedBranch } from '../../www/algorithms/generals/branch.js';
-import { buildArrows } from '../../www/algorithms/generals/stage/arrows.js';
 import { drawVoteTable } from '../../www/algorithms/generals/worlds/vote-table.js';
 import { buildLink, readViewOptions, toViewOptions } from '../../www/store/address.js';
 import { selectAction } from '../../www/store/state.js';
 import { availableFigures } from '../../www/views/figures.js';
+import { drawFrame } from '../../www/views/stage/frame.js';
 import { marksOf, open } from './claims/observe.js';
-import { beginsWith } from './claims/oracles/generals/votes.js';
 import { recordOf } from './claims/record.js';
 import { pageWith } from './support/commands.js';
 import { stageOf } from './support/gestures.js';
 import { lessonOf } from './support/lessons.js';
 import { byLevel } from './support/level.js';
 import { chooser, FIRST_SEED } from './support/random.js';
+import { sentenceIn } from './support/store.js';
 
 const SEVEN = 'om&n=7&m=2&faulty=0,6&strategy=split&messengers=lockstep';
 
@@ -39,33 +39,36 @@ async function pageAt(keys, branch) {
   return { ...page.store, ...stageOf(page), figure };
 }
 
-test('the messages of a selected branch are exactly those whose path begins with it', async () => {
+test('a selected branch highlights its column, and changes nothing else on the stage', async () => {
   for (const seed of range(FIRST_SEED, FIRST_SEED + byLevel(3, 20, 300))) {
     const pick = chooser(seed);
-    const n = pick(5, 6, 7);
+    const n = pick(6, 7);
     const m = pick(2, 3);
     const path = [0];
+    // The followed General 2 has no branch in which it passes on a report itself.
     for (let depth = pick(...range(m)); depth >= 0; depth--)
-      path.push(pick(...range(n).filter((id) => !path.includes(id))));
+      path.push(pick(...range(n).filter((id) => id !== 2 && !path.includes(id))));
     const keys =
       `om&n=${n}&m=${m}&t=2&faulty=random&strategy=${pick('equivocate', 'silent', 'flip')}` +
       `&messengers=${pick('own', 'each', 'lockstep')}&loss=${pick(0, 0.1)}&seed=${seed}`;
-    const page = await pageAt(keys, path.join('-'));
-    const what = `?branch=${path.join('-')}#${page.state().scenario}`;
-    const sent = recordOf(page.state().scenario).messages.filter((one) => one.departed < Infinity);
-    const expected = sent.filter((one) => beginsWith(one.path, path));
+    const [whole, selected] = [await pageAt(keys), await pageAt(keys, path.join('-'))];
+    const what = `?node=2&branch=${path.join('-')}#${selected.state().scenario}`;
+    const [before, after] = [whole, selected].map(({ currentFrame }) =>
+      marksOf((pen) => drawFrame(pen, currentFrame())),
+    );
+    const outlines = after.filter(({ style }) => style === 'selected-column');
+    const headingsAbove = (/** @type {{ x: number }} */ outline) =>
+      after
+        .filter(({ data, x }) => 'column' in data && Math.abs(x - outline.x) < 5)
+        .map(({ text }) => Number(text));
+    // One outline is around the reports, and one around their majority.
+    assert.deepEqual(outlines.flatMap(headingsAbove), [path[1], path[1]], what);
     assert.deepEqual(
-      buildArrows(page.currentFrame())
-        .flatMap(({ data, rounds }) => rounds.map((round) => `${data.arrow} ${round}`))
-        .sort(),
-      expected.map(({ from, to, round }) => `${from}-${to} ${round}`).sort(),
+      after.filter((mark) => !outlines.includes(mark)),
+      before,
       what,
     );
-    const riders = [...new Set(sent.map(({ departed }) => departed))].flatMap((now) => {
-      page.dispatch({ type: 'seek', now });
-      return page.currentFrame().messages.map(({ id }) => id);
-    });
-    assert.deepEqual(new Set(riders), new Set(expected.map(({ id }) => id)), what);
+    assert.equal(sentenceIn(selected), sentenceIn(whole), what);
   }
 });
 
@@ -73,7 +76,7 @@ test('a branch is part of a link, survives a flipped lie, and ends with the sele
   const page = await pageAt(SEVEN, '0-6');
   const link = buildLink('https://example.org/', '', toViewOptions(page.state()));
   assert.equal(readViewOptions(String(link)).stage.branch, '0-6');
-  await page.click('lie-6-2-round-2');
+  await page.click('lie-6-about-6');
   assert.deepEqual(selectedBranch(page.currentFrame())?.path, [0, 6]);
   page.dispatch({ type: 'select', target: null });
   assert.equal(selectedBranch(page.currentFrame()), null);
@@ -84,21 +87,11 @@ test('a path that the run does not have selects no branch', async () => {
     assert.equal(selectedBranch((await pageAt(SEVEN, name)).currentFrame()), null, name);
 });
 
-test('a label in a deep branch flips its own message', async () => {
-  const page = await pageAt('om&n=7&m=3&faulty=6&strategy=honest', '0-1-6');
-  await page.click('lie-6-2-round-3');
-  const lies = recordOf(page.state().scenario).messages.filter(({ isLie }) => isLie);
-  assert.deepEqual(
-    lies.map(({ path, to }) => [...path, to]),
-    [[0, 1, 6, 2]],
-  );
-});
-
 test('saved figures have the new marks, but not without answers', async () => {
   const four = 'om&n=4&m=1&faulty=0,3&strategy=split';
   const selfish = 'lottery&n=3&t=1&strategy=selfish&power=0.4';
   for (const [keys, name, hint] of /** @type {const} */ ([
-    [SEVEN, 'stage', /commander of OM/],
+    [SEVEN, 'stage', /selected-column/],
     [SEVEN, 'tree', /smaller-run|run-name|smaller run/],
     [four, 'stage', /different orders|lie-strong/],
     [four, 'diagram', /different|votes-|lie-strong/],

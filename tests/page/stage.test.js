@@ -24,6 +24,12 @@ const SEVEN = 'v=2&alg=om&n=7&m=2&faulty=5,6&order=attack';
 const sceneOf = (text) => sceneAt(load(text));
 
 /**
+ * Returns the scene with the whole ring, which a large army shows only on request.
+ * @param {string} text
+ */
+const ringOf = (text) => sceneAt(load(text), { stage: { layout: 'ring' } });
+
+/**
  * @param {Scene} scene
  * @param {number} count
  * @returns {Scene[]} the scene at even moments
@@ -34,9 +40,9 @@ const moments = (scene, count) =>
     now: Math.floor((scene.trace.header.ticks * i) / (count - 1)),
   }));
 
-test('every message in flight is drawn once, and no other', () => {
+test('the ring draws every message in flight once, and no other', () => {
   for (const strategy of ['retreat', 'silent', 'split']) {
-    for (const scene of moments(sceneOf(`${SEVEN}&strategy=${strategy}`), 25)) {
+    for (const scene of moments(ringOf(`${SEVEN}&strategy=${strategy}`), 25)) {
       const { drawn, text } = draw(scene);
       const { departed, arrived, outcome } = scene.trace.messages;
       const silent = scene.trace.header.outcomes.indexOf('withheld');
@@ -58,35 +64,47 @@ test('every message in flight is drawn once, and no other', () => {
 
 test('the same scene always gives the same picture, without invalid numbers', () => {
   for (const n of [3, 4, 9, 13]) {
-    const scene = { ...sceneOf(`v=2&alg=om&n=${n}&m=1&faulty=2&order=attack`), now: 15000 };
-    assert.equal(draw(scene).text, draw(scene).text);
-    assert.doesNotMatch(draw(scene).text, /NaN|undefined|Infinity/);
+    const scenario = `v=2&alg=om&n=${n}&m=1&faulty=2&order=attack`;
+    for (const start of [sceneOf(scenario), ringOf(scenario)]) {
+      const scene = { ...start, now: 15000 };
+      assert.equal(draw(scene).text, draw(scene).text, scenario);
+      assert.doesNotMatch(draw(scene).text, /NaN|undefined|Infinity/, scenario);
+    }
   }
 });
 
 test('at a messenger its message is found, and at a camp its node', () => {
-  for (const scene of moments(sceneOf(SEVEN), 25)) {
+  for (const scene of moments(ringOf(SEVEN), 25)) {
     const frame = draw(scene);
     for (const { x, y } of frame.messages) assert.equal(hitTest(frame, x, y - 20)?.kind, 'message');
   }
-  const scene = sceneOf(SEVEN);
-  const quiet = { ...scene, now: scene.trace.header.ticks };
-  const frame = draw(quiet);
-  for (const [id, { x, y }] of frame.layout.nodes.entries()) {
-    assert.deepEqual(hitTest(frame, x, y - 10), { kind: 'node', id });
+  for (const scene of [ringOf(SEVEN), sceneOf(SEVEN)]) {
+    const frame = draw({ ...scene, now: scene.trace.header.ticks });
+    for (const [id, { x, y }] of frame.layout.nodes.entries()) {
+      assert.deepEqual(hitTest(frame, x, y - 10), { kind: 'node', id });
+    }
+    assert.equal(hitTest(frame, 3, 3), null);
   }
-  assert.equal(hitTest(frame, 3, 3), null);
+});
+
+test('each tile that a rider carries selects its own message', () => {
+  const frames = moments(sceneOf(`${SEVEN}&messengers=lockstep`), 25).map((scene) => draw(scene));
+  assert.ok(frames.some(({ messages }) => messages.length === 5 * 4));
+  for (const frame of frames)
+    for (const { id, x, y } of frame.messages)
+      assert.deepEqual(hitTest(frame, x, y), { kind: 'message', id }, `at tick ${frame.now}`);
 });
 
 test('traitors and their lies are marked', () => {
-  const scene = sceneOf(SEVEN);
-  const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] };
-  assert.ok(draw(lying).text.includes(LIGHT_PALETTE.violated));
-  assert.ok(describeNode(lying, 5).includes('traitor'));
+  for (const scene of [ringOf(SEVEN), sceneOf(SEVEN)]) {
+    const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] };
+    assert.ok(draw(lying).text.includes(LIGHT_PALETTE.violated));
+    assert.ok(describeNode(lying, 5).includes('traitor'));
+  }
 });
 
 test('while the run is paused, a lie shows what should be said and what is said', () => {
-  const scene = sceneOf(SEVEN);
+  const scene = ringOf(SEVEN);
   const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] + 2000 };
   assert.match(draw(lying).text, /should say A, says R/);
   assert.doesNotMatch(draw({ ...lying, isPaused: false }).text, /should say A, says R/);
@@ -94,7 +112,7 @@ test('while the run is paused, a lie shows what should be said and what is said'
 
 test('given names are shortened to the available room, or replaced by numbers', () => {
   const scene = {
-    ...sceneOf(SEVEN),
+    ...ringOf(SEVEN),
     names: ['Theodosius Magnus Maximus', '', 'Ann', 'Maximilian Alexander'],
   };
   const { text } = draw(scene);
@@ -102,28 +120,32 @@ test('given names are shortened to the available room, or replaced by numbers', 
     assert.ok(text.includes(name), name);
   }
   assert.ok(!text.includes('Maximilian Alexander'));
+  const followed = draw({ ...sceneOf(SEVEN), names: scene.names }).text;
+  assert.match(followed, />Ann<.*>Maxi[^<]*…[^<]*der</s);
+  assert.ok(!followed.includes('Maximilian Alexander'));
   const crowd = draw({ ...sceneOf('v=2&alg=om&n=24&m=1&faulty=2'), names: scene.names }).text;
   assert.ok(crowd.includes('>3<') && !crowd.includes('Maxi'));
 });
 
 test('long names that differ at their end look different', () => {
   const names = ['', 'Division of the river north', 'Division of the river south'];
-  for (const scenario of [SEVEN, 'v=2&alg=raft&n=5']) {
-    const { text } = draw({ ...sceneOf(scenario), names }, { width: 700, height: 500 });
-    assert.match(text, /rth</, scenario);
-    assert.match(text, /uth</, scenario);
+  const scenes = { ring: ringOf(SEVEN), inbox: sceneOf(SEVEN), raft: sceneOf('v=2&alg=raft&n=5') };
+  for (const [view, scene] of Object.entries(scenes)) {
+    const { text } = draw({ ...scene, names }, { width: 700, height: 500 });
+    assert.match(text, /rth</, view);
+    assert.match(text, /uth</, view);
   }
 });
 
 test('the legend explains shared messengers, but not those for one message', () => {
   const says = (/** @type {string} */ text) =>
-    ['unsent', 'rides back'].map((words) => draw(sceneOf(text)).text.includes(words));
+    ['unsent', 'rides back'].map((words) => draw(ringOf(text)).text.includes(words));
   assert.deepEqual(says(SEVEN), [true, true]);
   assert.deepEqual(says(`${SEVEN}&messengers=each`), [false, false]);
 });
 
 test('silence is shown where a message should be', () => {
-  const scene = sceneOf(`${SEVEN}&strategy=silent`);
+  const scene = ringOf(`${SEVEN}&strategy=silent`);
   const silent = scene.trace.header.outcomes.indexOf('withheld');
   const id = scene.trace.messages.outcome.indexOf(silent);
   const { text } = draw({ ...scene, now: scene.trace.messages.queued[id] });
@@ -137,12 +159,16 @@ test('the number of messages in transit decides how they are drawn, and the stag
   assert.equal(form(40, 7, { width: 320, height: 340 }), 'dots');
   assert.equal(form(20_000, 7), 'dots');
   assert.equal(form(20_001, 13), 'counted');
-  const scene = sceneOf('v=2&alg=om&n=10&m=3&faulty=9&order=attack&messengers=each');
-  const busiest = moments(scene, 60)
-    .map((moment) => draw(moment))
-    .reduce((a, b) => (a.drawn.length > b.drawn.length ? a : b));
-  assert.equal(busiest.form, 'dots');
-  assert.match(busiest.text, /on the way, one dot each/);
+  // With 13 generals, round 3 has 12 × 11 × 10 messages.
+  for (const [n, expected, caption] of /** @type {const} */ ([
+    [13, 'lines', '1,320 messages, bundled into arrows'],
+    [14, 'dots', 'on the way, one dot each'],
+  ])) {
+    const scene = ringOf(`v=2&alg=om&n=${n}&m=2&faulty=9&order=attack&messengers=lockstep`);
+    const frame = draw({ ...scene, now: Math.max(...scene.trace.messages.departed) });
+    assert.equal(frame.form, expected);
+    assert.ok(frame.text.includes(caption), caption);
+  }
 });
 
 test('a block stands for one, two or five times a power of ten', () => {

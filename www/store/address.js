@@ -34,7 +34,7 @@ export function readLink(href) {
 
 /**
  * Query parameters that say how the page displays a run: the open tab, the stage's layout, the
- * payment that the stage shows, and the selected block, branch and node. They do not affect the run
+ * payment or lieutenant that it follows, and the selected block, branch and node. They do not affect the run
  * itself.
  */
 const VIEW_OPTIONS = /** @type {const} */ ([

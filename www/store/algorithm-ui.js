@@ -44,8 +44,8 @@
  * @typedef {object} RequiredParts
  * @property {(parsed: ParsedScenario) => Control[]} controls the controls above the stage: at most
  *   seven, not counting switches and the seed
- * @property {(scene: Scene) => Renderer<any>} renderer draws the stage of a run
- * @property {(run: Run) => Entry[]} story the main events of a run, sorted by time. Must return the
+ * @property {(scene: Scene) => Renderer<any, any>} renderer draws the stage of a run
+ * @property {(run: Run, followed?: number | null) => Entry[]} story the main events of a run, sorted by time. Must return the
  *   same array for the same run
  * @property {(parsed: ParsedScenario) => ManyRuns} manyRuns the charts of the tab "Many runs"
  * @property {string[]} sources the papers about the algorithm
@@ -56,6 +56,10 @@
  * @typedef {object} OptionalParts
  * @property {(scene: Scene, node: number) => (string | false)[]} [describeNode] describes a node on
  *   the stage for screen readers; by default, with the value that it holds or has decided
+ * @property {(state: State, run: Run) => number | null} [followedNode] the node whose viewpoint the
+ *   stage shows, unless a lesson step names one; null if the stage shows all nodes alike
+ * @property {(parsed: ParsedScenario, node: number) => boolean} [canFollow] whether selecting a node
+ *   makes the stage follow it. The stage option `follow` then keeps that node
  * @property {View} [toolbar] a view that is shown next to the legend of the stage
  * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
  *   [actions] renders additional buttons for a selected node. In a lesson they replace the standard

@@ -293,17 +293,31 @@ export const remarkedNode = ({ lesson, now, ticks }) =>
   null;
 
 /**
- * The node whose point of view a lesson step shows: the selected node, or else the node that the
- * step names. Faulty nodes are skipped, and so is the selection while a question is open. Returns null if the step follows no node.
- * @param {Partial<Pick<State, 'lesson' | 'selection'>>} state
- * @param {Pick<Run, 'trace' | 'index'>} run
+ * Returns the node whose viewpoint the stage shows, or null. If a lesson step names one, it is the
+ * selected node, or else the one that the step names. Faulty nodes are then skipped, and so is the
+ * selection while a question is open. Otherwise the algorithm's UI decides.
+ * @param {State} state
+ * @param {Run} run
  * @returns {number | null}
  */
-export function followedNode({ lesson, selection }, run) {
+export function followedNode(state, run) {
+  const { lesson, selection } = state;
   const stepNode = lesson?.show.follow ?? null;
-  if (stepNode === null) return null;
+  if (stepNode === null) return run.ui.followedNode?.(state, run) ?? null;
   const isChosen = selection?.kind === 'node' && lesson?.phase !== 'asking';
   return defaultNode(run, isChosen ? [selection.id, stepNode] : [stepNode]);
+}
+
+/**
+ * Returns the options of the stage with the node that it follows written out, so that the choice no
+ * longer depends on the selection or the run.
+ * @param {State} state
+ * @param {Run} run
+ * @returns {State['stage']}
+ */
+export function withFollowedNode(state, run) {
+  const node = run.ui.followedNode?.(state, run) ?? null;
+  return node === null ? state.stage : { ...state.stage, follow: String(node) };
 }
 
 /** Up to this number of nodes, all messages are shown even when a lesson follows one node. */

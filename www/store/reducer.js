@@ -42,10 +42,27 @@ function carriedOverSelection({ opened, selection, picked, preview }, next) {
  * of a payment, are valid only in one run. The page's first run keeps all that came from the URL.
  * @param {State} state
  */
-function carriedOverStage({ stage, preview, opened }) {
+function carriedOverStage({ stage, preview, opened, ui }) {
   if (!preview) return stage;
-  const { layout, branch } = stage;
-  return { layout, ...(branch && opened && SOURCES[opened.from].isEdit && { branch }) };
+  const { layout, branch, follow } = stage;
+  if (!opened || !SOURCES[opened.from].isEdit) return { layout };
+  return { layout, ...(branch && { branch }), ...(follow && ui?.canFollow && { follow }) };
+}
+
+/**
+ * The options of the stage after a new selection. Selecting nothing leaves a branch, but the stage
+ * goes on following the node that was selected last.
+ * @param {State} state
+ * @param {State['selection']} target
+ */
+function stageAfterSelecting({ stage, selection, preview, ui }, target) {
+  const parsed = preview?.parsed;
+  const followed = [target, selection].find(
+    (one) => parsed && one?.kind === 'node' && ui?.canFollow?.(parsed, one.id),
+  );
+  const follow = followed ? String(followed.id) : stage.follow;
+  const branch = target ? stage.branch : undefined;
+  return follow === stage.follow && branch === stage.branch ? stage : { ...stage, follow, branch };
 }
 
 /**
@@ -168,8 +185,7 @@ const REDUCERS = {
     selection: isSameTarget(state.selection, target) ? state.selection : target,
     picked: target && state.picked,
     editPreview: null,
-    // Selecting nothing also leaves a branch.
-    stage: state.stage.branch && !target ? { ...state.stage, branch: undefined } : state.stage,
+    stage: stageAfterSelecting(state, target),
     view: target && isOnStage && selectionOpensDetails(state) ? 'details' : state.view,
   }),
   pick: (state, { node }) => {

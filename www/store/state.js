@@ -41,9 +41,10 @@ import { clamp } from '../trace/clamp.js';
 /**
  * How the user has chosen to look at the run. A link saves these options.
  * @typedef {object} StageOptions
- * @property {string} [layout] `nodes` or `spacetime`, if the user has switched the stage from its
+ * @property {string} [layout] `nodes`, `spacetime` or `ring`, if the user has switched the stage from its
  *   default picture
- * @property {string} [follow] the id of the payment whose spread the stage shows
+ * @property {string} [follow] the id of the payment whose spread the stage shows, or of the lieutenant
+ *   that it follows
  * @property {string} [around] the name of the block that is selected in the view "Blocks"
  * @property {boolean} [isCopyEdited] whether that view is open, and the user has edited its blocks
  * @property {string} [branch] the selected branch of a general's tree, such as `0-6`

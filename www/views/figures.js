@@ -7,6 +7,7 @@
 
 import { wrapText } from '../draw/text-layout.js';
 import { t } from '../i18n/index.js';
+import { withFollowedNode } from '../store/lesson-state.js';
 import { sideBySideRuns } from '../store/state.js';
 import { FIGURE_SIZE } from '../ui/picture.js';
 import { comparisonCaption } from './comparison.js';
@@ -40,7 +41,14 @@ const COMPARISON_SIDE = { height: 400, line: 18 };
  */
 function figureScene(run, state) {
   const selection = state.selection?.kind === 'node' ? state.selection : null;
-  const stillState = { ...state, selection, hover: null, picked: null, playing: false };
+  const stillState = {
+    ...state,
+    selection,
+    stage: withFollowedNode(state, run),
+    hover: null,
+    picked: null,
+    playing: false,
+  };
   return {
     ...buildScene(run, stillState),
     hasPeople: false,
@@ -66,12 +74,14 @@ export const examObstacle = (run, state, name) =>
  */
 function comparisonFigure(state) {
   const { width } = FIGURE_SIZE;
+  const runs = sideBySideRuns(state);
+  const stage = withFollowedNode(state, runs[runs.length - 1]);
   let height = 0;
-  const sides = sideBySideRuns(state).map((run, i) => {
+  const sides = runs.map((run, i) => {
     const { name, title, label } = comparisonCaption(state, i);
     const heading = [name, title, label].filter(Boolean).join(' · ');
     const lines = wrapText(heading, width - 2 * MARGIN, 14);
-    const scene = figureScene(run, { ...state, selection: null });
+    const scene = figureScene(run, { ...state, selection: null, stage });
     const picture = stageFigure(scene, { width, height: COMPARISON_SIDE.height });
     const y = height + (lines.length + 1) * COMPARISON_SIDE.line;
     height = y + picture.size.height;

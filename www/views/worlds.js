@@ -5,6 +5,7 @@
 import { html, nothing } from 'lit';
 import { propertyTitle } from '../i18n/core-texts.js';
 import { hasTranslation, t } from '../i18n/index.js';
+import { withFollowedNode } from '../store/lesson-state.js';
 import { sideBySideRuns } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
@@ -65,12 +66,13 @@ export const firstViolatedProperty = ({ trace, index }, tick) =>
 function displayedWorlds(state) {
   const { lesson } = state;
   const tick = lesson?.phase === 'asking' && state.phase !== 'ready' ? 0 : state.now;
-  return sideBySideRuns(state).map((run, i) => {
+  return sideBySideRuns(state).map((run, i, runs) => {
     // When two runs are compared, only the second can have a selected node or message, because the
     // side panel describes only that run.
     const selection = !lesson && i === 1 ? state.selection : null;
     const picked = selection && state.picked;
-    const scene = buildScene(run, { ...state, now: tick, selection, picked, hover: null });
+    const stage = withFollowedNode(state, runs[runs.length - 1]);
+    const scene = buildScene(run, { ...state, now: tick, stage, selection, picked, hover: null });
     const groupSize = lesson?.show.worlds[i]?.groupSize ?? 1;
     return { run, tick, groupSize, scene };
   });

@@ -15,8 +15,8 @@ const SHARES = Array.from({ length: 10 }, (_, place) => 0.02 + 0.96 * ((place * 
 /** @typedef {import('@playwright/test').Page} Page */
 
 /** @param {Page} page */
-async function open(page) {
-  await page.goto(`./#${NINE}`);
+async function open(page, query = '') {
+  await page.goto(`./${query}#${NINE}`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
 }
 
@@ -68,18 +68,25 @@ test('the stage shows the messages that are in transit in the trace', async ({ p
   const { buffer } = run(NINE);
   const { messages } = decode(buffer);
   const all = Array.from(messages.departed, (_, id) => id);
-  const inFlight = (/** @type {number} */ tick) =>
-    all.filter((id) => messages.departed[id] <= tick && tick < messages.arrived[id]);
+  const isInFlight = (/** @type {number} */ id, /** @type {number} */ tick) =>
+    messages.departed[id] <= tick && tick < messages.arrived[id];
+  const idsByQuery = {
+    '?layout=ring': all,
+    // While the stage follows a lieutenant, it shows the messages to it and the commander's orders.
+    '?follow=2': all.filter((id) => messages.to[id] === 2 || messages.from[id] === 0),
+  };
 
-  await open(page);
-  const slider = page.getByRole('slider');
-  const width = (await slider.boundingBox())?.width ?? 0;
-  for (const share of SHARES) {
-    const before = await playhead(page);
-    await slider.click({ position: { x: share * width, y: 12 } });
-    await expect.poll(() => playhead(page)).not.toBe(before);
-    const { now, drawn } = await shown(page);
-    expect(drawn, `at tick ${now}`).toEqual(inFlight(now));
+  for (const [query, ids] of Object.entries(idsByQuery)) {
+    await open(page, query);
+    const slider = page.getByRole('slider');
+    const width = (await slider.boundingBox())?.width ?? 0;
+    for (const share of SHARES) {
+      const before = await playhead(page);
+      await slider.click({ position: { x: share * width, y: 12 } });
+      await expect.poll(() => playhead(page)).not.toBe(before);
+      const { now, drawn } = await shown(page);
+      expect(drawn, `${query} at tick ${now}`).toEqual(ids.filter((id) => isInFlight(id, now)));
+    }
   }
 });
 

@@ -266,7 +266,7 @@ test('with room for one picture, a step turns to the inbox, or to the world that
   page,
 }) => {
   await page.setViewportSize({ width: 740, height: 330 });
-  await page.goto('./#lesson=oral-messages.1');
+  await page.goto('./#lesson=three-generals.5');
   await page.locator('[data-answer=held]').click();
   await expect(page.locator('.inbox')).toBeHidden();
   await goToEnd(page);

@@ -13,8 +13,9 @@ const PHONES = [
   { width: 390, height: 664 },
   { width: 740, height: 330 },
 ];
-/** A run with an inbox, two worlds, three worlds, a run with a toolbar, and blocks. */
+/** A run with a table of reports, two worlds, three worlds, a run with a toolbar, and blocks. */
 const SAMPLE = [
+  'oral-messages.2',
   'oral-messages.3',
   'three-generals.2',
   'three-generals.3',
@@ -173,7 +174,7 @@ test('on a phone, Next is in view above a chart of runs, with the sign that ther
   await expect(page.locator('#lesson')).toHaveAttribute('data-more');
 });
 
-/** Answers below a table, answers below a tree, and a stepper. */
+/** Answers below a table, answers below a large army, and a stepper. */
 const TASK_SAMPLE = ['three-generals.1', 'oral-messages.2', 'three-generals.4'];
 
 for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : TASK_SAMPLE) {

@@ -1,8 +1,19 @@
 // A step shows worlds, an inbox or another view. They follow the playhead, and work by keyboard.
 
 import { goToEnd } from '../support/panel.js';
+import { recordPaintedTexts } from '../support/stage.js';
 import { expect, test } from '../support/test.js';
 import { pack } from '../../../www/platform/packed-text.js';
+
+/**
+ * Returns the fragment of a step that follows General 1 in OM(1), at the end of the run.
+ * @param {number} n the number of generals. Up to five, the inbox is beside the stage
+ */
+function stepWithInbox(n) {
+  const scenario = `v=2&alg=om&n=${n}&t=1&at=last-decision`;
+  const text = `# T\n\n## S\n\n::run{scenario="${scenario}"}\n\n::show{follow="1"}`;
+  return `lesson-text=${pack(text)}.1`;
+}
 
 // Otherwise a step without a task would play.
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
@@ -39,8 +50,7 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
 });
 
 test('the inbox is that of the selected general, and closes with the lesson', async ({ page }) => {
-  const text = `# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=7&t=2&at=last-decision"}\n\n::show{follow="1"}`;
-  await page.goto(`./#lesson-text=${pack(text)}.1`);
+  await page.goto(`./#${stepWithInbox(5)}`);
   const inbox = page.locator('#step-view .inbox');
   await expect(inbox).toContainText('so it attacks');
   for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
@@ -49,6 +59,15 @@ test('the inbox is that of the selected general, and closes with the lesson', as
   await expect(inbox).not.toContainText('so it');
   await page.locator('[data-action=close-lesson]').click();
   await expect(inbox).toBeHidden();
+});
+
+test('in a large army, the inbox is on the stage instead of beside it', async ({ page }) => {
+  await page.goto(`./#${stepWithInbox(7)}`);
+  const inbox = page.locator('.stage-description');
+  await expect(inbox).toContainText(/Inbox of General 1.*so it attacks/s);
+  for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
+  await expect(inbox).toContainText('Inbox of General 2');
+  await expect(page.locator('#step-view .inbox')).toHaveCount(0);
 });
 
 test('the remark appears after the answer, and follows the playhead', async ({ page }) => {
@@ -91,13 +110,12 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
     for (const [step, part] of [
       ['three-generals.3', '.world > canvas'],
       ['three-generals.4', '#step-view .inbox'],
-      ['oral-messages.2', '#step-view .inbox'],
+      ['oral-messages.2', '.stage-canvas'],
     ]) {
       await page.goto(`./${address}#lesson=${step}`);
       await page.locator(part).last().waitFor({ state: 'attached' });
-      // A narrow stage shows one world at a time, and either the map or the tree.
-      if (step === 'three-generals.3' || step === 'oral-messages.2')
-        await page.locator('.pictures button').last().click();
+      // A narrow stage shows one world at a time.
+      if (step === 'three-generals.3') await page.locator('.pictures button').last().click();
       await expect(page.locator(part).last()).toBeInViewport({ ratio: 0.99 });
     }
   }
@@ -165,9 +183,12 @@ test('the curve of selfish mining is in view while its question is open', async 
 test('a phone shows each of the 26 votes of the simpler rule', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#lesson=oral-messages.5');
+  const painted = await page.evaluateHandle(recordPaintedTexts);
   await page.locator('.answer').first().click();
   await expect(page.locator('[data-action=to-end]')).toBeInViewport();
   await goToEnd(page);
-  await expect(page.locator('.inbox [data-value=a]')).toHaveCount(10);
-  await expect(page.locator('.inbox [data-value=r]')).toHaveCount(16);
+  await expect(page.locator('#stage').getByRole('cell', { name: /^attack/ })).toHaveCount(10);
+  await expect(page.locator('#stage').getByRole('cell', { name: /^retreat/ })).toHaveCount(16);
+  // Only the whole table has this heading. A stage without room for it would show just the totals.
+  expect(await painted.jsonValue()).toContainEqual(expect.stringMatching(/order claimed by/));
 });

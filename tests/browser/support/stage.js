@@ -1,4 +1,4 @@
-// Finds nodes and targets on the stage, and drags over it.
+// Finds nodes, targets and texts on the stage, and drags over it.
 
 /** @import { Page } from '@playwright/test' */
 /** @import { Point } from '../../../www/draw/pen.js' */
@@ -22,6 +22,19 @@ export async function positionOf(page, place) {
     return x !== undefined && { x: x + width / 2, y: y + height / 2 };
   }, place);
   return /** @type {Promise<Point>} */ (position.jsonValue());
+}
+
+/** Runs in the page. Collects the texts that are painted on any canvas from now on. */
+export function recordPaintedTexts() {
+  /** @type {string[]} */
+  const texts = [];
+  const { prototype } = CanvasRenderingContext2D;
+  const { fillText } = prototype;
+  prototype.fillText = function (text, ...position) {
+    texts.push(text);
+    fillText.call(this, text, ...position);
+  };
+  return texts;
 }
 
 /**

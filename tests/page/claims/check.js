@@ -4,12 +4,14 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { chooser } from '../support/random.js';
 import { open } from './observe.js';
+import { isLargeArmy } from './oracles/generals/votes.js';
+import { isFalse } from './oracles/shared/stage.js';
 import { recordOf } from './record.js';
 
 /** @import { Pick } from '../support/random.js' */
 /** @import { Mark, Moment, Passage, Visit } from './observe.js' */
 /** @import { Oracle, SentenceOracle } from './oracles/oracle.js' */
-/** @import { RunRecord } from './record.js' */
+/** @import { Message, RunRecord } from './record.js' */
 
 /** @typedef {(oracle: string, example: string) => void} Fail */
 
@@ -19,9 +21,17 @@ const SAMPLE = { nodes: 5, messages: 3, events: 6 };
 const LINE_MAX = 17;
 
 /**
+ * Chooses an item of a list that may be too long to pass as arguments.
+ * @type {<T>(pick: Pick, all: T[]) => T}
+ */
+const itemOf = (pick, all) =>
+  all[
+    Math.floor((all.length * (64 * pick(...Array(64).keys()) + pick(...Array(64).keys()))) / 4096)
+  ];
+
+/**
  * Five moments: the start, the end, two events and a moment between two events. Events of rare
- * kinds are as likely to be chosen as those of common ones. A run with branches is visited again
- * with one selected.
+ * kinds are as likely to be chosen as those of common ones.
  * @param {RunRecord} run
  * @param {Pick} pick
  * @param {number[]} more further ticks to visit, at which the messages of all events are read
@@ -29,10 +39,7 @@ const LINE_MAX = 17;
  */
 function visitsOf(run, pick, more) {
   /** @type {<T>(all: T[]) => T} */
-  const oneOf = (all) =>
-    all[
-      Math.floor((all.length * (64 * pick(...Array(64).keys()) + pick(...Array(64).keys()))) / 4096)
-    ];
+  const oneOf = (all) => itemOf(pick, all);
   const kinds = [...new Set(run.events.map(({ kind }) => kind))];
   const someEvent = () => oneOf(run.all(pick(...kinds)));
   /** @type {<T>(count: number, make: () => T | null | undefined) => T[]} */
@@ -40,7 +47,7 @@ function visitsOf(run, pick, more) {
     [...new Set(Array.from({ length: count }, make))].flatMap((one) => one ?? []);
   const [one, other, third] = [0, 1, 2].map(() => someEvent()?.tick ?? 0);
   const next = run.events.find(({ tick }) => tick > third)?.tick ?? run.end;
-  const visits = [0, one, other, Math.floor((third + next) / 2), run.end, ...more].map((tick) => {
+  return [0, one, other, Math.floor((third + next) / 2), run.end, ...more].map((tick) => {
     const nodes = some(SAMPLE.nodes, () =>
       oneOf([...Array(run.nodes.length + run.clients).keys()]),
     );
@@ -56,19 +63,55 @@ function visitsOf(run, pick, more) {
     const rows = some(SAMPLE.events, () => someEvent()?.row);
     return { tick, selection: pick(...selections), size: pick(0, 1, 2, 3), nodes, messages, rows };
   });
-  if (run.algorithm !== 'om' || Number(run.settings.m) < 2 || run.settings.rule === 'flat')
-    return visits;
-  const inBranches = visits.slice(1).map((visit) => {
+}
+
+/**
+ * The same visits with a branch of OM(m) selected, if the run has branches.
+ * @type {(run: RunRecord, pick: Pick, visits: Visit[]) => Visit[]}
+ */
+function inBranches({ algorithm, settings, nodes }, pick, visits) {
+  if (algorithm !== 'om' || Number(settings.m) < 2 || settings.rule === 'flat') return [];
+  return visits.map((visit) => {
     const branch = [0];
-    for (
-      let depth = pick(1, 1, 2, 3);
-      depth > 0 && branch.length <= Number(run.settings.m);
-      depth--
-    )
-      branch.push(oneOf(run.nodes.filter((node) => !branch.includes(node))));
+    for (let depth = pick(1, 1, 2, 3); depth > 0 && branch.length <= Number(settings.m); depth--)
+      branch.push(
+        itemOf(
+          pick,
+          nodes.filter((node) => !branch.includes(node)),
+        ),
+      );
     return { ...visit, branch };
   });
-  return [...visits, ...inBranches];
+}
+
+/**
+ * The same visits with the whole ring, if the stage would otherwise follow a lieutenant. Further
+ * visits choose that lieutenant in three ways: by the stage option, by a message that is halfway
+ * there, and by a false report that has just arrived.
+ * @type {(run: RunRecord, pick: Pick, visits: Visit[]) => Visit[]}
+ */
+function inLargeArmy(run, pick, visits) {
+  if (!isLargeArmy(run)) return [];
+  // The Details of nodes, messages and events are the same in every view.
+  const plain = visits.map((visit) => ({ ...visit, nodes: [], messages: [], rows: [] }));
+  const arrived = run.messages.filter(({ outcome }) => outcome === 'arrive');
+  const message = itemOf(pick, arrived);
+  const report = itemOf(
+    pick,
+    arrived.filter((one) => isFalse(one) && one.round <= 3),
+  );
+  /** @type {(selected: Message, tick: number) => Visit} */
+  const selecting = ({ id }, tick) => ({
+    ...pick(...plain),
+    tick,
+    selection: { kind: 'message', id },
+  });
+  return [
+    ...plain.map((visit) => ({ ...visit, layout: 'ring' })),
+    { ...pick(...plain), follow: pick(...run.nodes.slice(1)) },
+    ...(message ? [selecting(message, Math.floor((message.departed + message.ended) / 2))] : []),
+    ...(report ? [selecting(report, report.ended)] : []),
+  ];
 }
 
 /**
@@ -165,13 +208,14 @@ export function createChecker() {
       for (const { style } of coloured) fail(`no oracle in ${view}: ${style.split('.')[0]}`, style);
     }
     const sentences = oracles.filter((one) => 'pattern' in one);
+    const { followed } = moment;
     const passages = [
-      ...(moment.tick === run.end ? moment.story : []),
-      ...moment.passages,
+      // Each lieutenant that can be followed has a Story of its own.
+      ...(moment.tick === run.end || followed !== null ? moment.story : []),
+      ...moment.passages.filter(({ isTaken }) => !isTaken),
       ...pictures.flatMap(([view, marks]) => passagesIn(view, marks, moment.tick)),
     ];
-    for (const passage of passages)
-      checkPassage(sentences, { ...passage, branch: moment.branch }, run, fail);
+    for (const passage of passages) checkPassage(sentences, { ...passage, followed }, run, fail);
   }
 
   return {
@@ -187,8 +231,12 @@ export function createChecker() {
       const visit = open(scenario);
       // The digest chooses the moments, so a scenario that is checked by itself gets the same ones.
       const pick = chooser(parseInt(run.report.digest.slice(0, 7), 16));
-      for (const one of visitsOf(run, pick, ticks)) {
-        const where = `${scenario}&at=${one.tick}us ${JSON.stringify(one.selection)} ${one.branch ?? ''}`;
+      const visits = visitsOf(run, pick, ticks);
+      const others = [inBranches, inLargeArmy].flatMap((vary) => vary(run, pick, visits.slice(1)));
+      for (const one of [...visits, ...others]) {
+        const { tick, selection, size, branch, layout, follow } = one;
+        const view = JSON.stringify({ selection, size, branch, layout, follow });
+        const where = `${scenario}&at=${tick}us ${view}`;
         try {
           checkMoment(oracles, visit(one), run, (oracle, claim) => {
             const { count = 0, example = '' } = failures.get(oracle) ?? {};

@@ -9,6 +9,7 @@ import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { DEFAULT_TABLE } from '../../../www/algorithms/gossip/table/model.js';
 import { view as paymentTable } from '../../../www/algorithms/gossip/table/view.js';
 import * as votes from '../../../www/algorithms/neighbours/diagram.js';
+import { followedNode } from '../../../www/store/lesson-state.js';
 import { eventText } from '../../../www/ui/events.js';
 import { runTitle } from '../../../www/ui/names.js';
 import { plainText } from '../../../www/ui/values.js';
@@ -18,9 +19,9 @@ import { spacetimeFigure } from '../../../www/views/spacetime/figure.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
 import { describeNode, drawFrame, buildFrame, layOut } from '../../../www/views/stage/frame.js';
-import { stageLegend } from '../../../www/views/stage/legend.js';
+import { drawLegend, LEGEND_HEIGHT, stageLegend } from '../../../www/views/stage/legend.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
-import { allowedGestures } from '../../../www/views/stage/targets.js';
+import { allowedGestures, targetsOf } from '../../../www/views/stage/targets.js';
 import { entryHeadline } from '../../../www/views/story/headline.js';
 import { messagesText, storyList } from '../../../www/views/story/list.js';
 import { shownEntry, displayedStory } from '../../../www/views/story/displayed.js';
@@ -32,6 +33,7 @@ import { markupOf } from '../support/template.js';
 /** @import { Pen, Point } from '../../../www/draw/pen.js' */
 /** @import { State } from '../../../www/store/state.js' */
 /** @import { Store } from '../../../www/store/store.js' */
+/** @import { Frame } from '../../../www/views/stage/scene.js' */
 /** @import { Run } from '../../../www/trace/run.js' */
 
 /**
@@ -46,8 +48,9 @@ import { markupOf } from '../support/template.js';
  * @property {number} [row] of the event that it is about
  * @property {string} [label] beside an entry of the Story: its round or time
  * @property {string} [verdict] the colour of a badge
- * @property {any} [branch] that of its moment
+ * @property {number | null} [followed] that of its moment
  * @property {Mark} [mark] in a picture; in a legend, the first mark of its symbol
+ * @property {boolean} [isTaken] an oracle has checked it as a whole
  */
 /**
  * A text or a painted path. Its position is that of the text, or the middle of the path.
@@ -60,10 +63,21 @@ import { markupOf } from '../support/template.js';
  *   receiver, or "To all", and its value
  */
 /**
+ * The table that a stage offers to screen readers.
+ * @typedef {object} SpokenTable
+ * @property {string} caption
+ * @property {{ text: string, target?: string }[][]} rows none if it is hidden. A cell with a `target`
+ *   is a button
+ * @property {string} summary the paragraph below it
+ */
+/**
  * @typedef {object} Moment
  * @property {number} tick
  * @property {State['selection']} selection
  * @property {number[]} [branch] the path of the selected branch of OM(m)
+ * @property {string} [layout] the stage option
+ * @property {number} [follow] the stage option
+ * @property {number | null} followed the node whose viewpoint the page has chosen to show
  * @property {Passage[]} story all its entries
  * @property {Passage[]} passages all that are new at this moment
  * @property {Record<string, Mark[]>} pictures `stage` and `spacetime`, and perhaps `diagram` and `tree`
@@ -73,6 +87,10 @@ import { markupOf } from '../support/template.js';
  * @property {{ verdict?: string, label?: string }} summary the one verdict of a side of a comparison
  * @property {number[]} [travelling] the messages on the stage
  * @property {Point[]} nodes their positions on the stage
+ * @property {number} [width] of the stage, in px
+ * @property {string[]} [visibleLegend] the texts of the legend that fit below a stage that follows a node
+ * @property {Record<string, string>} hints what the stage says about a target under the mouse, by name
+ * @property {SpokenTable} [spokenTable]
  */
 
 const STAGE_SIZES = [
@@ -82,7 +100,15 @@ const STAGE_SIZES = [
   { width: 390, height: 311 },
 ];
 const PANEL = { width: 700, height: 720 };
-const NO_PICTURES = { pictures: {}, tables: {}, figure: [], toggles: [], summary: {}, nodes: [] };
+const NO_PICTURES = {
+  pictures: {},
+  tables: {},
+  figure: [],
+  toggles: [],
+  summary: {},
+  nodes: [],
+  hints: {},
+};
 
 /**
  * Whether only the headline, the Story and the badges of an algorithm have oracles.
@@ -203,15 +229,6 @@ function headlineIn(store) {
 }
 
 /**
- * The squares of the flat rule, as a sentence that an oracle can read.
- * @param {string} markup
- */
-function countSquares(markup) {
-  const [a, r] = ['A', 'R'].map((letter) => markup.split(`>${letter}</span`).length - 1);
-  return ` Squares: ${a} × A, ${r} × R `;
-}
-
-/**
  * The inbox or the tree of a general, as a lesson shows it.
  * @param {import('../../../www/views/stage/scene.js').Scene} scene
  * @param {number} node
@@ -225,7 +242,7 @@ function reportsOf(scene, node) {
     resultLine(scene.run, scene.now, node),
   ];
   return {
-    text: textIn(markupOf(parts).replace(/<p class="inbox-chips".*?<\/p>/s, countSquares)),
+    text: textIn(markupOf(parts)),
     tree: tree && marksOf(treePicture(scene, tree, PANEL).draw),
   };
 }
@@ -298,11 +315,46 @@ function togglesIn(store, node) {
 }
 
 /**
+ * @param {Frame} frame
+ * @returns {SpokenTable | undefined}
+ */
+function spokenTableOf(frame) {
+  const guarded = /** @type {any} */ (frame.renderer.describe?.(frame));
+  if (!guarded) return undefined;
+  const [, render] = guarded.values;
+  const markup = markupOf(render());
+  /** @type {(tag: string, outer?: string) => string[]} */
+  const elements = (tag, outer = markup) =>
+    outer.match(new RegExp(String.raw`<${tag}\b.*?</${tag}\s*>`, 'gs')) ?? [];
+  const rows = elements('tr').map((row) =>
+    elements('t[hd]', row).map((cell) => ({
+      text: textIn(cell),
+      target: cell.match(/data-target=(\S+)/)?.[1],
+    })),
+  );
+  return {
+    caption: textIn(elements('caption').join(' ')),
+    rows: markup.includes('?hidden=true') ? [] : rows,
+    summary: textIn(elements('p').join(' ')),
+  };
+}
+
+/** @param {Frame} frame */
+function visibleLegendOf(frame) {
+  const size = { width: frame.layout.size.width, height: LEGEND_HEIGHT };
+  return marksOf((pen) => drawLegend(pen, stageLegend(frame), size)).flatMap(
+    ({ text }) => text ?? [],
+  );
+}
+
+/**
  * What to look at in one moment.
  * @typedef {object} Visit
  * @property {number} tick
  * @property {State['selection']} selection
  * @property {number[]} [branch]
+ * @property {string} [layout]
+ * @property {number} [follow]
  * @property {number} size the index of a size of the stage; any whole number
  * @property {number[]} nodes whose Details and descriptions are read
  * @property {number[]} messages whose Details are read
@@ -317,16 +369,20 @@ function togglesIn(store, node) {
 export function open(scenario) {
   const opened = storeAt(scenario, 0);
   const run = /** @type {Run} */ (opened.run());
-  const story = storyIn(opened);
-  return ({ tick, selection, branch, size, nodes, messages, rows }) => {
-    const options = { branch: branch?.join('-') };
+  /** @type {Map<number | null, Passage[]>} by the followed node */
+  const stories = new Map();
+  return ({ tick, selection, branch, layout, follow, size, nodes, messages, rows }) => {
+    const options = { branch: branch?.join('-'), layout, follow: follow?.toString() };
     const state = { ...opened.state(), now: tick, selection, stage: options, playing: false };
     const store = { ...opened, state: () => state };
+    const followed = followedNode(state, run);
+    const story = stories.get(followed) ?? storyIn(store);
+    stories.set(followed, story);
     /** @type {(view: string, text: string, about?: Partial<Passage>) => Passage} */
     const passage = (view, text, about) => ({ view, text: normalized(text), tick, ...about });
     const narration = [
       headlineIn(store),
-      ...(tick === state.ticks ? run.ui.story(run) : []).map((entry) =>
+      ...(tick === state.ticks ? run.ui.story(run, followed) : []).map((entry) =>
         passage('headline', textOf(entryHeadline(entry)), { tick: entry.tick }),
       ),
       passage('story', messagesText(run)),
@@ -335,7 +391,7 @@ export function open(scenario) {
       ),
     ];
     if (isOnlyNarrated(run.trace.header))
-      return { ...NO_PICTURES, tick, selection, story, passages: narration };
+      return { ...NO_PICTURES, tick, selection, followed, story, passages: narration };
     // The first size stands for a figure or a frame without controls.
     const scene = { ...buildScene(run, state), gestures: allowedGestures(state, size > 0) };
     const frame = buildFrame(scene, layOut(scene, STAGE_SIZES[size % STAGE_SIZES.length]));
@@ -380,6 +436,9 @@ export function open(scenario) {
       tick,
       selection,
       branch,
+      layout,
+      follow,
+      followed,
       story,
       passages,
       pictures,
@@ -388,6 +447,12 @@ export function open(scenario) {
       toggles,
       summary: side,
       nodes: positions,
+      width: frame.layout.size.width,
+      visibleLegend: followed === null ? undefined : visibleLegendOf(frame),
+      hints: Object.fromEntries(
+        targetsOf(frame).flatMap(({ name, hint }) => (hint ? [[name, hint]] : [])),
+      ),
+      spokenTable: spokenTableOf(frame),
       travelling: [...frame.inFlight],
     };
   };

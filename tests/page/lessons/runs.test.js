@@ -184,13 +184,14 @@ slowTest(
   },
 );
 
-test('even a low tree shows the reports that the remark counts', () => {
+test('even a low tree shows the reports of the selected branch, and their count', () => {
   for (const [step, traced, votes] of /** @type {const} */ ([
     [1, 6, '3 : 2'],
     [5, 1, '2 : 2'],
     [5, 3, '2 : 2'],
   ])) {
-    const scene = { ...sceneAt(runOf('oral-messages', step)), followedNode: 2, storyNode: traced };
+    const stage = { follow: '2', branch: `0-${traced}` };
+    const scene = sceneAt(runOf('oral-messages', step), { stage });
     run(scenarioOf('oral-messages', step));
     const tree = reportTree(scene.trace.header.ticks, 2);
     const svg = svgOf(treePicture(scene, tree, { width: 300, height: 160 }), LIGHT_PALETTE);

@@ -14,7 +14,6 @@ import { withLessonChange, DEFAULT_SHOW } from '../../../www/store/lesson-state.
 import { parseParams, splitNamedMoment, withParams } from '../../../www/trace/scenario.js';
 import { NO_PROPOSAL } from '../../../www/trace/votes.js';
 import { resultLine } from '../../../www/algorithms/generals/inbox.js';
-import { buildArrows } from '../../../www/algorithms/generals/stage/arrows.js';
 import { hasSameInbox } from '../../../www/algorithms/generals/worlds/parts.js';
 import { firstViolatedProperty } from '../../../www/views/worlds.js';
 import { ask, reportTree } from '../support/core.js';
@@ -112,25 +111,15 @@ test('a loyal pair gets the same messages in two worlds, as a general among thre
   );
 });
 
-test('the arrows follow the report of the general that a remark is about', () => {
+test('the table highlights the column of the general that a remark is about', () => {
   const run = load(SIX.scenario);
   const { ticks } = run.trace.header;
-  const lesson = withLessonChange(null, {
-    show: SIX.show,
-    remarks: SIX.remarks.slice(1, 2),
-    phase: 'done',
+  const columns = SIX.remarks.map((remark) => {
+    const lesson = withLessonChange(null, { show: SIX.show, remarks: [remark], phase: 'done' });
+    const { text } = draw(sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson }));
+    return text.match(/data-branch="(\d+)"/)?.[1];
   });
-  const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson });
-  const layout = { route: (/** @type {number[]} */ ...ends) => ends.join('→') };
-  const arrows = buildArrows(/** @type {any} */ ({ ...scene, layout }));
-  assert.equal(
-    arrows
-      .filter(({ isFaint }) => !isFaint)
-      .map(({ route, values }) => `${route} ${values}`)
-      .sort()
-      .join(', '),
-    '1→2 a, 1→3 a, 1→4 a, 1→5 a, 3→2 a, 4→2 r, 5→2 r',
-  );
+  assert.deepEqual(columns, [undefined, '1', '3']);
 });
 
 test('a node proposes a value exactly if it has counted as many as the lessons name', () => {
@@ -186,7 +175,7 @@ slowTest('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', 
 });
 
 test('only the messages to the followed node are drawn, whatever the algorithm', () => {
-  for (const scenario of [SIX.scenario, 'v=2&alg=majority&n=7']) {
+  for (const scenario of [`${OM}&n=5&m=2`, 'v=2&alg=majority&n=7']) {
     const run = load(scenario);
     const tick = run.trace.messages.departed[run.trace.messages.length - 1];
     const receivers = (/** @type {object} */ state) =>
@@ -196,6 +185,16 @@ test('only the messages to the followed node are drawn, whatever the algorithm',
     assert.ok(receivers({}).size > 1);
     assert.deepEqual([...receivers(showing({ follow: 2 }))], [2]);
   }
+});
+
+test('a step follows a lieutenant of a large army, even if the user has chosen the ring', () => {
+  const run = load(SIX.scenario);
+  const { departed, to } = run.trace.messages;
+  const state = { now: Math.max(...departed), stage: { layout: 'ring' } };
+  const receivers = (/** @type {object} */ show) =>
+    new Set(draw(sceneAt(run, { ...state, ...showing(show) })).drawn.map((id) => to[id]));
+  assert.deepEqual([...receivers({ follow: 2 })], [2]);
+  assert.equal(receivers({}).size, 1);
 });
 
 test('a step hides ids unless it names them', () => {

@@ -131,6 +131,7 @@ function partsOf(picture) {
   /** Whether what follows is a message between peers. */
   let flies = false;
   let isArrow = false;
+  let isCarried = false;
   /** Whether what follows is the word for a general's decision. */
   let isAction = false;
   /**
@@ -160,6 +161,8 @@ function partsOf(picture) {
     ...figures,
     text(text, x, y, name, ink) {
       if (name === 'flag-text' && flies) add('flag', `the flag ${text}`, label ?? FLAG);
+      // What a rider carries is part of him, like the letter on a flag.
+      if (name.startsWith('letter-') && isCarried) return;
       if (INSIDE.includes(name.split('.')[0]) && KINDS[name] !== 'letter') return;
       const style = resolveStyle(name);
       const size = ink?.size ?? style.size ?? 12;
@@ -194,6 +197,7 @@ function partsOf(picture) {
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
       [radius, label] = [0, null];
       isAction = data?.action !== undefined;
+      if (data) isCarried = 'rider' in data || 'message' in data;
       if (['general', 'commander'].includes(String(data?.person)))
         add('camp', 'a general', GENERAL);
       // Such a word may stand on a faded arrow.
@@ -201,6 +205,7 @@ function partsOf(picture) {
       body(pen);
       if (data?.arrow) isArrow = false;
       isAction = false;
+      if (data) isCarried = false;
       if (data?.node !== undefined && scale === 1) {
         add('peer', `peer ${data.node}`, {
           x: -radius,

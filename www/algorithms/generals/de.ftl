@@ -283,13 +283,46 @@ stage-receipt =
 stage-action =
     .a = greift an
     .r = zieht ab
-stage-branch = Fahnen: Befehle von { $node } im OM({ $m })
-    .commander = Befehlshaber von OM({ $m })
-    .headline = Das Bild zeigt einen Ast: ein OM({ $m }) mit { $node } als Befehlshaber.
+stage-traffic = { $count } Nachrichten, zu Pfeilen gebündelt
 stage-mixed = beide Befehle
 stage-queued = ungesendet
 stage-returning = reitet zurück
 stage-bricks = 1 Block = { $count } Stimmen
+
+follow-switch = Wessen Nachrichten zu sehen sind
+    .all = Alle
+follow-each = Jeder Leutnant führt eine solche Tabelle.
+    .short = Jeder Leutnant hat seine Tabelle.
+follow-title = welchen Befehl jeder erhalten haben will
+    .short = Befehl laut General
+    .rows = berichtet von
+    .claim = der Befehl, den { $node } angeblich erhalten hat
+follow-order = der Befehl des Befehlshabers
+    .short = der Befehl
+follow-majority = Mehrheit jeder Spalte (R bei Gleichstand)
+    .short = Mehrheit (bei Patt R)
+follow-votes = eine Stimme je General
+    .short = je eine Stimme
+follow-flat = Jede Nachricht ist eine Stimme.
+    .short = Jede Nachricht zählt.
+follow-count = { $a } für Angriff, { $r } für Rückzug
+    .short = { $a } × A, { $r } × R
+follow-waiting = noch unentschieden
+follow-cell =
+    .unknown = noch nicht bekannt
+    .majority = Mehrheit aller Kopien des Berichts
+follow-lie = richtig wäre { $held }
+    .flip = { CAPITALIZE($correction) }. Zum Ändern drücken.
+follow-missing = fehlt, zählt als Rückzug
+follow-first-hand = aus erster Hand
+follow-load = Anzahl der Berichte
+follow-blind = { CAPITALIZE($node) } weiß nicht, wer lügt.
+follow-passing = reitet zu einem anderen General
+follow-omitted =
+    { $count ->
+        [one] 1 Nachricht an andere unterwegs
+       *[other] { $count } Nachrichten an andere unterwegs
+    }
 
 worlds-lie = Lüge
 worlds-triangle =
@@ -372,6 +405,13 @@ generals-story-faulty =
 generals-story-lie =
     { CAPITALIZE($node) } log: Er sollte { $held } weitergeben, sagte { INFLECT($peer, "dem") } aber
     { $value }{ story-arrival }
+    .about =
+        { CAPITALIZE($node) } belog { INFLECT($peer, "den") } über den Befehl von { INFLECT($subject, "dem") }: Er sagte
+        { $value } statt { $held }.{ $outcome ->
+            [delivered] {""}
+            [late] {" "}Die Lüge kam zu spät an.
+           *[other] {" "}Die Lüge kam nie an.
+        }
 generals-story-decided = Die loyalen Generäle haben sich entschieden: { $counts }.
 om-story-decided = Die loyalen Leutnants haben sich entschieden: { $counts }.
 story-computed = Eine Rechnung zeigt das Ende: { $a } × { $attack }, { $r } × { $retreat }.
@@ -416,6 +456,12 @@ story-relay =
         [3] Runde 3: Die Generäle geben die Berichte weiter.
        *[other] Runde { $round } beginnt.
     }
+    .followed =
+        { $round ->
+            [2] Runde 2: Die Generäle sagen { INFLECT($node, "dem") } und einander, welchen Befehl sie erhalten haben.
+           *[other] Runde { $round }: Die Generäle sagen { INFLECT($node, "dem") } und einander, was sie in Runde { $previous } gehört haben.
+        }
+    .overlap = Die Generäle geben alles so bald wie möglich weiter, also können sich die Runden überlappen.
 story-vote =
     { CAPITALIZE($node) } zählte { $a } für { $attack } und { $r } für { $retreat }, { $isTie ->
         [true] einen Gleichstand, also

@@ -282,13 +282,48 @@ stage-receipt =
 stage-action =
     .a = attacks
     .r = retreats
-stage-branch = Flags: the orders of { $node } in its OM({ $m })
-    .commander = commander of OM({ $m })
-    .headline = The picture shows one branch: an OM({ $m }) with { $node } as its commander.
+stage-traffic = { $count } messages, bundled into arrows
 stage-mixed = both orders
 stage-queued = unsent
 stage-returning = rides back
 stage-bricks = 1 block = { $count } votes
+
+## The stage of a large army, which follows one lieutenant. A short form is for narrow screens.
+
+follow-switch = Whose messages are shown
+    .all = All
+follow-each = Every lieutenant does the same with its own table.
+    .short = Each lieutenant has its own table.
+follow-title = what each general claims it was ordered
+    .short = order claimed by
+    .rows = reported by
+    .claim = the order that { $node } claims to have received
+follow-order = the commander’s order
+    .short = the order
+follow-majority = the majority of each column (R in a tie)
+    .short = majority (R in a tie)
+follow-votes = one vote for each general
+    .short = one vote each
+follow-flat = Each message is one vote.
+    .short = one vote per message
+follow-count = { $a } for attack, { $r } for retreat
+    .short = { $a } × A, { $r } × R
+follow-waiting = no decision yet
+follow-cell =
+    .unknown = not yet known
+    .majority = majority of all copies of a report
+follow-lie = should have been { $held }
+    .flip = { CAPITALIZE($correction) }. Press to change it.
+follow-missing = missing, counts as retreat
+follow-first-hand = heard at first hand
+follow-load = reports carried
+follow-blind = { CAPITALIZE($node) } cannot tell who lies.
+follow-passing = rides to another general
+follow-omitted =
+    { $count ->
+        [one] 1 message on its way to others
+       *[other] { $count } messages on their way to others
+    }
 
 ## Worlds and the inbox
 
@@ -377,6 +412,12 @@ generals-story-faulty =
     }
 generals-story-lie =
     { CAPITALIZE($node) } lied: it had to pass on { $held }, but told { $peer } { $value }{ story-arrival }
+    .about =
+        { CAPITALIZE($node) } lied to { $peer } about { $subject }’s order, saying { $value } instead of { $held }.{ $outcome ->
+            [delivered] {""}
+            [late] {" "}The lie arrived too late.
+           *[other] {" "}The lie never arrived.
+        }
 generals-story-decided = The loyal generals have decided: { $counts }.
 om-story-decided = The loyal lieutenants have decided: { $counts }.
 story-computed = A calculation shows the end: { $a } × { $attack }, { $r } × { $retreat }.
@@ -424,6 +465,12 @@ story-relay =
         [3] Round 3: the generals pass on the reports.
        *[other] Round { $round } begins.
     }
+    .followed =
+        { $round ->
+            [2] Round 2: the generals tell { $node }, and each other, which order they received.
+           *[other] Round { $round }: the generals tell { $node }, and each other, what they heard in round { $previous }.
+        }
+    .overlap = The generals pass on what they hear as soon as they can, so the rounds can overlap.
 story-vote =
     { CAPITALIZE($node) } counted { $a } for { $attack } and { $r } for { $retreat }, { $isTie ->
         [true] a tie, so

@@ -1,6 +1,6 @@
 // Shows the messages that one general received, and how it decides: as a table, or in OM(m) with
-// m > 1 as a tree of relayed orders. It appears in the tab "Details", and next to the stage in
-// lessons.
+// m > 1 as a tree of relayed orders. It appears in the tab "Details". Lessons with a small army show
+// the table next to the stage.
 
 import { range } from 'd3-array';
 import { html, noChange, nothing } from 'lit';
@@ -32,8 +32,8 @@ import {
 } from './branch.js';
 import { shortName } from './graph/rounds.js';
 import { forecastTable } from './received-counts.js';
-import { inboxTable, resultLine, voteChips } from './inbox.js';
-import { COMMANDER, hasRelays, hasTree, messagesTo, usesFlatMajority } from './orders.js';
+import { inboxTable, resultLine } from './inbox.js';
+import { COMMANDER, hasRelays, hasTree, usesFlatMajority } from './orders.js';
 import { orderName } from './signatures.js';
 import { arrangeCamps } from './stage/layout.js';
 import { drawOrder, hideMajorities, shownLevels, treePicture } from './report-tree.js';
@@ -45,19 +45,15 @@ import { drawOrder, hideMajorities, shownLevels, treePicture } from './report-tr
 const TREE_HEIGHT = 240;
 /** The space for a tree on an A4 page, in px. */
 const FIGURE_TREE_SIZE = { width: 750, height: 960, isFigure: true };
-/** Next to the stage, this much height is reserved for the text around the tree, in px. */
-const TEXT_HEIGHT = 170;
 /** On a narrower stage, in px, the inbox has no room beside the map. style.css has the same limit. */
 const BESIDE_WIDTH_MIN = 560;
 /** The least height of a stage that has room for an inbox below the map, in px. */
 const STRIP_STAGE_HEIGHT_MIN = 305;
-/** Up to this many votes of the flat rule can be listed in place of a tree. */
-const LISTED_VOTES_MAX = 30;
 /** A typical size of the map beside an inbox, in px. */
 const MAP_SIZE = { width: 600, height: 520 };
 
 /**
- * Whether an inbox without a tree is a strip below the map.
+ * Whether the inbox is a strip below the map.
  * @param {HTMLElement} el
  */
 function isStrip(el) {
@@ -71,15 +67,6 @@ const campPlace = memoizeLast((/** @type {number} */ n, /** @type {number} */ no
   const { x, y } = boxCenter(arrangeCamps(n, MAP_SIZE).nodes[node].boxes[0]);
   return { side: x > MAP_SIZE.width / 2 + 1 ? 'right' : 'left', top: (100 * y) / MAP_SIZE.height };
 });
-
-/**
- * The height available for the tree, in px.
- * @param {HTMLElement} el
- */
-function availableTreeHeight(el) {
-  const stage = el.closest('.stage');
-  return stage ? Math.max(110, stage.clientHeight / textScale() - TEXT_HEIGHT) : TREE_HEIGHT;
-}
 
 /** @type {(scene: Scene, tree: ReportTree, height: number) => number} */
 const hiddenLevelCount = (scene, tree, height) =>
@@ -126,9 +113,6 @@ function branchList(scene, node, choose) {
  */
 function treeSection(scene, node, tree, height) {
   const hiddenLevels = tree ? hiddenLevelCount(scene, tree, height) : 0;
-  // The flat rule has no majorities, so in its tree the inner circles would mean something else.
-  if (usesFlatMajority(scene) && messagesTo(scene, Infinity, node).length <= LISTED_VOTES_MAX)
-    return voteChips(scene.run, scene.now, node);
   // The majority about each other general's order, as text for screen readers.
   const directLevel = tree?.levels[1];
   const votes = directLevel?.from.flatMap((from, i) =>
@@ -235,16 +219,15 @@ export const mount = defineView((host, { commands }) => {
       const scene = buildScene(run, state);
       const node = shownNode(state, run);
       if (!hasRelays(run) || node === COMMANDER) return nothing;
-      const isDeep = hasTree(run);
-      const tree = isDeep ? queryTree({ report_tree: { tick: state.now, node } }) : null;
-      const treeScene = state.lesson ? scene : withOpenBranch(scene, node);
+      const tree = hasTree(run) ? queryTree({ report_tree: { tick: state.now, node } }) : null;
+      const treeScene = withOpenBranch(scene, node);
       treeToDraw = tree && { scene: treeScene, tree };
       const { side, top } = campPlace(run.trace.header.n, node);
       // Only lessons show the line with the vote counts and the decision. The tab "Details" already
       // states both in its explanation.
-      return html`<div class="inbox" ?data-deep=${isDeep} ?data-strip=${!isDeep && isStrip(el)}
+      return html`<div class="inbox" ?data-strip=${isStrip(el)}
         data-side=${side} .style=${`--camp: ${top}%`} @click=${onClick}
-        >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(treeScene, node, tree, availableTreeHeight(el))}
+        >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(treeScene, node, tree, TREE_HEIGHT)}
         ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;
     },
     updated() {
@@ -252,7 +235,7 @@ export const mount = defineView((host, { commands }) => {
       const { width, scale } = measurePictureArea(query('.inbox-note'));
       paint(
         query('svg.tree'),
-        treePicture(treeToDraw.scene, treeToDraw.tree, { width, height: availableTreeHeight(el) }),
+        treePicture(treeToDraw.scene, treeToDraw.tree, { width, height: TREE_HEIGHT }),
         scale,
       );
     },

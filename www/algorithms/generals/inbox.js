@@ -117,18 +117,6 @@ export function inboxTable(run, tick, node) {
 }
 
 /**
- * Renders a chip for each vote of the flat rule, which is empty until that vote has come.
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
- */
-export function voteChips({ trace }, tick, node) {
-  const [counted, all] = [tick, Infinity].map((at) => votesOf(trace).list(at, node));
-  const chips = all.map((_, i) => valueChip(trace.header.values[counted[i]?.value ?? -1]));
-  return html`<p class="inbox-chips" aria-hidden="true">${chips}</p>`;
-}
-
-/**
  * Renders a general's vote counts or its set V, and its decision.
  * @param {Run} run
  * @param {number} tick

@@ -1,15 +1,17 @@
 // The UI of the Byzantine generals, for OM(m), SM(m) and the Python program of the two generals
-// problem. stage/ draws the generals as army camps, graph/ draws the messages of each round, and
-// report-tree.js draws the relayed orders that one general received.
+// problem. stage/ draws the generals as a ring of camps, and follow/ shows a large army from the
+// viewpoint of one lieutenant. graph/ draws the messages of each round, and report-tree.js draws the
+// relayed orders that one general received.
 
 import { t } from '../../i18n/index.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { resultWithoutRun } from './stage/result.js';
 import { campRenderer } from './stage/renderer.js';
-import { branchText } from './branch.js';
 import { changesWithFaulty, controls, offer } from './controls.js';
 import { details } from './details.js';
 import { exam } from './exam.js';
+import { canFollow, followedLieutenant, showsInbox, toolbar } from './follow/lieutenant.js';
+import { followRenderer } from './follow/renderer.js';
 import * as graph from './graph/view.js';
 import { manyRuns } from './many-runs.js';
 import { COMMANDER, isOral, isSigned, heldOrder } from './orders.js';
@@ -39,7 +41,10 @@ export default {
   offer,
   skipsReplay: true,
   searchKeeps: ['m', 'messengers'],
-  renderer: () => campRenderer,
+  renderer: (scene) => (showsInbox(scene) ? followRenderer : campRenderer),
+  followedNode: followedLieutenant,
+  canFollow,
+  toolbar,
   describeNode(scene, node) {
     const { run, trace, now } = scene;
     const texts = describeValues(scene, node, heldOrder(run, now, node));
@@ -54,7 +59,6 @@ export default {
   },
   story,
   status,
-  excerptText: branchText,
   roundOf,
   timeText,
   eventWording: event,
@@ -67,10 +71,14 @@ export default {
   exam,
   resultWithoutRun,
   lesson: {
-    sideView: ({ lesson, preview }) =>
-      lesson?.show.follow !== null && ['om', 'sm'].includes(preview?.parsed?.algorithm ?? '')
-        ? inboxView.mount
-        : null,
+    sideView({ lesson, preview }) {
+      const parsed = preview?.parsed;
+      if (lesson?.show.follow === null || !parsed) return null;
+      // The stage of a large army has the inbox itself, and a tree has no room beside the stage.
+      const hasRows =
+        parsed.algorithm === 'om' && Number(parsed.values.m) < 2 && !canFollow(parsed, 1);
+      return hasRows || parsed.algorithm === 'sm' ? inboxView.mount : null;
+    },
     world,
     worksheets,
     // A lesson plays on a little after the last event, so that its remark on the decisions can be read.

@@ -20,6 +20,14 @@ addStyles({
   'group-ring': { stroke: 'accent', width: 1.6 },
   'current-round': { fill: 'accent', size: 13, weight: 650 },
   role: { fill: 'accent' },
+  // Styles for the inbox of the followed lieutenant.
+  inbox: { fill: 'surface', stroke: 'line-2' },
+  'row-name': { fill: 'ink', weight: 600 },
+  'row-traitor': { fill: 'violated', weight: 600 },
+  'first-hand': { stroke: 'ink' },
+  'selected-column': { stroke: 'accent', width: 2.4 },
+  'order-count': { fill: 'surface', stroke: 'ink-2' },
+  'letter-count': { fill: 'ink', weight: 700, anchor: 'middle' },
   // Styles for messengers.
   'rider-rim': { stroke: 'paper', width: 9 },
   'rider-lie': { fill: 'ink', stroke: 'violated', width: 2.4 },

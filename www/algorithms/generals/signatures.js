@@ -59,6 +59,13 @@ export function shownFate({ trace, index }, id) {
 }
 
 /**
+ * Whether a message has reached its receiver in time, even if it was rejected there.
+ * @param {Pick<Run, 'trace' | 'index'>} run
+ * @param {number} id
+ */
+export const hasArrived = (run, id) => ['delivered', 'rejected'].includes(shownFate(run, id));
+
+/**
  * Creates a query that returns the selected events at one general, up to a tick.
  * @param {(trace: Trace) => Uint32Array} selectEvents
  * @returns {(trace: Trace, tick: number, node: number) => number[]}

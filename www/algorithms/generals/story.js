@@ -25,9 +25,12 @@ import {
   participantsText,
   defineStory,
 } from '../../views/story/entries.js';
+import { isLargeArmy } from './follow/lieutenant.js';
 import {
   COMMANDER,
   hasRelays,
+  hasTree,
+  isOral,
   usesFlatMajority,
   isSigned,
   LOYAL_MIN,
@@ -44,9 +47,11 @@ import { tallyArguments } from './votes.js';
 /** A report through more generals than this is too long to be quoted in a headline. */
 const QUOTED_RELAYS_MAX = 2;
 
-export const story = defineStory((run) => ({
+export const story = defineStory((run, followed) => ({
   startText: joinSentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
-  entries: hasRelays(run) ? relayEntries(run) : decisionEntries(run, honestDecisions(run)),
+  entries: hasRelays(run)
+    ? relayEntries(run, isLargeArmy(run) ? followed : null)
+    : decisionEntries(run, honestDecisions(run)),
   endText: withBoundWarning(run, endText(run)),
 }));
 
@@ -122,37 +127,85 @@ const isOutsideLockstep = ({ trace, index }, event) =>
   isLockstep(trace.header) && index.faults.isDuplicateOrInjected(trace.events.message[event]);
 
 /**
+ * The entries that announce the rounds in which the lieutenants pass on what they have heard. Without
+ * lockstep, no moment of OM(m) belongs to one round, so a single entry says that they overlap.
  * @param {Run} run
+ * @param {number | null} followed
+ */
+function roundEntries(run, followed) {
+  const { header, events } = run.trace;
+  const relays = eventsByKind(run.trace)
+    .events('send', 'withhold')
+    .filter((event) => events.round[event] > 1 && !isOutsideLockstep(run, event));
+  if (isOral(run) && !isLockstep(header))
+    return Array.from(relays.slice(0, 1), (first) =>
+      eventEntry(run, first, t('story-relay.overlap')),
+    );
+  const key = followed === null ? 'story-relay' : 'story-relay.followed';
+  const node = nodePhrase(header, followed ?? COMMANDER);
+  return Array.from(
+    group(relays, (event) => events.round[event]),
+    ([round, [first]]) =>
+      eventEntry(run, first, tFor(header, key, { round, previous: round - 1, node })),
+  );
+}
+
+/**
+ * Keeps the messages or events that concern the followed lieutenant, because the stage draws only
+ * those. If there are none it keeps all, so that the Story still reports the first.
+ * @param {Uint32Array} items
+ * @param {(item: number) => boolean} isDrawn
+ */
+const preferDrawn = (items, isDrawn) => (items.some(isDrawn) ? items.filter(isDrawn) : items);
+
+/**
+ * The entries for the lies of lieutenants. From OM(2) on, each says which report is false.
+ * @param {Run} run
+ * @param {number | null} followed
  * @returns {Entry[]}
  */
-function relayEntries(run) {
-  const { header, events, messages } = run.trace;
-  const regularSends = eventsByKind(run.trace)
-    .events('send', 'withhold')
-    .filter((event) => !isOutsideLockstep(run, event));
-  const sends = group(regularSends, (one) => events.round[one]);
+function falseRelayEntries(run, followed) {
+  const { header, messages } = run.trace;
   const isRepeated = (/** @type {number} */ id, /** @type {number} */ before) =>
     [messages.from, messages.round, messages.value].every(
       (column) => column[id] === column[before],
     );
-  const falseRelays = run.index.lies.filter(
-    (id, i, lies) => messages.round[id] > 1 && !isRepeated(id, lies[i - 1]),
+  const relays = run.index.lies.filter((id) => messages.round[id] > 1);
+  const lies = preferDrawn(relays, (id) => messages.to[id] === followed).filter(
+    (id, i, all) => !isRepeated(id, all[i - 1]),
+  );
+  /** @param {number} id */
+  function wording(id) {
+    const subject = messages.round[id] > 2 ? run.index.relayPath(id)[1] : COMMANDER;
+    return { key: 'generals-story-lie.about', args: { subject: nodePhrase(header, subject) } };
+  }
+  return lieEntries(run, lies, hasTree(run) ? wording : undefined).map((entry, i) => ({
+    ...entry,
+    round: messages.round[lies[i]],
+  }));
+}
+
+/**
+ * @param {Run} run
+ * @param {number | null} followed the lieutenant whose messages the stage draws, or null for all
+ * @returns {Entry[]}
+ */
+function relayEntries(run, followed) {
+  const { events, messages } = run.trace;
+  const withheld = preferDrawn(
+    eventsByKind(run.trace).events('withhold'),
+    (event) => messages.to[events.message[event]] === followed,
   );
   return [
     ...orderEntries(run),
-    ...[...sends]
-      .filter(([round]) => round > 1)
-      .map(([round, [first]]) => eventEntry(run, first, tFor(header, 'story-relay', { round }))),
-    ...lieEntries(run, falseRelays).map((one, i) => ({
-      ...one,
-      round: messages.round[falseRelays[i]],
-    })),
-    ...silenceEntries(run),
+    ...roundEntries(run, followed),
+    ...falseRelayEntries(run, followed),
+    ...silenceEntries(run, withheld),
     ...firstEventEntries(run, ordersLostInCrash(run)),
     ...(isSigned(run) ? signatureEntries(run) : []),
     ...firstEventEntries(run, earlyRejections(run)),
     ...[...lateArrivals(run.trace).values()].slice(0, 1).map((event) => eventEntry(run, event)),
-    ...decisionEntries(run, deceivedFirst(run, generalsDecisions(run)), (event) =>
+    ...decisionEntries(run, deceivedFirst(run, generalsDecisions(run), followed), (event) =>
       (isSigned(run) ? choiceText : voteText)(run, event),
     ),
   ];
@@ -170,15 +223,17 @@ const generalsDecisions = (run) =>
 
 /**
  * The Story explains only the first decision for each order. Of generals who decide at the same
- * time, that should be one who was told a lie.
+ * time, that should be the followed one, or else one who was told a lie.
  * @param {Run} run
  * @param {number[]} decisions events
+ * @param {number | null} followed
  */
-function deceivedFirst({ trace: { events, messages }, index }, decisions) {
+function deceivedFirst({ trace: { events, messages }, index }, decisions, followed) {
   const deceived = new Set(Array.from(index.lies, (id) => messages.to[id]));
   return sort(
     decisions,
     (event) => events.time[event],
+    (event) => events.node[event] !== followed,
     (event) => !deceived.has(events.node[event]),
   );
 }

@@ -9,7 +9,7 @@ import {
 } from '../history.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { allowsMoves, movesLeft, withoutReplacedMove } from '../lesson-state.js';
+import { allowsMoves, movesLeft, withFollowedNode, withoutReplacedMove } from '../lesson-state.js';
 import { sideEffectNotice } from '../side-effects.js';
 import { editTick, isScenarioError, noticeAction } from '../state.js';
 
@@ -85,6 +85,8 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const after = preview?.parsed ?? before;
       const change = { before, after, touched: [edit.kind], history: store.state().history };
       const notice = lesson ? null : sideEffectNotice(moment.run.ui, change, droppedCount);
+      // The edit may change who is involved in a violation, but the stage must not jump to them.
+      store.dispatch({ type: 'stage', options: withFollowedNode(store.state(), moment.run) });
       await open(scenario, { from: 'faults', edit, notice, confirmed: true });
     });
   }

@@ -28,6 +28,7 @@ import {
   noticesAfterParsing,
   noticesAfterRun,
 } from '../notices.js';
+import { followedNode } from '../lesson-state.js';
 import { SOURCES } from '../scenario-sources.js';
 import { programError } from '../state.js';
 import { computeWithComparison, validateComparison } from './comparison.js';
@@ -302,7 +303,7 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
    * @param {string} moment
    */
   function findMomentTick(run, moment) {
-    const story = run.ui.story(run);
+    const story = run.ui.story(run, followedNode(store.state(), run));
     const entry = story.find(({ momentNames }) => momentNames?.includes(moment));
     if (!entry) dispatch({ type: 'notice', notice: missingMomentNotice(moment, story) });
     return entry?.tick ?? 0;

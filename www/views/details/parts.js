@@ -32,8 +32,8 @@ import { defaultNode } from '../../trace/run.js';
 
 /**
  * Returns the node that the tab "Details" describes: the one whose viewpoint a lesson shows, or
- * else the selected node or the receiver of the selected message. Without a selection it is an
- * honest node.
+ * else the selected node or the receiver of the selected message. Without a selection it is the
+ * node that the stage follows, or an honest one.
  * @param {Parameters<typeof followedNode>[0]} state
  * @param {Run} run
  */
@@ -41,7 +41,8 @@ export function shownNode(state, run) {
   const { selection } = state;
   const selected =
     selection?.kind === 'message' ? run.trace.messages.to[selection.id] : selection?.id;
-  return followedNode(state, run) ?? selected ?? defaultNode(run);
+  const followed = followedNode(state, run);
+  return (state.lesson ? (followed ?? selected) : (selected ?? followed)) ?? defaultNode(run);
 }
 
 /**

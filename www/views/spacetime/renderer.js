@@ -211,7 +211,7 @@ function legend(frame) {
   const isDrawn = visibleMessages(stageScene(frame), window) !== null;
   return {
     entries,
-    omissions: [!isDrawn && noArrowsText(stageScene(frame), window)],
+    essentials: [!isDrawn && noArrowsText(stageScene(frame), window)],
     isComplete: true,
   };
 }

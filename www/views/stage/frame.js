@@ -17,7 +17,7 @@ import { drawTargets } from './targets.js';
 /** @import { Frame, Layout, Scene, Renderer } from './scene.js' */
 
 /**
- * @typedef {{ renderer: Renderer<any>, layout: Layout }} Arrangement a renderer together with the
+ * @typedef {{ renderer: Renderer<any, any>, layout: Layout }} Arrangement a renderer together with the
  *   layout that it computed. Neither depends on the current tick, so they can be reused for many
  *   frames
  */
@@ -67,7 +67,7 @@ export const buildFrame = (scene, { renderer, layout }) => ({
   ...scene,
   layout,
   renderer,
-  ...locateMessages(scene, layout, renderer),
+  ...(renderer.locateMessages?.(scene, layout) ?? locateMessages(scene, layout, renderer)),
 });
 
 /**
@@ -84,7 +84,8 @@ export function drawFrame(pen, frame) {
     drawRelayPath(pen, frame);
     (renderer.drawLinks ?? drawLinks)(pen, frame);
   }
-  if (frame.followedNode !== null) drawHalo(pen, frame, frame.followedNode, 'followed');
+  if (frame.followedNode !== null && !renderer.showsFollowedNode)
+    drawHalo(pen, frame, frame.followedNode, 'followed');
   for (const node of frame.changedNodes) drawHalo(pen, frame, node, 'changed');
   // Messages that are drawn as dots go below the nodes, so that they do not hide small nodes. A
   // `isDetailed` renderer has large nodes that would hide the dots, so its dots are drawn after the

@@ -29,9 +29,10 @@ import { drawOutline, targetsOf } from './targets.js';
  * @property {string} [short] replaces the text on the screen
  * @property {number} [width] the width of the symbol, in px
  * @property {boolean} [isFault] the text is red
+ * @property {boolean} [isEssential] true if the legend takes further rows rather than omit it
  */
 
-/** On the screen, a legend has one row, or two if it is narrower than this many px. */
+/** On the screen, a legend usually has one row, or two if it is narrower than this many px. */
 const SINGLE_ROW_WIDTH_MIN = 420;
 /** The height of the legend in px, enough for two rows. */
 export const LEGEND_HEIGHT = 40;
@@ -93,8 +94,10 @@ const rowWidth = (entries) =>
  * @returns {Entry[]}
  */
 export function stageLegend(frame) {
-  const { entries, captions = [], omissions = [], isComplete } = frame.renderer.legend(frame);
+  const { entries, captions = [], essentials = [], isComplete } = frame.renderer.legend(frame);
   const caption = (/** @type {string | false | undefined} */ text) => text && { text };
+  const essential = (/** @type {(typeof essentials)[number]} */ item) =>
+    item && { ...(typeof item === 'string' ? { text: item } : item), isEssential: true };
   const partition =
     markedGroups(frame).length > 0 &&
     translatedEntry(frame.trace.header, 'stage-group', (pen) => drawGroupMark(pen, 1));
@@ -103,7 +106,7 @@ export function stageLegend(frame) {
   const outline = (/** @type {Pen} */ pen) => drawOutline(pen, boxAround(ORIGIN, 9, 7));
   return [
     caption(!isComplete && omissionText(frame)),
-    ...omissions.map(caption),
+    ...essentials.map(essential),
     controls.length > 0 && legendEntry(outlineText, outline),
     ...faultEntries(frame, !isComplete),
     partition,
@@ -120,12 +123,14 @@ export function stageLegend(frame) {
  * @param {Size} size
  */
 export function drawLegend(pen, entries, { width, height }) {
-  const rowsMax = width < SINGLE_ROW_WIDTH_MIN && height >= 2 * ROW_HEIGHT ? 2 : 1;
+  const fittingRows = Math.max(1, Math.floor(height / ROW_HEIGHT));
+  const usualRows = Math.min(fittingRows, width < SINGLE_ROW_WIDTH_MIN ? 2 : 1);
   const shortEntries = entries.map((item) => ({ ...item, text: item.short ?? item.text }));
   for (let count = entries.length; count > 0; count--) {
     // Captions are drawn last, so that their changing numbers do not move the symbols.
     const shown = sort(shortEntries.slice(0, count), ({ draw }) => !draw);
     const rows = wrapIntoRows(shown, width);
+    const rowsMax = entries[count - 1].isEssential ? fittingRows : usualRows;
     if (rows.length <= rowsMax || count === 1) return drawRows(pen, rows.slice(0, rowsMax), height);
   }
 }

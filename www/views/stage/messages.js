@@ -35,7 +35,7 @@ import { highlightStyle, isMessageShown } from './scene.js';
 /**
  * @typedef {object} Messages
  * @property {number[]} inFlight the ids of the messages in transit
- * @property {'figures' | 'dots' | 'counted' | 'hidden'} form
+ * @property {'figures' | 'dots' | 'lines' | 'counted' | 'hidden'} form
  * @property {Message[]} messages the messages in flight, if they are drawn individually
  * @property {Message[]} withheld the messages that a faulty node withheld a moment ago
  */
@@ -73,12 +73,12 @@ export function chooseMessageForm(count, { nodesOnly, figuresMax }) {
  * @param {Scene} scene
  * @param {Layout} layout
  * @param {Frame['renderer']} renderer
+ * @param {number[]} [all] the ids of the messages in flight
  * @returns {Messages}
  */
-export function locateMessages(scene, layout, renderer) {
+export function locateMessages(scene, layout, renderer, all = scene.index.inFlight(scene.now)) {
   const filter = renderer.messageFilter?.(scene);
   const isShown = (/** @type {number} */ id) => filter?.(id) ?? isMessageShown(scene, id);
-  const all = scene.index.inFlight(scene.now);
   const inFlight = filter || showsOnlyFollowedNode(scene) ? all.filter(isShown) : all;
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
     return {
@@ -114,7 +114,7 @@ export function transitProgress({ trace, now }, id) {
 
 /**
  * The fraction of its route that a message travels: 1, unless a cut link stops it.
- * @param {Scene} scene
+ * @param {Pick<Scene, 'trace' | 'index'>} scene
  * @param {number} id
  * @param {Layout} [layout]
  * @returns {number}

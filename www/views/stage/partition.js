@@ -96,8 +96,8 @@ export function numeralBox(layout, id) {
  * @param {Frame} frame
  */
 export function drawGroupMarks(pen, frame) {
-  const { nodes, centers = nodes, outline } = frame.layout;
-  const hasNumerals = outline.rx >= NUMERAL_RADIUS_MIN && !frame.layout.columns;
+  const { nodes, centers = nodes, outline, columns, isCrowded } = frame.layout;
+  const hasNumerals = outline.rx >= NUMERAL_RADIUS_MIN && !columns && !isCrowded;
   markedGroups(frame).forEach((ids, group) => {
     for (const id of ids) {
       const { x, y } = centers[id];
@@ -105,7 +105,9 @@ export function drawGroupMarks(pen, frame) {
       if (hasNumerals)
         pen.group(boxCenter(numeralBox(frame.layout, id)), () => drawGroupMark(pen, group));
       else if (group > 0)
-        pen.ellipse(x, y, 0.6 * outline.rx).paint(`group-mark.${groupHue(group)}`);
+        pen
+          .ellipse(x, y, (isCrowded ? 0.25 : 0.6) * outline.rx)
+          .paint(`group-mark.${groupHue(group)}`);
     }
   });
 }

@@ -5,7 +5,7 @@ import { showsMove, SOURCES } from '../../store/scenario-sources.js';
 import { editTick } from '../../store/state.js';
 import { watchDrag } from '../../ui/drag.js';
 import { pointerPosition, trackHover } from '../../ui/view.js';
-import { hitTest, targetAt } from './targets.js';
+import { hitTest, targetAt, targetsOf } from './targets.js';
 
 /** @import { Point } from '../../draw/pen.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -133,8 +133,47 @@ export function trackGestures(host, stage) {
   });
 }
 
+/** @param {Event} event */
+const targetNameOf = ({ target }) => /** @type {HTMLElement} */ (target).dataset.target;
+
 /**
- * Highlights what is under the mouse.
+ * Handles the invisible buttons that stand for targets: each makes its target's edit, and the arrow
+ * keys move from one to the next.
+ * @param {Host} host
+ * @param {Stage} stage
+ */
+export function trackTargetButtons({ el, signal }, { editRun, currentFrame }) {
+  /** @param {Event} event */
+  function press(event) {
+    const name = targetNameOf(event);
+    if (!name) return;
+    editRun((moment) => {
+      const frame = currentFrame();
+      return (
+        (frame &&
+          targetsOf(frame)
+            .find((one) => one.name === name)
+            ?.edit?.(moment)) ??
+        null
+      );
+    });
+  }
+  /** @param {KeyboardEvent} event */
+  function moveFocus(event) {
+    const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
+    if (!step || !targetNameOf(event) || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const buttons = [...el.querySelectorAll('button')].filter(({ dataset }) => dataset.target);
+    const next = buttons.findIndex((button) => button === event.target) + step;
+    buttons.at(next % buttons.length)?.focus();
+  }
+  el.addEventListener('click', press, { signal });
+  el.addEventListener('keydown', moveFocus, { signal });
+}
+
+/**
+ * Highlights what is under the mouse, or the target whose button has the focus.
  * @param {Host} host
  * @param {() => Frame | null} paintedFrame
  * @returns {() => string | undefined} gives the name of the target whose hint is to be shown
@@ -161,5 +200,8 @@ export function trackHint(host, paintedFrame) {
     // The hint would cover the result of a click, so it is left out when that is painted.
     click: () => (hintedName = undefined),
   });
+  const { el, signal } = host;
+  el.addEventListener('focusin', (event) => showHint(targetNameOf(event)), { signal });
+  el.addEventListener('focusout', () => showHint(), { signal });
   return () => hintedName;
 }

@@ -41,6 +41,7 @@ import { shownEntry } from '../story/displayed.js';
  * @property {number} [numeralSide] 1 puts the numeral of a partition's group to the right of a node,
  *   and the default of -1 to the left
  * @property {Point} [numeralOffset] from a node to its partition's numeral, if the usual corner is taken
+ * @property {boolean} [isCrowded] true if there is no room for such numerals, so that dots replace them
  * @property {number} [orbit] the width of a ring around each node that other marks keep free, in px
  * @property {boolean} nodesOnly true if the renderer draws only the nodes, without the usual links
  *   and messages
@@ -51,45 +52,53 @@ import { shownEntry } from '../story/displayed.js';
  * Everything needed to draw one frame: the scene, the located messages, the layout and the
  * renderer.
  * @template {Layout} [L=Layout]
- * @typedef {Scene & Messages & {layout: L, renderer: Renderer<any>}} Frame
+ * @typedef {Scene & Messages & {layout: L, renderer: Renderer<any, any>}} Frame
  */
 /**
  * Draws the stage for one kind of algorithm. A "figure" is the full picture of a message, such as a
  * flag or a rider, as opposed to a dot.
  * @template {Layout} [L=Layout]
+ * @template {Frame<L>} [F=Frame<L>] the frame, with whatever `locateMessages` adds to it
  * @typedef {object} Renderer
  * @property {boolean} [isDetailed] if true, messages are drawn as full pictures with routes even
  *   where they overlap, and every lie has a label. If false, a picture that would cover something
  *   becomes a dot, and only selected routes are drawn
  * @property {(scene: Scene, size: Size) => L} layOut
- * @property {(frame: Frame<L>) => Box[]} obstacles the boxes that the labels of messages must not
+ * @property {(frame: F) => Box[]} obstacles the boxes that the labels of messages must not
  *   cover
  * @property {(scene: Scene, layout: L) => Box[]} [reservedBoxes] the boxes, besides those of the
  *   nodes, that the pictures of messages must not cover
+ * @property {(scene: Scene, layout: L) => Messages} [locateMessages] places the messages in flight,
+ *   instead of the default in messages.js
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox the bounding box of a
  *   message when it is drawn as a full picture
- * @property {(pen: Pen, frame: Frame<L>) => void} [drawBackground]
- * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
+ * @property {(pen: Pen, frame: F) => void} [drawBackground]
+ * @property {(pen: Pen, frame: F) => void} drawNodes
  * @property {(scene: Scene) => ((id: number) => boolean) | null} [messageFilter] decides which
  *   messages are drawn; null leaves that to `isMessageShown`
+ * @property {boolean} [showsFollowedNode] true if the renderer marks the followed node itself, so
+ *   that the stage must not draw a halo behind it
  * @property {boolean} [showsCrashes] true if the renderer marks crashed nodes itself, so that the
  *   stage must not cross them out
- * @property {(pen: Pen, frame: Frame<L>) => void} [drawLinks] draws the links and the routes of
+ * @property {(pen: Pen, frame: F) => void} [drawLinks] draws the links and the routes of
  *   messages, instead of the default in links.js
- * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] draws the messages that have no room
+ * @property {(pen: Pen, frame: F) => void} [drawDots] draws the messages that have no room
  *   for a full picture, instead of the default in messages.js
  * @property {(scene: Scene, layout: L, id: number) => number} [routeFraction] how far along its
  *   route a message is (0 to 1), if that is not proportional to time
- * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
- * @property {(pen: Pen, frame: Frame<L>) => void} [drawForeground]
- * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions?: (string |
- *   false)[], omissions?: (string | false)[], isComplete?: boolean}} legend returns the entries
- *   for symbols that only this renderer draws, by priority. `omissions` are captions about what is
- *   not drawn, and the last to give way. If `isComplete` is true, the stage does not add its own
- *   captions about numerous links and messages, or its entries for lies and missing messages
- * @property {(frame: Frame<L>) => StageTarget[]} [targets] what responds to the pointer, apart from
+ * @property {(pen: Pen, frame: F, message: Message, box: Box) => void} drawMessage
+ * @property {(pen: Pen, frame: F) => void} [drawForeground]
+ * @property {(frame: F) => {entries: (Entry | false | undefined)[], captions?: (string |
+ *   false)[], essentials?: (Entry | string | false | undefined)[], isComplete?: boolean}} legend returns
+ *   the entries for symbols that only this renderer draws, by priority. `essentials` are the last to
+ *   give way, such as captions about what is not drawn. If `isComplete` is true, the stage does not
+ *   add its own captions about numerous links and messages, or its entries for lies and missing
+ *   messages
+ * @property {(frame: F) => unknown} [describe] renders invisible markup for screen readers. A
+ *   button in it with the attribute `data-target` does the same as the target of that name
+ * @property {(frame: F) => StageTarget[]} [targets] what responds to the pointer, apart from
  *   the nodes and the travelling messages, which a click selects
- * @property {(frame: Frame<L>) => boolean} [showsPartition] true if the renderer draws the current
+ * @property {(frame: F) => boolean} [showsPartition] true if the renderer draws the current
  *   partition itself, so that the stage must not tint and number the groups
  * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a
  *   message carries, if that is not simply its value
@@ -131,6 +140,8 @@ export function buildScene(run, state) {
     editPreview: state.editPreview,
     isSpacetime: showsSpacetime(run, state),
     followedNode: followedNode(state, run),
+    /** True for one of a lesson's side-by-side runs. */
+    isWorld: Boolean(state.lesson?.show.worlds.length),
     /** The node that the current story entry is about. */
     storyNode: entry?.node ?? null,
     /** The tick of the current story entry. The picture must not lag behind it. */

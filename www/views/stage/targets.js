@@ -28,6 +28,8 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @property {string} [name] identifies the target from one frame to the next, such as `mask-3`
  * @property {Edit} [edit] what a click does. The stage outlines a target that has an edit
  * @property {boolean} [isUnmarked] true to leave out that outline, if a task says what to press
+ * @property {boolean} [isCell] true for a cell of a table. Unlike other small targets it is not
+ *   enlarged, because it would take the presses on its neighbours
  * @property {string} [hint] says what the edit does, while the mouse is over the target
  * @property {string} [legend] explains the outline in the legend, if the usual words would mislead
  * @property {(pen: Pen) => void} [draw] draws a control that figures do not have, around the origin
@@ -89,7 +91,7 @@ function boxDistance(box, at, sizeMin = 0) {
 export const targetAt = (frame, at, ability) =>
   nearestInRange(
     targetsOf(frame).filter((target) => target[ability]),
-    ({ box, gesture }) => boxDistance(box, at, gesture ? TARGET_SIZE_MIN : 0),
+    ({ box, gesture, isCell }) => boxDistance(box, at, gesture && !isCell ? TARGET_SIZE_MIN : 0),
   );
 
 /**

@@ -2,14 +2,14 @@
 // changes. For keyboards and screen readers it is a list box whose options are the nodes.
 
 import { range } from 'd3-array';
-import { html, nothing } from 'lit';
+import { html, nothing, render } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
 import { stepShowsPart } from '../../store/lesson-state.js';
 import { defineView, paintCanvas, measurePictureArea, switchView } from '../../ui/view.js';
 import { describeNode, drawFrame, buildFrame, layOut, createLayoutCache } from './frame.js';
 import { drawLegend, LEGEND_HEIGHT, stageLegend, withLegend } from './legend.js';
-import { chooseOnStage, trackGestures, trackHint } from './pointer.js';
+import { chooseOnStage, trackGestures, trackHint, trackTargetButtons } from './pointer.js';
 import { buildScene, sceneInputs } from './scene.js';
 import { allowedGestures, drawHint, targetsOf } from './targets.js';
 
@@ -59,7 +59,9 @@ export const mount = defineView((host, { commands }) => {
     const size = measurePictureArea(query('.stage-canvas'));
     return buildFrame({ ...scene, gestures }, cachedLayout(scene, size));
   }
-  trackGestures(host, { store, editRun: commands.editRun, currentFrame });
+  const stage = { store, editRun: commands.editRun, currentFrame };
+  trackGestures(host, stage);
+  trackTargetButtons(host, stage);
   const hintedName = trackHint(host, () => frame);
 
   function repaint() {
@@ -70,6 +72,7 @@ export const mount = defineView((host, { commands }) => {
     if (frame) paintCanvas(canvas, frameToPicture(frame, hinted));
     else canvas.width = 0;
     canvas.classList.toggle('over-target', hinted !== undefined);
+    render(frame?.renderer.describe?.(frame) ?? nothing, query('.stage-description'));
     // Expose what was drawn, so that browser tests and benchmarks can compare it with the trace.
     Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [], targets });
   }
@@ -79,7 +82,8 @@ export const mount = defineView((host, { commands }) => {
   return {
     responsive: true,
     reads: [...sceneInputs(store), 'comparison'],
-    render: () => html`${listBox(store, columns)}${footer}`,
+    render: () =>
+      html`${listBox(store, columns)}<div class="stage-description unseen"></div>${footer}`,
     // Skip the first call: a responsive view is rendered again once its size is known.
     updated(state, previous) {
       if (!previous) return;

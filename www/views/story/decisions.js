@@ -55,16 +55,19 @@ function lieTick({ header, messages: { departed, arrived } }, id) {
  * if the schedule lists them one by one.
  * @param {Run} run
  * @param {Uint32Array} lies the ids of the messages that are lies, in order of departure
+ * @param {(id: number) => { key: string, args?: object }} [wording] the translation for a lie, and
+ *   its further arguments
  * @returns {Entry[]}
  */
-export function lieEntries(run, lies) {
+export function lieEntries(run, lies, wording = () => ({ key: 'story-lie' })) {
   const { header, messages } = run.trace;
   const name = nodePhraseFor(header);
   const count = header.settings.strategy === 'honest' ? CHOSEN_LIES_MAX : 1;
   return Array.from(lies.subarray(0, count), (id) => ({
     tick: lieTick(run.trace, id),
     round: recordedRound(run, messages.round[id]),
-    text: tFor(header, 'story-lie', {
+    text: tFor(header, wording(id).key, {
+      ...wording(id).args,
       node: name(messages.from[id]),
       peer: name(messages.to[id]),
       held: valueText(header, messages.held[id]),
@@ -79,9 +82,10 @@ export function lieEntries(run, lies) {
 /**
  * The story entry for the first message that a faulty node withholds, if any.
  * @param {Run} run
+ * @param {Uint32Array} [events] those in which messages are withheld
  */
-export const silenceEntries = (run) =>
-  firstEventEntries(run, eventsByKind(run.trace).events('withhold'), ['first-silence']);
+export const silenceEntries = (run, events = eventsByKind(run.trace).events('withhold')) =>
+  firstEventEntries(run, events, ['first-silence']);
 
 /**
  * Lists the decisions that the Story may report.

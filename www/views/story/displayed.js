@@ -53,6 +53,8 @@ export function displayedStory(state, run) {
     lesson?.runs,
     hasRemarks && lesson?.remarks,
     followed,
+    // An algorithm that follows a node by itself says on the stage what it leaves out.
+    run.ui.followedNode?.(state, run) == null,
     state.ticks,
   );
   return lesson?.rules.isViolationWanted && lesson.answer === 'yes'
@@ -73,17 +75,19 @@ const composeStory = memoizeLast(
    * @param {readonly Run[] | undefined} worlds
    * @param {readonly Remark[] | false | undefined} remarks
    * @param {number | null} followed
+   * @param {boolean} isFiltered whether following a node hides the other messages without notice
    * @param {number} lastTick
    */
-  (run, scenario, report, worlds, remarks, followed, lastTick) => {
+  (run, scenario, report, worlds, remarks, followed, isFiltered, lastTick) => {
     // If the checker found this run for a Python program, the checker's list of steps becomes the
     // Story. A built-in algorithm keeps its usual Story.
     if (report && run.trace.header.program) return counterexampleStory(run, report);
     if (worlds?.length) return withRemarks(worldsStory(worlds), remarks || [], worlds, lastTick);
-    const [start, ...rest] = run.ui.story(run);
+    const [start, ...rest] = run.ui.story(run, followed);
     const example = findExample(scenario);
     if (example?.ending) rest.push({ .../** @type {Entry} */ (rest.pop()), text: example.ending });
-    const text = followedText(run, followed) ?? example?.description ?? start.text;
+    const text =
+      (isFiltered && followedText(run, followed)) || (example?.description ?? start.text);
     return withRemarks([{ ...start, text }, ...rest], remarks || [], [run], lastTick);
   },
 );

@@ -10,7 +10,7 @@ import { errorText, limitText, violationText } from '../../i18n/core-texts.js';
 import { hasTranslation, mostSpecificKey, t, tFor } from '../../i18n/index.js';
 import { nonClientCount } from '../../trace/client-commands.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
-import { memoizeWeak } from '../../trace/memoize.js';
+import { memoize, memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { eventText, programFailureText, joinSentences } from '../../ui/events.js';
 import { nodesPhrase } from '../../ui/names.js';
@@ -65,11 +65,17 @@ const REPORTED_FAULTS_MAX = 6;
 /**
  * Creates the function `story` of an algorithm's UI. That function takes the entries that `narrate`
  * returns for a run, adds the faults, the violations and any limit that cut the run off, and sorts
- * them by time. The result is cached per run.
- * @param {(run: Run) => Narrative} narrate
+ * them by time. The result is cached per run and followed node.
+ * @param {(run: Run, followed: number | null) => Narrative} narrate `followed` is the node whose
+ *   viewpoint the stage shows, if any
+ * @returns {(run: Run, followed?: number | null) => Entry[]}
  */
-export const defineStory = (narrate) =>
-  memoizeWeak((/** @type {Run} */ run) => completeStory(run, narrate(run)));
+export function defineStory(narrate) {
+  const stories = memoizeWeak((/** @type {Run} */ run) =>
+    memoize((/** @type {number | null} */ followed) => completeStory(run, narrate(run, followed))),
+  );
+  return (run, followed = null) => stories(run)(followed);
+}
 
 /** @type {(run: Run, narrative: Narrative) => Entry[]} */
 function completeStory(run, { startText, entries: algorithmEntries, ...ending }) {

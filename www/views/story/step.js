@@ -1,6 +1,7 @@
 // Steps through a run: to the next entry of its story, the next round, or the next tick with an event.
 
 import { bisectRight, range, sort } from 'd3-array';
+import { followedNode } from '../../store/lesson-state.js';
 import { longestRun, sideBySideRuns } from '../../store/state.js';
 import { isLockstep } from '../../trace/lockstep.js';
 import { playbackStart } from '../../trace/playback-speed.js';
@@ -78,10 +79,12 @@ function roundStops({ trace, index, ui }) {
 export const stopAction = ({ now, playing }, stop) =>
   stop.now > now && !playing ? { type: 'play', on: true, stop } : { type: 'seek', ...stop };
 
-/** @param {Run} run */
-const allStops = (run) => [
+/** @type {(state: import('../../store/state.js').State, run: Run) => number[]} */
+const allStops = (state, run) => [
   ...roundStops(run),
-  ...(isLockstep(run.trace.header) ? [] : run.ui.story(run)).map(({ tick }) => tick),
+  ...(isLockstep(run.trace.header) ? [] : run.ui.story(run, followedNode(state, run))).map(
+    ({ tick }) => tick,
+  ),
 ];
 
 /**
@@ -96,7 +99,7 @@ export function nextStop(store, direction) {
   const run = longestRun(store);
   if (!run) return undefined;
   const story = isLockstep(run.trace.header) ? [] : displayedStory(state, run);
-  const stops = state.comparison?.runs.flatMap(allStops) ?? roundStops(run);
+  const stops = state.comparison?.runs.flatMap((one) => allStops(state, one)) ?? roundStops(run);
   const stopsAhead = sort([...stops, state.ticks]).filter(
     (tick) => direction * tick > direction * state.now,
   );

@@ -114,13 +114,15 @@ export const GENERALS = {
       two.record.correct.map((general) => rowOf(two, general)[5]).join('') === 'arraa',
     'After the third round, all count the same vote for General 6.': ({ now }) =>
       now.record.correct.every((general) => rowOf(now, general) === 'rraaaa'),
-    'Each OM(1) has 5 + 5 × 4 messages. Choose another branch of the tree to see its run.': ({
+    'Each OM(1) has 5 + 5 × 4 messages. General 2 receives five of them, which fill one column.': ({
       now,
     }) =>
       now.sent({}).length === 156 &&
       [1, 2, 3, 4, 5, 6].every(
         (general) => now.heard({}).filter(({ path }) => path[1] === general).length === 5 + 5 * 4,
-      ),
+      ) &&
+      // General 2 commands its own branch, so it receives nothing there.
+      [1, 3, 4, 5, 6].every((general) => branch(now, 2, general).length === 5),
     'The commander orders attack. The others pass on what they hear, and two of them lie.': ({
       now,
       end,

@@ -13,13 +13,13 @@ import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { shownNode } from '../../../views/details/parts.js';
 import { reachedFraction, routeOf } from '../../../views/stage/messages.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { highlightStyle, isMessageShown } from '../../../views/stage/scene.js';
-import { selectedBranch } from '../branch.js';
+import { isLargeArmy } from '../follow/lieutenant.js';
 import { COMMANDER, isSigned } from '../orders.js';
-import { orderName, shownFate } from '../signatures.js';
+import { hasArrived, orderName, shownFate } from '../signatures.js';
+import { isChoosable, lieTarget } from './targets.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
@@ -45,12 +45,12 @@ import { orderName, shownFate } from '../signatures.js';
 
 /**
  * With more generals than this, the stage draws only the arrows to one general: the one whose
- * viewpoint a lesson shows, or the one that the user selected.
+ * viewpoint a lesson shows, or the one that the user selected. A large army of OM(m) has a table for
+ * that instead (../follow).
  */
 export const ALL_ARROWS_GENERALS_MAX = 5;
 /** @type {Record<string, string>} the tags of failed messages that were not simply lost */
 const FAILURE_KEYS = { late: 'stage-late', withheld: 'stage-missing.short' };
-const ARRIVED_FATES = ['delivered', 'rejected'];
 /** The room around a traitor's tag for the outline that marks it as a control, in px. */
 const OUTLINE_GAP = 2.5;
 const MESSAGES_MAX = 4000;
@@ -86,23 +86,19 @@ export const buildArrows = memoizeWeak((frame) => {
   const { trace, index, followedNode, selection } = frame;
   const { n, values } = trace.header;
   const { from, to, arrived, value, length } = trace.messages;
-  const branch = selectedBranch(frame);
-  const generals = n - (branch ? branch.path.length - 1 : 0);
-  if (generals > GENERALS_MAX || (branch?.messageIds.size ?? length) > MESSAGES_MAX) return [];
+  if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
   // The arrows to a selected general stay when the user selects one of them by its tag.
   const isSelectedReceiver = (/** @type {number} */ node) =>
     highlightStyle(frame, 'node', node) === 'selected' ||
     (selection?.kind === 'message' && to[selection.id] === node);
   const isWanted = (/** @type {number} */ id) => {
     if (followedNode !== null) return isMessageShown(frame, id);
-    return n <= ALL_ARROWS_GENERALS_MAX || isSelectedReceiver(to[id]);
+    return n <= ALL_ARROWS_GENERALS_MAX || (!isLargeArmy(frame) && isSelectedReceiver(to[id]));
   };
-  const observer = followedNode ?? (branch && shownNode(frame, frame.run));
   // No arrow is dimmed in SM(m), because the messages to the other generals matter there too.
-  const hasFaint = n > 2 && !isSigned(frame) && observer !== null;
-  const commander = branch?.commander ?? COMMANDER;
-  const endedIds = (branch ? [...branch.messageIds] : range(length).filter(isWanted)).filter(
-    (id) => arrived[id] <= frame.now && recordedOutcome(trace, id) !== 'withheld',
+  const hasFaint = n > 2 && !isSigned(frame) && followedNode !== null;
+  const endedIds = range(length).filter(
+    (id) => isWanted(id) && arrived[id] <= frame.now && recordedOutcome(trace, id) !== 'withheld',
   );
   return Array.from(group(endedIds, (id) => from[id] * n + to[id]).values(), (ids) => ({
     route: shortenRoute(frame, ids),
@@ -110,7 +106,7 @@ export const buildArrows = memoizeWeak((frame) => {
     values: ids.map((id) => (shownFate(frame, id) === 'delivered' ? values[value[id]] : null)),
     taggedIds: isSigned(frame) || ids.length === 1 ? ids : [],
     rounds: ids.map((id) => trace.messages.round[id]),
-    isFaint: hasFaint && to[ids[0]] !== observer && from[ids[0]] !== commander,
+    isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
     hasRejected: ids.some((id) => shownFate(frame, id) === 'rejected'),
     hasFalse: ids.some(index.carriesFalseValue),
   }));
@@ -158,8 +154,7 @@ export function commonOrder(values) {
 export function messageTag(scene, id, isSpelledOut) {
   const { header, messages } = scene.trace;
   const fate = shownFate(scene, id);
-  if (!ARRIVED_FATES.includes(fate))
-    return { value: null, text: t(FAILURE_KEYS[fate] ?? 'stage-lost') };
+  if (!hasArrived(scene, id)) return { value: null, text: t(FAILURE_KEYS[fate] ?? 'stage-lost') };
   return orderTag(scene, id, isSpelledOut, header.values[messages.value[id]], fate === 'rejected');
 }
 
@@ -235,18 +230,6 @@ export const arrowBoxes = (frame) =>
   buildArrows(frame)
     .filter(({ isFaint }) => !isFaint)
     .flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
-
-/**
- * Whether the user can choose the order on a message's tag: a traitor has sent it, and it arrived.
- * @param {Scene} scene
- * @param {number} id
- */
-function isChoosable(scene, id) {
-  const { from, queued } = scene.trace.messages;
-  const { isFaulty, isDuplicateOrInjected } = scene.index.faults;
-  const hasArrived = ARRIVED_FATES.includes(shownFate(scene, id));
-  return hasArrived && isFaulty(queued[id], from[id]) && !isDuplicateOrInjected(id);
-}
 
 /**
  * The room that a message's tag takes. For a traitor's tag it does not depend on the order, so that
@@ -338,12 +321,27 @@ export function placeTags(frame, scale, { firm, soft }, hasLetters) {
  * @param {Box} box the room of the tag
  * @param {number} [gaps] 2 also leaves room for the outline of another tag
  */
-export const tagOutline = (box, gaps = 1) =>
+const tagOutline = (box, gaps = 1) =>
   boxAround(
     boxCenter(box),
     box.width / 2 + gaps * OUTLINE_GAP,
     box.height / 2 + gaps * OUTLINE_GAP,
   );
+
+/**
+ * A press on a tag selects its message, or flips it if a traitor has sent it.
+ * @param {Scene} scene
+ * @param {ReturnType<typeof placeTags>} tags
+ * @returns {import('../../../views/stage/targets.js').StageTarget[]}
+ */
+export const tagTargets = ({ trace }, tags) =>
+  tags.flatMap((tag) => {
+    const { id, data, isControl } = tag;
+    const box = tagOutline(tag);
+    const name = `lie-${data.arrow}-round-${trace.messages.round[id]}`;
+    const flip = isControl ? [{ ...lieTarget(id), name, box, hint: t('stage-flip.lie') }] : [];
+    return [{ box, selectionAt: () => ({ kind: 'message', id }) }, ...flip];
+  });
 
 /**
  * Lays out the messages of the two generals problem as a list of labels next to each of the two

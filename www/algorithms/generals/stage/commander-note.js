@@ -1,16 +1,13 @@
-// The note beside a commander's camp: that a general commands the smaller run of the selected
-// branch, or that the commander of the whole run has given two different orders.
+// The note beside the commander's camp that says that it has given two different orders.
 
-import { addRoundedRect, drawCenteredText } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { distanceBetween } from '../../../draw/points.js';
 import { boxCenter, boxesBeside, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { selectedBranch } from '../branch.js';
 import { COMMANDER } from '../orders.js';
 import { arrowBoxes, textSize } from './arrows.js';
 
-/** @import { Box, Pen } from '../../../draw/pen.js' */
+/** @import { Box } from '../../../draw/pen.js' */
 /** @import { CampFrame } from './renderer.js' */
 
 /** The distances from the camp at which the note is tried, in px. */
@@ -23,23 +20,16 @@ const DISTANCES = [2, 14, 28];
  */
 export function placeCommanderNote(frame, obstacles) {
   const { index, layout } = frame;
-  const branch = selectedBranch(frame);
   // Until the orders have arrived, their riders need the room around the commander.
   const hasArrived = (/** @type {number} */ id) => frame.trace.messages.arrived[id] <= frame.now;
-  if (!branch && !index.conflictingOrders.some(hasArrived)) return undefined;
-  const texts = branch
-    ? [t('stage-branch.commander', { m: branch.m }), `OM(${branch.m})`]
-    : [t('stage-conflict')];
+  if (!index.conflictingOrders.some(hasArrived)) return undefined;
+  const text = t('stage-conflict');
   const size = textSize(layout.scale);
-  const commander = branch?.commander ?? COMMANDER;
-  const [tents] = layout.nodes[commander].boxes;
+  const [tents] = layout.nodes[COMMANDER].boxes;
   // The crown and the mask stand out above the tents.
   const camp = { ...tents, y: tents.y - size, height: tents.height + size };
-  const candidates = texts.flatMap((text) => {
-    const room = { width: estimateTextWidth(text, size, 700) + size, height: 1.6 * size };
-    const boxes = boxesBeside(camp, room, layout.size, DISTANCES);
-    return boxes.map((box) => ({ ...box, text, size, isRole: branch !== null }));
-  });
+  const room = { width: estimateTextWidth(text, size, 700) + size, height: 1.6 * size };
+  const candidates = boxesBeside(camp, room, layout.size, DISTANCES);
   /** @param {Box} box */
   function isSuitable(box) {
     // The note must be nearest both to its camp's flag and to its tents.
@@ -48,24 +38,15 @@ export function placeCommanderNote(frame, obstacles) {
         distanceBetween(boxCenter(box), { x, y: y + depth * height }),
       );
       return distances.every(
-        (one, id) => id === commander || one > distances[commander] + size / 2,
+        (one, id) => id === COMMANDER || one > distances[COMMANDER] + size / 2,
       );
     });
-    // The riders of the whole run's commander leave downwards.
-    return isUnambiguous && (branch || box.y < camp.y + camp.height);
+    // The commander's riders leave downwards.
+    return isUnambiguous && box.y < camp.y + camp.height;
   }
   return placeLabel(
-    candidates.filter(isSuitable),
+    candidates.filter(isSuitable).map((box) => ({ ...box, text, size })),
     [...obstacles, ...arrowBoxes(frame)],
     layout.size,
   );
-}
-
-/**
- * @param {Pen} pen
- * @param {NonNullable<ReturnType<typeof placeCommanderNote>>} note
- */
-export function drawCommanderNote(pen, note) {
-  if (note.isRole) addRoundedRect(pen, note).paint('role');
-  drawCenteredText(pen, note.text, boxCenter(note), note.isRole ? 'hint' : 'label-lie', note.size);
 }

@@ -25,6 +25,8 @@ const HORSEMAN =
   'C 6 -35 7 -31 9 -27 L 7 -17 L 3.5 -17 L 3 -26 Z ' +
   'M -3 -47 C -10 -44 -15 -38 -22 -37 C -17 -34 -10 -33 -5 -36 Z';
 
+/** The bounding box of a horse with its rider. */
+export const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
 /** A general stands at this place of its camp, and is this much smaller than a person of the cast. */
 const GENERAL = { x: -30, y: 7, scale: 0.75 };
 /** The centre of its face. */

@@ -73,6 +73,9 @@ export const tallyOffset = (scale) =>
  */
 export const setBaseline = (scale) => 22 * scale + 28;
 
+/** @type {(scale: number) => Ring['figure']} how a camp is drawn at a scale */
+export const campFigure = (scale) => (scale >= 0.4 ? 'tents' : scale >= 0.22 ? 'tent' : 'disc');
+
 /**
  * Lays out the city and `n` camps on a stage of the given size.
  * @param {number} n
@@ -99,8 +102,7 @@ export function arrangeCamps(n, { width, height }, hasSets = false) {
   };
   const riderScale = clamp(scale, 0.55, 1);
   const route = routesBetween(nodes, cityObstacle(city), scale, riderScale);
-  const figure = scale >= 0.4 ? 'tents' : scale >= 0.22 ? 'tent' : 'disc';
-  return { ring, city, nodes, scale, figure, gap, riderScale, setForm, route };
+  return { ring, city, nodes, scale, figure: campFigure(scale), gap, riderScale, setForm, route };
 }
 
 /**
@@ -185,7 +187,7 @@ function routesBetween(camps, city, scale, riderScale) {
         start,
         end,
         city,
-        scale * (routeOffset(from.id, to.id, n, scale) - shift),
+        scale * (routeOffset(from.id, to.id, n) - shift),
       );
       return sum(range(0, 1, 0.04), (fraction) => Number(others.covers(at(fraction))));
     }
@@ -202,7 +204,7 @@ function routesBetween(camps, city, scale, riderScale) {
     const own = from.id === 0 ? [withRoomForFlags(from.boxes[0], riderScale)] : from.boxes;
     const start = endAt(from, 14 * riderScale, [...own, ...horses]);
     const end = endAt(to, 6, to.boxes);
-    const offset = routeOffset(from.id, to.id, camps.length, scale) + detour(from, to);
+    const offset = routeOffset(from.id, to.id, camps.length) + detour(from, to);
     return curvedRoute(start, end, city, scale * offset);
   });
   return route;
@@ -215,15 +217,11 @@ function routesBetween(camps, city, scale, riderScale) {
  * @param {number} from
  * @param {number} to
  * @param {number} n
- * @param {number} scale
  */
-function routeOffset(from, to, n, scale) {
+function routeOffset(from, to, n) {
   const steps = (to - from + n) % n;
   const outwards = Math.sign(n - 2 * steps);
   const isAdjacent = steps === 1 || steps === n - 1;
-  // Among seven or eight, the commander's riders to its neighbours have room only further out. On a
-  // very small map of seven, they would cover its name there.
-  if (from === 0 && isAdjacent && (n === 8 || (n === 7 && scale >= 0.55))) return outwards * 31;
   const hasOncoming = from > 0 && outwards !== 0;
   return outwards * (isAdjacent && n < 8 ? 18 : 7) + (hasOncoming ? 10 : 0);
 }

@@ -1,43 +1,27 @@
-// The renderer of the generals: nodes are camps around a city, and messages are riders with flags.
+// The renderer of the generals' ring: nodes are camps around a city, and messages are riders with
+// flags. In a large army, ../follow replaces it unless the user asks for the whole ring.
 
 import { range } from 'd3-array';
 import {
   FLAG_LEGIBLE_SCALE,
   drawCenteredText,
-  drawCrown,
   drawValueSymbol,
   drawFlag,
-  drawMask,
 } from '../../../draw/glyphs.js';
 import { clamp } from '../../../trace/clamp.js';
-import {
-  drawBanner,
-  drawCity,
-  drawGeneral,
-  drawRider,
-  drawTents,
-  GENERAL_SCALE_MIN,
-} from './glyphs.js';
+import { drawCity, drawRider, GENERAL_SCALE_MIN, HORSE_BOX } from './glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { boxCenter, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { displayOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
-import { nodePhrase, roundText } from '../../../ui/names.js';
-import { drawHalo } from '../../../views/stage/frame.js';
 import { legendEntry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
-import { transitProgress } from '../../../views/stage/messages.js';
+import { drawLinks } from '../../../views/stage/links.js';
+import { locateMessages, transitProgress } from '../../../views/stage/messages.js';
 import { numeralBox, partitionGroups } from '../../../views/stage/partition.js';
 import { isLockstep } from '../../../trace/lockstep.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { showsOnlyFollowedNode } from '../../../store/lesson-state.js';
-import {
-  hasByzantine,
-  highlightStyle,
-  isByzantine,
-  isCrashed,
-  nodeOpacity,
-} from '../../../views/stage/scene.js';
-import { orderInBranch, selectedBranch } from '../branch.js';
+import { hasByzantine, highlightStyle, isByzantine } from '../../../views/stage/scene.js';
 import { COMMANDER, hasRelays, hasTree, isOral, isSigned, heldOrder, roleName } from '../orders.js';
 import { forgedSigner, forgeryEvents, orderName } from '../signatures.js';
 import { votesOf } from '../votes.js';
@@ -51,37 +35,43 @@ import {
   placeTags,
   commonOrder,
   layOutReceipts,
+  tagTargets,
 } from './arrows.js';
-import { drawCommanderNote, placeCommanderNote } from './commander-note.js';
+import {
+  campOutline,
+  drawCamp,
+  drawHighlights,
+  drawName,
+  drawRoundLabel,
+  roundLabel,
+} from './camps.js';
+import { placeCommanderNote } from './commander-note.js';
 import { arrangeCamps, CAMP_DIMENSIONS } from './layout.js';
 import { drawOrderSet, drawSeal } from './seals.js';
 import { drawQueue, drawScrolls, drawTally, votesPerBrick } from './tally.js';
-import { campTargets, hasRoleTargets } from './targets.js';
+import { roleTargets } from './targets.js';
+import { drawTraffic, showsTraffic } from './traffic.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Message } from '../../../views/stage/messages.js' */
 /** @import { Frame, Scene, Renderer } from '../../../views/stage/scene.js' */
-/** @import { Camp, Ring } from './layout.js' */
+/** @import { Ring } from './layout.js' */
 
 /** @typedef {ReturnType<typeof layOut>} CampLayout */
 /** @typedef {Frame<CampLayout>} CampFrame */
 
-/** The bounding boxes of the city, a camp and a horse, at scale 1. */
+/** The bounding box of the city, at scale 1. */
 const CITY_BOX = { x: -125, y: -97, width: 250, height: 124 };
-const CAMP_BOX = { x: -62, y: -101, width: 124, height: 124 };
-const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
 /**
  * The stage area, in px² at scale 1, that one message needs when it is drawn as a rider on
  * horseback. It limits how many riders are drawn.
  */
 const RIDER_AREA = 16_000;
-/** More riders than this would hide each other if they left together. Seven generals need 30. */
+/** More riders than this would hide each other if they left together. */
 const SIMULTANEOUS_RIDERS_MAX = 30;
 /** The minimum city scale for showing its name, which would otherwise be wider than the city. */
 const CITY_NAME_SCALE_MIN = 0.6;
-/** On a narrower stage, in px, "Round 2 of 3" would run into the commander's name. */
-const ROUND_TOTAL_WIDTH_MIN = 310;
-/** The opacity of what is not in the focus: arrows to other generals, and camps outside a branch. */
+/** The opacity of the arrows to other generals than the one whose viewpoint a lesson shows. */
 const FADED = 0.22;
 
 /** @type {Renderer<CampLayout>} */
@@ -89,16 +79,19 @@ export const campRenderer = {
   isDetailed: true,
   layOut,
   obstacles: (frame) => placeAnnotations(frame).occupiedBoxes,
-  messageFilter(scene) {
-    const branch = selectedBranch(scene);
-    return branch && ((id) => branch.messageIds.has(id));
+  locateMessages(scene, layout) {
+    const inFlight = scene.index.inFlight(scene.now);
+    if (!showsTraffic(scene, inFlight))
+      return locateMessages(scene, layout, campRenderer, inFlight);
+    return { inFlight, form: 'lines', messages: [], withheld: [] };
   },
+  drawLinks: (pen, frame) => (frame.form === 'lines' ? drawTraffic : drawLinks)(pen, frame),
   messageBox: (_, { riderScale }, message) => glyphBox(message, riderScale, 52, 46, 6),
   drawBackground,
   drawNodes,
   drawMessage,
   drawForeground: drawNames,
-  targets: (frame) => campTargets(frame, placeAnnotations(frame).tags),
+  targets: (frame) => [...tagTargets(frame, placeAnnotations(frame).tags), ...roleTargets(frame)],
   legend,
 };
 
@@ -117,7 +110,7 @@ const lastArrangement = memoizeLast((n, width, height, hasSets) =>
 function layOut(scene, size) {
   const { header } = scene.trace;
   const arrangement = lastArrangement(header.n, size.width, size.height, isSigned(scene));
-  const { nodes, city, scale, figure } = arrangement;
+  const { nodes, city, scale } = arrangement;
   // In lockstep, a whole round rides at once, so the riders of a larger army are smaller.
   const riderScale = clamp(isLockstep(header) ? 4 / header.n : 1, 0.55, arrangement.riderScale);
   const hasPeople = scene.hasPeople && scale >= GENERAL_SCALE_MIN;
@@ -126,7 +119,7 @@ function layOut(scene, size) {
   return {
     ...arrangement,
     hasPeople,
-    numeralOffset: hasPeople ? { x: 45 * scale, y: -54 * scale } : undefined,
+    ...campOutline({ ...arrangement, hasPeople }),
     riderScale,
     size,
     names,
@@ -137,11 +130,6 @@ function layOut(scene, size) {
       ...nodes.flatMap(({ boxes }) => boxes),
       ...nameBoxes,
     ],
-    outline: { rx: 50 * scale, ry: 56 * scale },
-    centers:
-      figure === 'disc'
-        ? nodes
-        : nodes.map(({ x, y }) => ({ x, y: y - CAMP_DIMENSIONS.middle * scale })),
     nodesOnly: false,
     figuresMax: Math.min(
       (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
@@ -176,6 +164,7 @@ function layOutNames(scene, arrangement) {
   const below = Math.max(18 * scale, 4) + size + 2;
   const above = -Math.max(CAMP_DIMENSIONS.heightAbove * scale, 20) - 3;
   return nodes.map(({ id, x, y }) => ({
+    id,
     text: (allFit || id === COMMANDER ? texts[id] : null) ?? String(id),
     x,
     y: y + (id === COMMANDER ? above : below),
@@ -225,11 +214,7 @@ function drawNodes(pen, frame) {
   const { layout } = frame;
   const arrows = buildArrows(frame);
   const { tags, receipts, actions, note } = placeAnnotations(frame);
-  for (const { id } of layout.nodes) {
-    // A solid ring would look like a traitor's, so a selected general gets the disc of a followed one.
-    const highlight = id !== frame.followedNode && highlightStyle(frame, 'node', id);
-    if (highlight) drawHalo(pen, frame, id, highlight === 'selected' ? 'followed' : highlight);
-  }
+  drawHighlights(pen, frame);
   drawEmptyRiders(pen, frame);
   for (const arrow of arrows)
     pen.group({ opacity: arrow.isFaint ? FADED : 1, data: arrow.data }, () =>
@@ -237,7 +222,7 @@ function drawNodes(pen, frame) {
     );
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
     drawCamp(pen, frame, camp);
-    if (layout.figure === 'disc' || selectedBranch(frame)) continue;
+    if (layout.figure === 'disc') continue;
     const isCounting = camp.id !== COMMANDER && !isByzantine(frame, camp.id);
     if (isCounting && hasTallies(frame))
       pen.group({ data: { tally: camp.id } }, () => drawTally(pen, frame, layout, camp));
@@ -250,7 +235,7 @@ function drawNodes(pen, frame) {
       drawCenteredText(pen, text, boxCenter(box), `order-text.${value}`, size),
     );
   drawReceipts(pen, receipts);
-  if (note) drawCommanderNote(pen, note);
+  if (note) drawCenteredText(pen, note.text, boxCenter(note), 'label-lie', note.size);
   for (const { at, tag, size, data, isControl } of tags)
     pen.group({ data }, () =>
       drawTag(pen, at, tag, size, isControl && frame.gestures.includes('lies')),
@@ -262,32 +247,30 @@ const placeAnnotations = memoizeWeak((/** @type {CampFrame} */ frame) => {
   const { scale, size, scenery } = frame.layout;
   const tags = placeArrowTags(frame);
   const receipts = hasRelays(frame) ? [] : layOutReceipts(buildArrows(frame), scale, size.width);
-  const occupiedBoxes = [...scenery, ...tags, ...receipts, roundLabel(frame).box];
+  const occupiedBoxes = [...scenery, ...tags, ...receipts, roundLabel(frame)];
   const note = placeCommanderNote(frame, occupiedBoxes);
   if (note) occupiedBoxes.push(note);
-  const actions = selectedBranch(frame) ? [] : placeActions(frame, occupiedBoxes);
+  const actions = placeActions(frame, occupiedBoxes);
   return { tags, receipts, actions, note, occupiedBoxes: [...occupiedBoxes, ...actions] };
 });
 
 /** @param {CampFrame} frame */
 function placeArrowTags(frame) {
   const { layout, followedNode, trace } = frame;
-  const isBranch = selectedBranch(frame) !== null;
   // When a lesson shows one general's viewpoint, a panel lists the orders that this general
   // received. Omit the labels on the arrows if that panel shows the orders more clearly.
-  const isInInbox = followedNode !== null && (hasTree(frame) || showsOnlyFollowedNode(frame));
-  if (!hasRelays(frame) || (isInInbox && !isBranch)) return [];
+  if (!hasRelays(frame) || showsOnlyFollowedNode(frame)) return [];
   const isCrowded = trace.header.n === ALL_ARROWS_GENERALS_MAX && followedNode === null;
   // On a small stage, the long tags of SM(m) have room only if they may cover the city.
   const [city, ...firm] = layout.scenery;
   const soft = isSigned(frame) && layout.city.scale < CITY_NAME_SCALE_MIN ? [] : [city];
   for (const id of partitionGroups(frame).flat()) soft.push(numeralBox(layout, id));
-  return placeTags(frame, layout.scale, { firm, soft }, isBranch || isCrowded);
+  return placeTags(frame, layout.scale, { firm, soft }, isCrowded);
 }
 
 /**
  * Returns true if vote counts are drawn beside the generals' camps. That requires OM(m) with more
- * than two generals. They are hidden in figures without answers, in a branch, and while a lesson
+ * than two generals. They are hidden in figures without answers, and while a lesson
  * shows the inbox of one general instead.
  * @param {Scene} scene
  */
@@ -295,8 +278,7 @@ const hasTallies = (scene) =>
   scene.hasAnswers &&
   isOral(scene) &&
   scene.trace.header.n > 2 &&
-  scene.followedNode === null &&
-  !selectedBranch(scene);
+  (scene.followedNode === null || hasTree(scene));
 
 /**
  * Whether the lieutenants' sets V are drawn at their camps.
@@ -304,83 +286,6 @@ const hasTallies = (scene) =>
  */
 const showsOrderSets = (frame) =>
   frame.hasAnswers && isSigned(frame) && frame.layout.figure !== 'disc';
-
-/**
- * The generals before the last one on the path of a branch take no part in its smaller run.
- * @type {(scene: Scene, id: number) => number}
- */
-const opacityInBranch = (scene, id) =>
-  selectedBranch(scene)?.path.slice(0, -1).includes(id) ? FADED : 1;
-
-/**
- * @param {Pen} pen
- * @param {CampFrame} frame
- * @param {Camp} camp
- */
-function drawCamp(pen, frame, { id, x, y }) {
-  const { header } = frame.trace;
-  const { scale } = frame.layout;
-  const isTraitor = isByzantine(frame, id);
-  const branch = selectedBranch(frame);
-  // A flag shows a general's order or decision. A traitor has none, because it obeys no order.
-  const hasFlag = !isTraitor && (frame.hasAnswers || id === COMMANDER);
-  const order = branch ? orderInBranch(frame, branch, id) : heldOrder(frame.run, frame.now, id);
-  const value = (hasFlag && header.values[order ?? -1]) || null;
-  const opacity = Math.min(nodeOpacity(frame, id), opacityInBranch(frame, id));
-  const isCommander = id === (branch?.commander ?? COMMANDER);
-  pen.group({ x, y, scale, opacity, data: { node: id } }, () => {
-    // A mask that can be clicked is drawn by its target, which has a minimum size.
-    const hasMask = isTraitor && !hasRoleTargets(frame);
-    drawCampGlyph(pen, frame.layout, {
-      id,
-      isCommander,
-      value,
-      isTraitor,
-      hasMask,
-      isCrashed: isCrashed(frame, id),
-    });
-  });
-}
-
-/**
- * Draws a camp at the origin, at scale 1.
- * @param {Pen} pen
- * @param {Ring & { hasPeople?: boolean }} layout
- * @param {Parameters<typeof drawGeneral>[1] & { value: string | null, hasMask?: boolean }} camp
- */
-export function drawCampGlyph(pen, { scale, figure, hasPeople }, camp) {
-  const { isCommander, value, isTraitor, hasMask = isTraitor } = camp;
-  if (figure === 'disc') {
-    drawDisc(pen, scale, value, isTraitor);
-    if (isCommander) pen.group({ y: -8 / scale, scale: 0.6 / scale }, drawCrown);
-    return;
-  }
-  const key = `camp ${figure} ${value} ${hasPeople || [isCommander, isTraitor, hasMask]}`;
-  pen.cached(key, CAMP_BOX, (pen) => {
-    if (isTraitor && !hasPeople)
-      pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
-    drawTents(pen, figure);
-    drawBanner(pen, value, scale);
-    if (isCommander && !hasPeople) pen.group({ y: -85 }, drawCrown);
-    if (hasMask && !hasPeople) pen.group({ x: -17, y: -66 }, drawMask);
-  });
-  if (hasPeople) drawGeneral(pen, camp);
-}
-
-/**
- * Draws a camp as a plain disc, for runs with hundreds of generals.
- * @param {Pen} pen
- * @param {number} scale
- * @param {string | null} value
- * @param {boolean} isTraitor
- */
-function drawDisc(pen, scale, value, isTraitor) {
-  const r = Math.max(34, 3.2 / scale);
-  const thin = { width: 1.1 / scale };
-  if (isTraitor) pen.ellipse(0, 0, r * 1.5).paint('byzantine-ring', thin);
-  pen.ellipse(0, 0, r).paint('mark', thin);
-  if (value !== null) drawValueSymbol(pen, value, 0, 0, r * 0.86);
-}
 
 /**
  * Draws the messengers on their way back until the run ends, and dotted outlines for withheld
@@ -401,7 +306,7 @@ function drawEmptyRiders(pen, frame) {
       pen.cached(`empty ${style}`, HORSE_BOX, (pen) => drawRider(pen, style)),
     );
   for (const message of frame.withheld) draw(message, size, 'rider-ghost');
-  if (frame.form !== 'figures' || frame.now >= trace.header.ticks || selectedBranch(frame)) return;
+  if (frame.form !== 'figures' || frame.now >= trace.header.ticks) return;
   for (const id of index.returning(frame.now)) {
     const back = layout.route(trace.messages.to[id], trace.messages.from[id]);
     draw(back.at(transitProgress(frame, id) - 1), size * 0.86, 'rider-home');
@@ -444,39 +349,14 @@ function drawMessage(pen, frame, { id, x, y, angle, value, carriesFalseValue, is
 }
 
 /**
- * The name of the current round, in the corner of the stage.
- * @param {CampFrame} frame
- */
-function roundLabel({ trace, now, layout }) {
-  const { width } = layout.size;
-  const text = roundText(trace.header, now, width < ROUND_TOTAL_WIDTH_MIN) || '';
-  const size = clamp(width / 36, FONT_SIZE_MIN, 20);
-  const box = { x: size, y: 4, width: estimateTextWidth(text, size, 700), height: size };
-  return { text, size, box };
-}
-
-/**
  * Writes the names of the generals, and that of the current round.
  * @param {Pen} pen
  * @param {CampFrame} frame
  */
 function drawNames(pen, frame) {
-  const round = roundLabel(frame);
-  if (round.text)
-    pen.text(round.text, round.box.x, round.box.y + round.size, 'current-round', {
-      size: round.size,
-    });
-  frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
-    if (!isShown && !highlightStyle(frame, 'node', id)) return;
-    // A generous box for the cached bitmap: it allows 1.5 times the font size per character.
-    const box = glyphBox({ x, y }, size, 1.5 * text.length + 1, 1.4, 0.8);
-    const style = isByzantine(frame, id) ? 'name-traitor' : 'name';
-    const draw = () =>
-      pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));
-    const opacity = opacityInBranch(frame, id);
-    if (opacity < 1) pen.group({ opacity }, draw);
-    else draw();
-  });
+  drawRoundLabel(pen, frame);
+  for (const name of frame.layout.names)
+    if (name.isShown || highlightStyle(frame, 'node', name.id)) drawName(pen, frame, name);
 }
 
 /**
@@ -506,13 +386,8 @@ function legend(frame) {
   const { header } = frame.trace;
   const { figure, setForm } = frame.layout;
   const { orders, hasQueues } = usedSymbols(frame.run);
-  const branch = selectedBranch(frame);
   const isRiding =
-    !branch &&
-    hasQueues &&
-    frame.form === 'figures' &&
-    figure === 'tents' &&
-    frame.now < header.ticks;
+    hasQueues && frame.form === 'figures' && figure === 'tents' && frame.now < header.ticks;
   const scrolls = (/** @type {Pen} */ pen) => pen.group({ y: 7 }, () => drawScrolls(pen, 2));
   const returning = (/** @type {Pen} */ pen) =>
     pen.group({ y: 6, scale: 0.34 }, () => drawRider(pen, 'rider-home'));
@@ -522,6 +397,7 @@ function legend(frame) {
     ({ values, hasFalse }) => !hasFalse && values.some(Boolean) && commonOrder(values) === 'u',
   );
   return {
+    essentials: [frame.form === 'lines' && t('stage-traffic', { count: frame.inFlight.length })],
     entries: [
       // An exam figure lists both orders, because omitting an unused one would reveal the
       // decisions.
@@ -541,9 +417,6 @@ function legend(frame) {
       isRiding && legendEntry(t('stage-returning'), returning, { width: 30 }),
     ],
     captions: [
-      branch !== null &&
-        frame.now < header.ticks &&
-        t('stage-branch', { m: branch.m, node: nodePhrase(header, branch.commander) }),
       isSigned(frame) && buildArrows(frame).length > 0 && t('stage-signature.chain'),
       showsOrderSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
       figure !== 'disc' && bricks,

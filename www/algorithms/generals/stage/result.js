@@ -4,8 +4,9 @@
 import { t } from '../../../i18n/index.js';
 import { valueMarkup } from '../../../ui/values.js';
 import { COMMANDER } from '../orders.js';
+import { drawMarkedCamp } from './camps.js';
 import { arrangeCamps } from './layout.js';
-import { drawBackground, drawCampGlyph } from './renderer.js';
+import { drawBackground } from './renderer.js';
 
 /** @type {NonNullable<import('../../../store/algorithm-ui.js').AlgorithmUi['resultWithoutRun']>} */
 export function resultWithoutRun(parsed) {
@@ -29,7 +30,7 @@ export function resultWithoutRun(parsed) {
           const isTraitor = faulty.includes(id);
           const value = id === COMMANDER && !isTraitor ? order : result.decisions[id];
           pen.group({ x, y, scale: layout.scale }, () =>
-            drawCampGlyph(pen, layout, { id, isCommander: id === COMMANDER, value, isTraitor }),
+            drawMarkedCamp(pen, layout, { isCommander: id === COMMANDER, value, isTraitor }),
           );
         }
       },

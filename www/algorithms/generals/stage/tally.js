@@ -42,7 +42,7 @@ export const votesPerBrick = ({ trace }) => roundUpToNiceNumber(votesOf(trace).m
 
 /**
  * Draws the votes that a general has counted, beside its camp: a column of bricks for each order,
- * with the numbers below. Nothing is drawn before the first vote.
+ * and their numbers once it has decided. A single vote would only repeat the flag, so it is left out.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout
@@ -52,8 +52,8 @@ export function drawTally(pen, scene, { scale, gap }, { id, tally: { x: middle, 
   const { values } = scene.trace.header;
   const { tally, most } = votesOf(scene.trace);
   const counts = tally(scene.now, id);
-  if (!counts.some(Boolean)) return;
   const hasDecided = scene.index.decision(scene.now, id) !== null;
+  if (counts[0] + counts[1] < (hasDecided ? 1 : 2)) return;
   const order = displayOrder(values);
   const step = (BRICK.width + 4) * scale;
   const room = 2 * (gap - CAMP_DIMENSIONS.half * scale - tallyOffset(scale));
@@ -75,10 +75,10 @@ export function drawTally(pen, scene, { scale, gap }, { id, tally: { x: middle, 
   // If the numbers would touch the next camp, only a highlighted camp shows them.
   const fits =
     scale >= (most < 10 ? NUMBERS_SCALE_MIN : LONG_NUMBERS_SCALE_MIN) && size <= fittingSize;
-  if (!fits && !highlightStyle(scene, 'node', id)) return;
+  if (!hasDecided || (!fits && !highlightStyle(scene, 'node', id))) return;
   const [first, second] = order.map((value) => counts[value]);
-  const sign = !hasDecided ? '·' : first > second ? '>' : first < second ? '<' : '=';
-  pen.text(`${first} ${sign} ${second}`, middle, y + 5, hasDecided ? 'count-strong' : 'count', {
+  const sign = first > second ? '>' : first < second ? '<' : '=';
+  pen.text(`${first} ${sign} ${second}`, middle, y + 5, 'count-strong', {
     size,
   });
 }

@@ -1,4 +1,4 @@
-// What a click changes among the generals: a traitor's message by its tag, who is a traitor by the
+// What a click changes among the generals: a traitor's message by its tag or cell, who is a traitor by the
 // heads or masks, and the order by the commander's flag.
 
 import { drawMask, FLAG_LEGIBLE_SCALE } from '../../../draw/glyphs.js';
@@ -9,15 +9,34 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { withParams } from '../../../trace/scenario.js';
 import { highlightStyle, isByzantine } from '../../../views/stage/scene.js';
 import { TARGET_SIZE_MIN } from '../../../views/stage/targets.js';
-import { selectedBranch } from '../branch.js';
 import { COMMANDER, hasRelays } from '../orders.js';
-import { tagOutline } from './arrows.js';
+import { hasArrived } from '../signatures.js';
 import { FACE } from './glyphs.js';
 
 /** @import { Edit } from '../../../store/fault-schedule.js' */
 /** @import { StageTarget } from '../../../views/stage/targets.js' */
-/** @import { Camp } from './layout.js' */
-/** @import { CampFrame } from './renderer.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+/** @import { CampsFrame } from './camps.js' */
+
+/** @typedef {CampsFrame['layout']['nodes'][number]} Camp */
+
+/**
+ * Whether the user can choose the order of a message: a traitor has sent it, and it arrived.
+ * @param {Pick<Scene, 'trace' | 'index'>} scene
+ * @param {number} id
+ */
+export function isChoosable(scene, id) {
+  const { from, queued } = scene.trace.messages;
+  const { isFaulty, isDuplicateOrInjected } = scene.index.faults;
+  return isFaulty(queued[id], from[id]) && hasArrived(scene, id) && !isDuplicateOrInjected(id);
+}
+
+/**
+ * The part of a target that flips a traitor's message.
+ * @param {number} id
+ * @returns {Pick<StageTarget, 'gesture' | 'edit'>}
+ */
+export const lieTarget = (id) => ({ gesture: 'lies', edit: (moment) => flipLie(moment, id) });
 
 /** @type {Edit} */
 function flipOrder({ scenario, parsed }) {
@@ -28,18 +47,18 @@ function flipOrder({ scenario, parsed }) {
 /**
  * The target around a general's head, or around a small camp's mask, to the left of the flagpole.
  * @param {Camp} camp
- * @param {CampFrame['layout']} layout
+ * @param {CampsFrame['layout']} layout
  */
 function maskBox({ x, y }, { scale, hasPeople }) {
   const r = Math.max(16 * scale, TARGET_SIZE_MIN / 2);
   return hasPeople
-    ? boxAround({ x: x + FACE.x * scale, y: y + FACE.y * scale }, r)
+    ? boxAround({ x: x + Math.min(FACE.x * scale, -r - 4), y: y + FACE.y * scale }, r)
     : boxAround({ x: x - r - 6, y: y - 54 * scale - r }, r);
 }
 
 /** Whether masks of that size would cover neither their own tent nor a general's name. */
 const hasRoomForMasks = memoizeWeak(
-  (/** @type {CampFrame['layout']} */ layout) =>
+  (/** @type {CampsFrame['layout']} */ layout) =>
     layout.figure === 'tents' &&
     layout.nodes.every((camp) =>
       layout.nameBoxes.every(
@@ -50,17 +69,14 @@ const hasRoomForMasks = memoizeWeak(
 
 /**
  * Whether masks and the commander's flag are targets.
- * @param {CampFrame} frame
+ * @param {CampsFrame} frame
  */
 export const hasRoleTargets = (frame) =>
-  frame.gestures.includes('roles') &&
-  hasRelays(frame) &&
-  !selectedBranch(frame) &&
-  hasRoomForMasks(frame.layout);
+  frame.gestures.includes('roles') && hasRelays(frame) && hasRoomForMasks(frame.layout);
 
 /**
  * A general's head, with a plus if it is loyal. A small camp has a mask instead, which is faint then.
- * @param {CampFrame} frame
+ * @param {CampsFrame} frame
  * @param {Camp} camp
  * @returns {StageTarget}
  */
@@ -86,7 +102,7 @@ function maskTarget(frame, camp) {
 }
 
 /**
- * @param {CampFrame} frame
+ * @param {CampsFrame} frame
  * @returns {StageTarget}
  */
 function flagTarget({ layout: { nodes, scale } }) {
@@ -102,31 +118,14 @@ function flagTarget({ layout: { nodes, scale } }) {
 }
 
 /**
- * The targets of the generals' stage.
- * @param {CampFrame} frame
- * @param {ReturnType<typeof import('./arrows.js').placeTags>} tags
+ * The targets that change who is a traitor, and what the commander orders.
+ * @param {CampsFrame} frame
  * @returns {StageTarget[]}
  */
-export function campTargets(frame, tags) {
-  /** @type {StageTarget[]} */
-  const targets = [];
-  for (const tag of tags) {
-    const { id, data, isControl } = tag;
-    const box = tagOutline(tag);
-    targets.push({ box, selectionAt: () => ({ kind: 'message', id }) });
-    if (!isControl) continue;
-    const name = `lie-${data.arrow}-round-${frame.trace.messages.round[id]}`;
-    targets.push({
-      gesture: 'lies',
-      name,
-      box,
-      hint: t('stage-flip.lie'),
-      edit: (moment) => flipLie(moment, id),
-    });
-  }
-  if (!hasRoleTargets(frame)) return targets;
-  for (const camp of frame.layout.nodes)
-    if (isByzantine(frame, camp.id) || highlightStyle(frame, 'node', camp.id) === 'selected')
-      targets.push(maskTarget(frame, camp));
-  return isByzantine(frame, COMMANDER) ? targets : [...targets, flagTarget(frame)];
+export function roleTargets(frame) {
+  if (!hasRoleTargets(frame)) return [];
+  const masks = frame.layout.nodes
+    .filter(({ id }) => isByzantine(frame, id) || highlightStyle(frame, 'node', id) === 'selected')
+    .map((camp) => maskTarget(frame, camp));
+  return isByzantine(frame, COMMANDER) ? masks : [...masks, flagTarget(frame)];
 }

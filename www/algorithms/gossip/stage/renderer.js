@@ -113,6 +113,6 @@ function legend(frame) {
       hasControlMessages(trace) &&
         legendEntry(t('stage-request'), (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint')),
     ],
-    omissions: [isComplete && t('stage-complete')],
+    essentials: [isComplete && t('stage-complete')],
   };
 }

@@ -162,7 +162,7 @@ function legend(frame) {
   const { links, areHidden } = minerLinks(frame);
   return {
     entries,
-    omissions: [
+    essentials: [
       nodesOnly && t('blocks-legend.hidden'),
       form && areHidden && t('stage-hidden.links', { links: links.length }),
     ],

@@ -202,7 +202,7 @@ function legend(frame, details = []) {
     hasBorders(frame) && legendEntry(t('neighbours-border'), lineSymbol('link-border', 9));
   return {
     entries: [resting, ...entries, travelling, asked, ...details, border],
-    omissions: [omission],
+    essentials: [omission],
   };
 }
 

@@ -213,10 +213,6 @@ const inbox = [
     },
   ),
   aboutGeneral(
-    'Squares: {number} × A, {number} × R',
-    ({ run, tally }, ...said) => isFlat(run) && String(tally) === String(said),
-  ),
-  aboutGeneral(
     'Votes: {number} × attack, {number} × retreat',
     ({ tally }, ...said) => String(tally) === String(said),
   ),

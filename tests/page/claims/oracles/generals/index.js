@@ -3,19 +3,42 @@
 import { randomFaults } from '../../faults.js';
 import { strategiesOf } from '../../strategies.js';
 import { oracles as details } from './details.js';
+import { oracles as follow } from './follow.js';
 import { oracles as graph } from './graph.js';
 import { oracles as lockstep } from './lockstep.js';
 import { oracles as stage } from './stage.js';
 import { oracles as story } from './story.js';
 
-export const oracles = [...story, ...details, ...stage, ...graph, ...lockstep];
+export const oracles = [...story, ...details, ...stage, ...follow, ...graph, ...lockstep];
 
 const STRATEGIES = strategiesOf('om');
 
+/**
+ * For each number of generals, the values of m to draw from. A value is repeated to make it more
+ * likely. No run has more than about 4,000 messages.
+ */
+const DEPTHS = {
+  2: [0, 0],
+  3: [0, 1, 1, 1, 1, 1],
+  4: [0, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2],
+  5: [0, 1, 1, 1, 2, 2, 2, 3],
+  6: [0, 1, 2, 2, 3, 4],
+  7: [1, 1, 2, 2, 2, 3, 4],
+  8: [2],
+  9: [1],
+  10: [1, 2, 3],
+  13: [1, 2],
+  14: [1],
+  20: [0],
+  44: [1],
+};
+const ARMIES = Object.entries(DEPTHS).flatMap(([n, depths]) =>
+  depths.map((m) => ({ n: Number(n), m })),
+);
+
 /** @param {import('../../../support/random.js').Pick} pick */
 export function randomScenario(pick) {
-  const n = pick(2, 3, 3, 4, 4, 4, 4, 5, 5, 5, 6, 7, 7, 9, pick(14, 20, 44));
-  const m = Math.min(n - 2, n > 9 ? 1 : pick(0, 1, 1, 1, 2, 2, n < 7 ? 3 : 2));
+  const { n, m } = pick(...ARMIES);
   const t = Math.min(n, pick(1, 1, 1, 2, 2, 3));
   const traitors = pick(
     '',

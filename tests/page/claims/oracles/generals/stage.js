@@ -1,19 +1,10 @@
-// The stage of OM(m): camps, generals, riders and arrows.
+// The stage of OM(m): camps and generals, and the riders and arrows of the ring. follow.js checks
+// what replaces the ring in a large army.
 
 import { colourOf, fact, labels, sentence, take } from '../oracle.js';
 import { falsehoodOf, isFalse } from '../shared/stage.js';
 import { isSigned, tagsOf } from './chains.js';
-import {
-  arrivalsAt,
-  beginsWith,
-  COMMANDER,
-  decisionOf,
-  depthOf,
-  flagOf,
-  orderOf,
-  queueOf,
-  reportsOf,
-} from './votes.js';
+import { COMMANDER, decisionOf, flagOf, orderOf, queueOf, reportsOf } from './votes.js';
 
 /** @import { Mark } from '../../observe.js' */
 /** @import { Message } from '../../record.js' */
@@ -54,7 +45,7 @@ const valueIn = (marks) =>
 export const oracles = [
   fact(
     'a loyal camp flies its order or its decision, and a traitor has a mask',
-    ({ pictures, tick, branch }, run, expect) => {
+    ({ pictures, tick }, run, expect) => {
       for (const node of run.nodes) {
         const own = pictures.stage.filter(({ data }) => data.node === node);
         const isTraitor = run.isByzantine(tick, node);
@@ -74,18 +65,12 @@ export const oracles = [
           expect(valueIn(take(own, /^coat\./)), coat, `the coat of general ${node}`);
           take(own, /./, ({ data }) => 'person' in data);
         }
-        const isCommander = node === (branch?.at(-1) ?? COMMANDER);
+        const isCommander = node === COMMANDER;
         expect(has('crown'), isCommander && !isOutline, `the crown of general ${node}`);
-        const isOutside = Boolean(branch?.slice(0, -1).includes(node));
-        expect(own[0].opacity < 1, isOutside || run.isDown(tick, node), `faded general ${node}`);
-        const flag = branch
-          ? arrivalsAt(run, tick, node).find(
-              ({ path }) => tick < run.end && String(path) === String(branch),
-            )?.value
-          : flagOf(run, tick, node);
+        expect(own[0].opacity < 1, run.isDown(tick, node), `faded general ${node}`);
         expect(
           valueIn(take(own, /^(flag\.|flag-text|dot\.)/)),
-          (!isTraitor && flag) || '',
+          (!isTraitor && flagOf(run, tick, node)) || '',
           `the flag of general ${node}`,
         );
       }
@@ -138,10 +123,11 @@ export const oracles = [
   }),
   fact(
     'the riders are the messages in flight, with their values',
-    ({ pictures, tick, branch }, run, expect) => {
+    ({ pictures, tick, followed }, run, expect) => {
+      if (followed !== null) return;
       const marks = take(pictures.stage, /./, ({ data }) => 'message' in data);
       const ids = [...new Set(marks.map(({ data }) => data.message))].sort((a, b) => a - b);
-      const flying = run.inFlight(tick).filter(({ path }) => beginsWith(path, branch));
+      const flying = run.inFlight(tick);
       if (ids.length === 0 && flying.length > 0) return;
       expect(
         ids,
@@ -167,10 +153,12 @@ export const oracles = [
     for (const node of new Set(marks.map(({ data }) => data.tally))) {
       const own = marks.filter(({ data }) => data.tally === node);
       const [a, r] = reportsOf(run, tick, node).tally;
-      expect(a + r > 0, true, `the empty tally of general ${node}`);
-      const sign = decisionOf(run, tick, node) ? '<=>'[Math.sign(a - r) + 1] : '·';
+      const hasDecided = decisionOf(run, tick, node) !== undefined;
+      // Before the decision, a single vote would only repeat the flag.
+      expect(a + r >= (hasDecided ? 1 : 2), true, `the needless tally of general ${node}`);
+      const numbers = hasDecided ? `${a} ${'<=>'[Math.sign(a - r) + 1]} ${r}` : '';
       const texts = own.flatMap(({ text }) => text ?? []);
-      if (texts.length > 0) expect(texts.join(' '), `${a} ${sign} ${r}`, `general ${node}`);
+      if (texts.length > 0) expect(texts.join(' '), numbers, `general ${node}`);
       const bricks = ['a', 'r'].map(
         (value) => (own.find(({ style }) => style === `brick.${value}`)?.points.length ?? 0) / 2,
       );
@@ -191,13 +179,10 @@ export const oracles = [
   }),
   fact(
     'an arrow and its tag show what has gone from one general to another',
-    ({ pictures, tick, branch }, run, expect) => {
+    ({ pictures, tick }, run, expect) => {
       const marks = take(pictures.stage, /./, ({ data }) => 'arrow' in data);
       const drawn = new Set(marks.map(({ data }) => data.arrow));
-      const past = run.messages.filter(
-        ({ path, ended }) => beginsWith(path, branch) && ended <= tick,
-      );
-      if (branch) expect(drawn, new Set(past.map(({ from, to }) => `${from}-${to}`)), 'the branch');
+      const past = run.messages.filter(({ ended }) => ended <= tick);
       for (const ends of drawn) {
         const [line, ...others] = marks.filter(({ data }) => data.arrow === ends);
         const messages = past.filter(({ from, to }) => `${from}-${to}` === ends);
@@ -215,7 +200,8 @@ export const oracles = [
   ),
   fact(
     'at the end, a word at each loyal general says what it does',
-    ({ pictures, tick }, run, expect) => {
+    ({ pictures, tick, followed }, run, expect) => {
+      if (followed !== null) return;
       const marks = take(pictures.stage, /./, ({ data }) => 'action' in data);
       if (marks.length === 0) return;
       const expected = run.correct.flatMap((node) => {
@@ -236,44 +222,14 @@ export const oracles = [
   ),
   fact(
     'dots are the messages in flight, if they are too many for riders',
-    ({ pictures, tick, branch }, run, expect) => {
+    ({ pictures, tick }, run, expect) => {
       const dots = take(pictures.stage, /^dot/, ({ data }) => Object.keys(data).length === 0);
       if (dots.length === 0) return;
       const drawn = dots.flatMap(({ style, points }) => Array(points.length / 3).fill(style));
       const flying = run
         .inFlight(tick)
-        .filter(({ path }) => beginsWith(path, branch))
         .map((one) => `${isFalse(one) ? 'dot-lie' : 'dot'}.${one.value}`);
       expect(drawn.sort(), flying.sort());
-    },
-  ),
-  sentence(
-    '[Flags: the orders of {node} in its|commander of|][ |]OM({number})',
-    ({ run, branch, view }, node, m) =>
-      ['stage', 'legend'].includes(view) &&
-      m === depthOf(run) - (branch.length - 1) &&
-      [undefined, branch.at(-1)].includes(node),
-  ),
-  sentence(
-    'The picture shows one branch: an OM({number}) with {node} as its commander.',
-    ({ run, branch }, m, node) =>
-      m === depthOf(run) - (branch.length - 1) && node === branch.at(-1),
-  ),
-  fact('the headline is about the branch that is shown', ({ passages, branch }, _, expect) =>
-    expect(passages[0].text.includes('one branch'), branch !== undefined),
-  ),
-  fact(
-    'the note about a commander is nearest to its camp',
-    ({ pictures, nodes, branch }, _, expect) => {
-      const tents = nodes.map(
-        (_, node) =>
-          pictures.stage.findLast(({ data, style }) => data.node === node && style === 'pole') ??
-          nodes[node],
-      );
-      for (const mark of pictures.stage.filter(
-        ({ style, data }) => style === 'role' && !data.target,
-      ))
-        expect(nearest(tents, mark), branch?.at(-1));
     },
   ),
   sentence(

@@ -103,6 +103,54 @@ const start = [
   ...labels('The commander has an order: will the loyal generals decide the same?'),
 ];
 
+/**
+ * Whether the rounds of a run can overlap in time. Those of SM(m) are always in lockstep.
+ * @param {RunRecord} run
+ */
+const hasOverlap = (run) => run.algorithm === 'om' && !isLockstep(run);
+
+const OVERLAP =
+  'The generals pass on what they hear as soon as they can, so the rounds can overlap.';
+
+/**
+ * The events in which a general sends or withholds a message. In lockstep, an injected message does
+ * not begin its round.
+ * @param {RunRecord} run
+ */
+const sendsOf = (run) =>
+  run
+    .all('send', 'withhold')
+    .filter(({ message }) => !(isLockstep(run) && run.messages[message].faults.includes('inject')));
+
+/** @type {(context: Context, round: number) => boolean} */
+const beginsRound = (context, round) =>
+  !hasOverlap(context.run) &&
+  isLabelled(context, round) &&
+  sendsOf(context.run).find((event) => event.round === round)?.tick === context.tick;
+
+/**
+ * Whether an entry of the Story is at the moment of a message, and names its round.
+ * @type {(context: Context, message: Message) => boolean}
+ */
+const isEntryOf = (context, message) =>
+  isShownAt(context.run, message, context.tick) && isLabelled(context, message.round);
+
+/**
+ * What the Story must add about a lie that has not arrived in time.
+ * @type {(lie: Message) => string | undefined}
+ */
+function fateOf({ outcome }) {
+  if (outcome === 'late') return 'arrived too late';
+  return ['arrive', 'reject'].includes(outcome) ? undefined : 'never arrived';
+}
+
+/**
+ * The general whose order a report is about: the first lieutenant that has passed it on, or the
+ * commander if that lieutenant is the sender.
+ * @param {Message} report
+ */
+const subjectOf = ({ path }) => (path.length > 2 ? path[1] : COMMANDER);
+
 const rounds = [
   sentence(
     'The commander ordered all to {value}.',
@@ -124,26 +172,41 @@ const rounds = [
   ),
   sentence(
     'Round {number}[ begins|: the generals pass on their orders|: the generals pass on the reports].',
-    (context, round) =>
-      isLabelled(context, round) &&
-      context.run
-        .all('send', 'withhold')
-        .filter(
-          ({ message }) =>
-            !(isLockstep(context.run) && context.run.messages[message].faults.includes('inject')),
-        )
-        .find((event) => event.round === round)?.tick === context.tick,
+    (context, round) => beginsRound(context, round) && context.followed === null,
   ),
+  sentence(
+    'Round {number}: the generals tell {node}, and each other, [which order they received|what they heard in round {number}].',
+    (context, round, node, previous = 1) =>
+      beginsRound(context, round) && node === context.followed && previous === round - 1,
+  ),
+  sentence(OVERLAP, (context) => {
+    const first = sendsOf(context.run).find(({ round }) => round > 1);
+    return (
+      hasOverlap(context.run) && first?.tick === context.tick && isLabelled(context, first.round)
+    );
+  }),
   sentence(
     '{node} lied: it had to pass on {value}, but told {node} {value}{, which never arrived|, too late|}.',
     (context, ...[from, held, to, value, remark]) =>
+      // From OM(2) on, a lieutenant sends several reports, so the Story must say which it means.
+      (context.run.algorithm !== 'om' || depthOf(context.run) < 2) &&
       isLieReported(
         context,
         [from, to, value, held],
-        (one) =>
-          isShownAt(context.run, one, context.tick) &&
-          isLabelled(context, one.round) &&
-          (remark === ', too late') === (one.outcome === 'late'),
+        (lie) => isEntryOf(context, lie) && (remark === ', too late') === (lie.outcome === 'late'),
+      ),
+  ),
+  sentence(
+    '{node} lied to {node} about {node}’s order, saying {value} instead of {value}.[ The lie {never arrived|arrived too late}.|]',
+    (context, ...[from, to, subject, value, held, fate]) =>
+      context.run.messages.some(
+        (lie) =>
+          lie.isLie &&
+          String([lie.from, lie.to, subjectOf(lie), lie.value, lie.held]) ===
+            String([from, to, subject, value, held]) &&
+          isEntryOf(context, lie) &&
+          // A headline has only the first sentence.
+          (context.view === 'headline' || fate === fateOf(lie)),
       ),
   ),
   sentence(
@@ -208,10 +271,13 @@ const rounds = [
       const round = Number(label.match(/^round (\d+)/)?.[1]);
       const isAnnounced = story
         .slice(0, i + 1)
-        .some((one) => one.text.startsWith(`Round ${round}`));
+        .some((one) => one.text.startsWith(`Round ${round}`) || one.text === OVERLAP);
       if (round > 1 && !/decided/.test(text)) expect(isAnnounced, true, text);
     });
   }),
+  fact('the Story says at most once that the rounds overlap', ({ story }, _, expect) =>
+    expect(story.filter(({ text }) => text === OVERLAP).length <= 1, true),
+  ),
   fact('the headline is not older than the last decision', ({ passages, tick }, run, expect) => {
     const headline = passages.find(({ view }) => view === 'headline');
     const decided = (/** @type {number} */ at) =>

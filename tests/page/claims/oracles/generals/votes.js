@@ -16,6 +16,13 @@ export const isFlat = ({ settings }) => settings.rule === 'flat';
 export const lieutenantsOf = ({ nodes }) => nodes.slice(1);
 
 /**
+ * Whether a run has so many messages that the stage follows one lieutenant.
+ * @param {RunRecord} run
+ */
+export const isLargeArmy = (run) =>
+  run.algorithm === 'om' && depthOf(run) > 0 && run.nodes.length >= 6 && run.nodes.length <= 13;
+
+/**
  * The order that a loyal commander wants to give.
  * @param {RunRecord} run
  * @returns {string}

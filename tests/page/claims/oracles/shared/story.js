@@ -253,14 +253,16 @@ export const oracles = [
       /changed/,
     );
   }),
-  fact('the Story reports the first lie', ({ story }, run, expect) => {
+  fact('the Story reports the first lie', ({ story, followed }, run, expect) => {
     const lies = run.messages.filter((one) => one.deviates && one.departed < Infinity);
     if (lies.length === 0 || ['lottery', 'gossip'].includes(run.algorithm)) return;
-    const [first] = lies.sort((a, b) => a.departed - b.departed);
+    // If the stage follows one node, a lie to that node takes precedence.
+    const drawn = lies.filter(({ isLie, to }) => isLie && to === followed);
+    const [first] = (drawn.length > 0 ? drawn : lies).sort((a, b) => a.departed - b.departed);
     const report = story.find(
       ({ text }) =>
-        / lied: |commander (ordered|gave|signed|is a traitor)/i.test(text) &&
-        (first.from === 0 || / lied: /.test(text)),
+        / lied\b|commander (ordered|gave|signed|is a traitor)/i.test(text) &&
+        (first.from === 0 || / lied\b/.test(text)),
     );
     expect(report !== undefined && report.tick <= first.ended, true, `message ${first.id}`);
   }),

@@ -1,0 +1,508 @@
+// The stage of a large army, which follows one lieutenant: the riders, the table of its reports, its
+// votes and its decision. The arrows that replace the riders on the whole ring are here too.
+
+import { group } from 'd3-array';
+import { colourOf, cornersOf, fact, take } from '../oracle.js';
+import { falsehoodOf, isFalse } from '../shared/stage.js';
+import { wordOf } from './chains.js';
+import { nearest } from './stage.js';
+import {
+  COMMANDER,
+  decisionOf,
+  depthOf,
+  isFlat,
+  isLargeArmy,
+  lieutenantsOf,
+  reportsOf,
+} from './votes.js';
+import { WORDS } from './wordings.js';
+
+/** @import { Mark, Moment } from '../../observe.js' */
+/** @import { Message, RunRecord } from '../../record.js' */
+/** @import { Expect } from '../oracle.js' */
+
+/** @typedef {ReturnType<typeof viewOf>} View */
+/**
+ * @typedef {object} Cell
+ * @property {number} row the sender
+ * @property {number} column the general whose claim the sender has passed on
+ * @property {string} value `a`, `r`, `missing`, or `?` until it is known
+ * @property {boolean} isMajority
+ * @property {Message} [message] the one that it shows
+ */
+
+/** A rider with more reports than this shows their number. */
+const TILES_MAX = 6;
+/** The farthest that a tile is from the horse that carries it, in px. */
+const LOAD_REACH = { x: 170, y: 45 };
+/** A stage of this width has room for any table, in px. */
+const WIDE_STAGE = 1000;
+
+/**
+ * The table of a lieutenant, row by row. The cell in column j and row k stands for the path C, j, k,
+ * and a cell of the diagonal for the path C, k. The table of OM(1) has only that diagonal.
+ * @type {(run: RunRecord, tick: number, node: number) => Cell[]}
+ */
+function cellsOf(run, tick, node) {
+  if (isFlat(run) && depthOf(run) > 2) return [];
+  const { eventOn, majorityOn } = reportsOf(run, tick, node);
+  const others = lieutenantsOf(run).filter((id) => id !== node);
+  /** @type {(row: number, column: number) => Cell} */
+  function cellAt(row, column) {
+    const path = [...new Set([COMMANDER, column, row])];
+    if (row !== column && depthOf(run) > 2)
+      return { row, column, value: majorityOn(path), isMajority: true };
+    const event = eventOn(path);
+    const message = event?.kind === 'arrive' ? run.messages[event.message] : undefined;
+    const value = message?.value ?? (event ? 'missing' : '?');
+    return { row, column, value, isMajority: false, message };
+  }
+  const columnsOf = (/** @type {number} */ row) => (depthOf(run) === 1 ? [row] : others);
+  return [
+    cellAt(COMMANDER, COMMANDER),
+    ...others.flatMap((row) => columnsOf(row).map((column) => cellAt(row, column))),
+  ];
+}
+
+/**
+ * Adds to a moment what the followed lieutenant knows, and what is on its way.
+ * @param {Moment} moment
+ * @param {RunRecord} run
+ * @param {number} node
+ */
+function viewOf(moment, run, node) {
+  const { pictures, tick } = moment;
+  // At the very start, the riders have not left their camps.
+  const flying = tick > 0 ? run.inFlight(tick) : [];
+  const isCarried = (/** @type {Message} */ { from, to }) => to === node || from === COMMANDER;
+  return {
+    ...moment,
+    ...reportsOf(run, tick, node),
+    node,
+    m: depthOf(run),
+    senders: run.nodes.filter((id) => id !== node),
+    cells: cellsOf(run, tick, node),
+    carried: flying.filter(isCarried),
+    omitted: flying.filter((message) => !isCarried(message)),
+    hasTable: pictures.stage.some(({ data }) => 'cell' in data),
+    /** Takes the marks that have a data attribute, and groups them by its value. */
+    marksBy: (/** @type {string} */ key) =>
+      group(
+        take(pictures.stage, /./, ({ data }) => key in data),
+        ({ data }) => data[key],
+      ),
+  };
+}
+
+/**
+ * A fact about the stage while it follows a lieutenant.
+ * @param {string} name
+ * @param {(view: View, run: RunRecord, expect: Expect) => void} check
+ */
+const whileFollowing = (name, check) =>
+  fact(`following a lieutenant: ${name}`, (moment, run, expect) => {
+    if (moment.followed !== null) check(viewOf(moment, run, moment.followed), run, expect);
+  });
+
+/**
+ * Expects each text to be one of its wordings.
+ * @param {Expect} expect
+ * @param {(string | undefined)[]} texts
+ * @param {string[][]} wordings
+ */
+const expectWordings = (expect, texts, wordings) =>
+  expect(
+    texts,
+    wordings.map((forms, i) => forms.find((form) => form === texts[i]) ?? forms[0]),
+  );
+
+/** @type {(marks?: Mark[]) => string[]} the style of each shape, and the words of each text */
+const looksOf = (marks = []) => marks.map(({ style, text }) => text ?? style);
+
+/** @type {(value: string, text: string, isUntrue?: boolean) => string[]} */
+const tileLooks = (value, text, isUntrue) => [
+  `order-${value}`,
+  text,
+  ...(isUntrue ? ['lie-corner'] : []),
+];
+
+/** @type {(mark: Mark, at: { x: number, y: number }, axis: 'x' | 'y') => boolean} */
+function spans(mark, at, axis) {
+  const [start, end] = cornersOf(mark);
+  return start[axis] < at[axis] && at[axis] < end[axis];
+}
+
+/** @type {(view: View, key: 'row' | 'column', isAt: (name: Mark) => boolean) => number[]} */
+const namesAt = ({ pictures }, key, isAt) =>
+  pictures.stage.filter((mark) => key in mark.data && isAt(mark)).map(({ data }) => data[key]);
+
+/** @type {(text: string) => string} */
+const capitalized = (text) => text[0].toUpperCase() + text.slice(1);
+
+/** @type {(ids: Iterable<number>) => number[]} */
+const sorted = (ids) => [...ids].sort((a, b) => a - b);
+
+/** @type {(messages: Message[]) => number[]} */
+const idsOf = (messages) => messages.map(({ id }) => id);
+
+/**
+ * The lieutenants that the stage may follow: the one that the user has chosen, or else a loyal one.
+ * One that a violation names comes first.
+ * @type {(moment: Moment, run: RunRecord) => number[]}
+ */
+function candidatesOf({ selection, follow }, run) {
+  const selected = selection?.kind === 'message' ? run.messages[selection.id].to : selection?.id;
+  const named = run.report.violations.flatMap((/** @type {any} */ { nodes }) => nodes);
+  const witnesses = run.correct.filter((id) => named.includes(id));
+  const choices = [[selected], [follow], witnesses, run.correct].map((ids) =>
+    lieutenantsOf(run).filter((id) => ids.includes(id)),
+  );
+  return choices.find(({ length }) => length > 0) ?? lieutenantsOf(run);
+}
+
+const choice = [
+  fact('in a large army, the stage follows the right lieutenant', (moment, run, expect) => {
+    const { pictures, followed, layout } = moment;
+    const titles = take(pictures.stage, /./, ({ data }) => 'followed' in data);
+    if (!isLargeArmy(run) || layout === 'ring') return expect([followed, titles], [null, []]);
+    const candidates = candidatesOf(moment, run);
+    expect(followed, candidates.find((id) => id === followed) ?? candidates);
+    expect(looksOf(titles), [`General ${followed}`], 'the title');
+  }),
+  whileFollowing('the Story prefers what concerns that lieutenant', (view, run, expect) => {
+    const { story, node } = view;
+    const isNamed = (/** @type {string} */ text) => WORDS.receiver(node).test(text);
+    if (run.messages.some(({ isLie, to, departed }) => isLie && to === node && departed < Infinity))
+      for (const { text } of story.filter((entry) => WORDS.lieEntry.test(entry.text)))
+        expect(isNamed(text), true, text);
+
+    const withheld = run.all('withhold');
+    const first = withheld.find(({ peer }) => peer === node) ?? withheld[0];
+    const entry = story.find(({ text }) => WORDS.silenceEntry.test(text));
+    expect(entry?.tick, first?.tick, 'the first withheld message');
+    if (entry) expect(isNamed(entry.text), first?.peer === node, entry.text);
+
+    const decision = run.all('decide').find((event) => event.node === node);
+    if (!decision || !run.correct.includes(node)) return;
+    const explanation = story.find(({ text }) => WORDS.decisionEntry(decision.value).test(text));
+    if (explanation?.tick === decision.tick)
+      expect(explanation.text.startsWith(`General ${node} `), true, explanation.text);
+  }),
+];
+
+const riders = [
+  whileFollowing('one rider carries the messages of a sender and round', (view, run, expect) => {
+    const { marksBy, carried, m } = view;
+    const rideOf = (/** @type {Message} */ { from, to, round }) =>
+      `${from} to ${to} in round ${round}`;
+    const loads = group(carried, rideOf);
+    const drawn = [...marksBy('rider')].map(([id, marks]) => ({
+      ride: rideOf(run.messages[id]),
+      marks,
+    }));
+    expect(drawn.map(({ ride }) => ride).sort(), [...loads.keys()].sort(), 'the riders');
+    const tiles = marksBy('message');
+    const tiled = [];
+    for (const { ride, marks } of drawn) {
+      const load = loads.get(ride) ?? [];
+      // From OM(3) on, a report of a later round has no cell of its own, so it gets no tile either.
+      const hasTiles = load.length <= TILES_MAX && (m <= 2 || load[0]?.round <= 2);
+      const horse = ['rider-rim', load.some(isFalse) ? 'rider-lie' : 'rider'];
+      const number = hasTiles ? [] : tileLooks('count', `${load.length}`, load.some(isFalse));
+      expect(looksOf(marks), [...horse, ...number], ride);
+      if (hasTiles) tiled.push(...load.map((message) => ({ message, horse: marks[0] })));
+    }
+    expect(sorted(tiles.keys()), sorted(tiled.map(({ message }) => message.id)), 'the tiles');
+    for (const { message, horse } of tiled) {
+      const { id, value } = message;
+      const marks = (tiles.get(id) ?? []).filter(({ style }) => style !== 'selected');
+      expect(looksOf(marks), tileLooks(value, value.toUpperCase(), isFalse(message)), `tile ${id}`);
+      const isNear = (/** @type {Mark} */ { x, y }) =>
+        Math.abs(x - horse.x) < LOAD_REACH.x && Math.abs(y - horse.y) < LOAD_REACH.y;
+      expect(marks.every(isNear), true, `the place of tile ${id}`);
+    }
+  }),
+  whileFollowing('grey riders are the other messages of own messengers', (view, run, expect) => {
+    const grey = view.marksBy('passing');
+    expect(sorted(grey.keys()), run.settings.messengers === 'own' ? idsOf(view.omitted) : []);
+    for (const marks of grey.values()) expect(looksOf(marks), ['rider-home']);
+  }),
+  fact('on the whole ring, arrows stand for numerous messages', (moment, run, expect) => {
+    const { pictures, passages, tick, layout, nodes } = moment;
+    if (layout !== 'ring') return;
+    const flying = run.inFlight(tick);
+    const bundled = flying.length > run.nodes.length ? flying : [];
+    const pairs = group(bundled, ({ from, to }) => `${from}-${to}`);
+    const marks = take(pictures.stage, /./, ({ data }) => 'traffic' in data);
+    const arrows = group(marks, ({ data }) => data.traffic);
+    expect([...arrows.keys()].sort(), [...pairs.keys()].sort());
+    for (const [ends, [line]] of arrows) {
+      const messages = pairs.get(ends) ?? [];
+      expect(line.style, messages.some(isFalse) ? 'lie-faint' : 'route', ends);
+      const [from, to] = ends.split('-').map((/** @type {number} */ id) => nodes[id]);
+      const [start, end] = line.points;
+      const headway = (end.x - start.x) * (to.x - from.x) + (end.y - start.y) * (to.y - from.y);
+      expect(headway > 0, true, `the direction of ${ends}`);
+    }
+    const caption = passages.find(({ text }) => text === WORDS.traffic(flying.length));
+    expect(caption?.view, bundled.length > 0 ? 'legend' : undefined, 'their number');
+    if (caption) caption.isTaken = true;
+  }),
+];
+
+/** @type {(cell: Cell, m: number) => string[]} */
+function cellLooks({ row, column, value, message }, m) {
+  const frame = m > 1 && row === column ? ['first-hand'] : [];
+  if (value === '?') return ['ground', ...frame];
+  if (value === 'missing') return [...tileLooks('lost', '×'), ...frame];
+  const text = m === 1 ? wordOf(value) : value.toUpperCase();
+  return [...tileLooks(value, text, message && isFalse(message)), ...frame];
+}
+
+/**
+ * The lines below the table, each with its wordings.
+ * @type {(view: View, run: RunRecord) => string[][]}
+ */
+function resultOf({ tick, node, tally: [a, r] }, run) {
+  const decision = decisionOf(run, tick, node);
+  const count = decision || (isFlat(run) && a + r > 0) ? [WORDS.count(a, r)] : [];
+  if (run.isByzantine(tick, node)) return [...count, WORDS.traitor];
+  return [...count, decision ? WORDS.conclusion(decision, a === r) : WORDS.undecided];
+}
+
+const inbox = [
+  whileFollowing('the headings and names fit what the inbox shows', (view, run, expect) => {
+    const { pictures, tick, marksBy, hasTable, cells, senders, m, width = 0 } = view;
+    if (cells.length === 0 || width > WIDE_STAGE) expect(hasTable, cells.length > 0, 'the table');
+    const hasVotes = !isFlat(run) && (m > 1 || !hasTable);
+    const headings = hasTable
+      ? [m > 1 ? WORDS.claims : WORDS.order, ...(hasVotes ? [WORDS.majorities] : [])]
+      : [hasVotes ? WORDS.votes : WORDS.totals];
+    expectWordings(expect, looksOf(take(pictures.stage, /^axis-text$/)), headings);
+    take(pictures.stage, /^note$/, ({ text }) => hasTable && text === `${WORDS.rows} ↓`);
+
+    const isNamed = { row: hasTable, column: hasTable ? m > 1 : hasVotes };
+    for (const [key, isDue] of Object.entries(isNamed)) {
+      const names = [...marksBy(key).values()].flat();
+      expectWordings(expect, looksOf(names), isDue ? senders.map(WORDS.names) : []);
+      for (const [i, { data, style }] of names.entries()) {
+        const expected = [senders[i], run.isByzantine(tick, senders[i])];
+        expect([data[key], style.endsWith('traitor')], expected, `the name of a ${key}`);
+      }
+    }
+  }),
+  whileFollowing('a cell shows its report, or the majority of its reports', (view, _, expect) => {
+    const { marksBy, hasTable, cells, m } = view;
+    if (!hasTable) return;
+    const drawn = marksBy('cell');
+    expect(drawn.size, cells.length, 'the number of cells');
+    for (const cell of cells) {
+      const what = `row ${cell.row}, column ${cell.column}`;
+      const marks = drawn.get(`${cell.row}-${cell.column}`) ?? [];
+      expect(looksOf(marks), cellLooks(cell, m), what);
+      if (marks.length === 0) continue;
+      const [box] = marks;
+      const [corner] = cornersOf(box);
+      expect(box.points[0].x > corner.x, cell.isMajority, `the round corners of ${what}`);
+      const row = namesAt(view, 'row', (name) => spans(box, name, 'y'));
+      const column = namesAt(view, 'column', (name) => spans(box, name, 'x'));
+      expect([row, column], [[cell.row], m > 1 ? [cell.column] : []], `the names at ${what}`);
+    }
+  }),
+  whileFollowing('a vote is the majority of its branch', (view, run, expect) => {
+    const { marksBy, hasTable, senders, voteOf, m } = view;
+    const votes = marksBy('vote');
+    expect([...votes.keys()], isFlat(run) || (hasTable && m === 1) ? [] : senders);
+    for (const [id, marks] of votes) {
+      const value = voteOf(id);
+      const looks = value === '?' ? ['empty-disc'] : [`plate.${value}`, value.toUpperCase()];
+      expect(looksOf(marks), looks, `vote ${id}`);
+      const above = namesAt(
+        view,
+        'column',
+        (name) => spans(marks[0], name, 'x') && name.y < marks[0].y,
+      );
+      expect(above.at(-1), id, `the name above vote ${id}`);
+    }
+  }),
+  whileFollowing('without a table, bars show the totals of the flat rule', (view, run, expect) => {
+    const { marksBy, hasTable, tally } = view;
+    const bars = [...marksBy('total').values()].flat();
+    expect(looksOf(bars), isFlat(run) && !hasTable ? ['order-a', 'order-r'] : []);
+    if (bars.length === 0) return;
+    const heights = bars.map(cornersOf).map(([top, bottom]) => bottom.y - top.y);
+    const pxPerVote = Math.max(...heights) / Math.max(...tally, 1) || 1;
+    expect(
+      heights.map((height) => Number((height / pxPerVote).toFixed(3))),
+      tally,
+    );
+  }),
+  whileFollowing('the result gives the count, and what follows from it', (view, run, expect) => {
+    const { marksBy, tick, node, tally } = view;
+    const lines = marksBy('result').get(node) ?? [];
+    expectWordings(expect, looksOf(lines), resultOf(view, run));
+    const decision = run.isByzantine(tick, node) ? undefined : decisionOf(run, tick, node);
+    expect(lines.map(colourOf).at(-1), decision, 'its colour');
+    const [a, r] = tally;
+    if (decision && a !== r) expect(decision, a > r ? 'a' : 'r', `the conclusion from ${tally}`);
+  }),
+  whileFollowing('the column of the selected branch is highlighted', (view, _, expect) => {
+    const { marksBy, hasTable, branch, node } = view;
+    const column = hasTable && branch && branch[1] !== node ? branch[1] : undefined;
+    const outlines = [...marksBy('branch').values()].flat();
+    // One outline is around the cells, and one around the vote.
+    expect(
+      outlines.map((outline) => namesAt(view, 'column', (name) => spans(outline, name, 'x'))),
+      column === undefined ? [] : [[column], [column]],
+    );
+  }),
+  whileFollowing('the camp of a loyal lieutenant shows its decision', (view, run, expect) => {
+    const { marksBy, senders, tick, nodes } = view;
+    const actions = marksBy('action');
+    const decided = senders.filter(
+      (id) => id !== COMMANDER && !run.isByzantine(tick, id) && decisionOf(run, tick, id),
+    );
+    expect([...actions.keys()], decided);
+    for (const [id, marks] of actions) {
+      const value = decisionOf(run, tick, id) ?? '?';
+      expectWordings(expect, looksOf(marks), [WORDS.action(id, value)]);
+      const [label] = marks;
+      const camps = nodes.map(({ x, y }) => ({ x, y: y < label.y ? y : Infinity }));
+      expect([colourOf(label), nearest(camps, label)], [value, id], label.text);
+    }
+  }),
+];
+
+/**
+ * What is wrong with the message of a cell; empty if nothing is.
+ * @param {Cell} cell
+ */
+function correctionOf({ message }) {
+  if (!message) return '';
+  return message.isLie ? WORDS.correction(message.held) : falsehoodOf(message).replace(', ', '');
+}
+
+/** @param {Cell} cell */
+const targetOf = ({ row, column }) => `lie-${row}-about-${column}`;
+
+/** @param {Cell} cell */
+function spokenTextOf(cell) {
+  if (cell.value === '?') return WORDS.unknown;
+  if (cell.value === 'missing') return WORDS.missing;
+  const remark = cell.isMajority ? WORDS.majority : correctionOf(cell);
+  return remark ? `${wordOf(cell.value)} (${remark})` : wordOf(cell.value);
+}
+
+/**
+ * The entries that the legend may have. Each has its text, the style of its symbol, whether it is
+ * true, and whether the picture needs it.
+ * @param {View} view
+ * @param {RunRecord} run
+ * @returns {{ text: string, symbol?: string, isTrue: boolean, isNeeded?: boolean }[]}
+ */
+function legendOf({ pictures, node, omitted, hasTable, m }, run) {
+  const isDrawn = (/** @type {string} */ wanted) =>
+    pictures.stage.some(({ style }) => style === wanted);
+  const hasOwnMessengers = run.settings.messengers === 'own';
+  return [
+    ...['a', 'r'].map((value) => ({ text: wordOf(value), symbol: `order-${value}`, isTrue: true })),
+    {
+      text: isFlat(run) ? WORDS.missing : WORDS.missingCounts,
+      symbol: 'order-lost',
+      isTrue: isDrawn('order-lost'),
+    },
+    {
+      text: hasOwnMessengers ? WORDS.passing : WORDS.omitted(omitted.length),
+      symbol: hasOwnMessengers ? 'rider-home' : undefined,
+      isTrue: true,
+      isNeeded: omitted.length > 0,
+    },
+    { text: WORDS.totals[0], isTrue: isFlat(run), isNeeded: isFlat(run) && hasTable },
+    { text: WORDS.load, symbol: 'order-count', isTrue: isDrawn('order-count') },
+    { text: WORDS.majority, symbol: 'order-a', isTrue: hasTable && m > 2 },
+    { text: WORDS.firstHand, symbol: 'first-hand', isTrue: isDrawn('first-hand') },
+    {
+      text: WORDS.blind(node),
+      isTrue: run.messages.some(({ isLie }) => isLie),
+      isNeeded: pictures.stage.some(({ data }) => run.messages[data.message]?.isLie),
+    },
+  ];
+}
+
+const explanations = [
+  whileFollowing('the legend explains the symbols, and counts the rest', (view, run, expect) => {
+    const { pictures, passages } = view;
+    const entries = passages.filter((passage) => passage.view === 'legend');
+    for (const { text, symbol, isTrue, isNeeded = isTrue } of legendOf(view, run)) {
+      const entry = entries.find((one) => one.text === text);
+      if (entry || isNeeded) expect([Boolean(entry), entry?.mark?.style], [isTrue, symbol], text);
+      if (entry) entry.isTaken = true;
+    }
+    // The words for a false message are the same as on the ring, and have their oracles there.
+    if (pictures.stage.some(({ style }) => style === 'lie-corner'))
+      expect(
+        entries.some(({ mark }) => mark?.style === 'lie-corner'),
+        true,
+        'the key for a lie',
+      );
+  }),
+  whileFollowing('the count of omitted messages fits on the screen', (view, run, expect) => {
+    // With own messengers nothing is omitted, because grey riders show the rest.
+    if (run.settings.messengers === 'own') return;
+    const { visibleLegend = [], omitted } = view;
+    const count = omitted.length.toLocaleString('en');
+    const isVisible = visibleLegend.some((text) => text.split(' ').includes(count));
+    if (omitted.length > 0) expect(isVisible, true, String(visibleLegend));
+  }),
+  whileFollowing('a note says that every lieutenant does the same', (view, _, expect) => {
+    const { pictures, passages } = view;
+    const lines = take(pictures.stage, /^note$/, ({ isTaken }) => !isTaken);
+    const caption = passages.find(({ text }) => WORDS.each.includes(text));
+    if (caption) caption.isTaken = true;
+    const note = [...looksOf(lines), caption?.text ?? []].flat().join(' ');
+    expectWordings(expect, [note], [WORDS.each]);
+  }),
+  whileFollowing('a hint on a false report says what is wrong', (view, _, expect) => {
+    const { pictures, selection, hasTable, cells, hints } = view;
+    const selected = cells.find(
+      ({ message }) => hasTable && selection?.kind === 'message' && message?.id === selection.id,
+    );
+    const correction = selected && correctionOf(selected);
+    const drawn = take(pictures.stage, /^hint$/, ({ data }) => !data.target);
+    expect(looksOf(drawn), correction ? [capitalized(correction)] : []);
+    for (const cell of cells.filter((one) => targetOf(one) in hints))
+      expect(hints[targetOf(cell)], capitalized(WORDS.flip(correctionOf(cell))), targetOf(cell));
+  }),
+  whileFollowing('screen readers get the same table', (view, run, expect) => {
+    const { spokenTable, node, senders, cells, voteOf, m } = view;
+    const { caption, rows = [], summary } = spokenTable ?? {};
+    expect(caption, WORDS.inbox(node));
+    expect(
+      summary,
+      resultOf(view, run)
+        .map(([longest]) => longest)
+        .join(', '),
+    );
+    const [order] = WORDS.order;
+    const head = [WORDS.rows, order, ...(m > 1 ? senders.slice(1).map(WORDS.claim) : [])];
+    const body = senders.map((id) => {
+      const own = cells.filter(({ row }) => row === id);
+      const inColumns = m > 1 ? senders.map((j) => own.find(({ column }) => column === j)) : own;
+      return [WORDS.spokenName(id), ...inColumns.map((cell) => (cell ? spokenTextOf(cell) : ''))];
+    });
+    const votes = senders.map(voteOf).map((vote) => (vote === '?' ? WORDS.unknown : wordOf(vote)));
+    const foot = m > 1 && !isFlat(run) ? [[WORDS.majorities[0], ...votes]] : [];
+    expect(
+      rows.map((row) => row.map(({ text }) => text).join(' | ')),
+      (cells.length > 0 ? [head, ...body, ...foot] : []).map((row) => row.join(' | ')),
+    );
+    for (const [i, sender] of senders.entries())
+      for (const [j, { target }] of rows[i + 1]?.slice(1).entries() ?? []) {
+        if (!target) continue;
+        expect(target, `lie-${sender}-about-${m > 1 ? senders[j] : sender}`, 'a button');
+        expect(run.everChosen.includes(sender), true, `the traitor of ${target}`);
+      }
+  }),
+];
+
+export const oracles = [...choice, ...riders, ...inbox, ...explanations];

@@ -1,0 +1,333 @@
+// Lays out the stage that follows one lieutenant. Its camp stands on top of its inbox, at the right.
+// The other camps form a horseshoe that opens towards the inbox. They keep the order of the rows,
+// so their roads never cross. Travel times come from the ring, so the horseshoe is not to scale.
+
+import { max, range } from 'd3-array';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { pointBetween } from '../../../draw/points.js';
+import { FONT_SIZE_MIN, shortenToFit, wrapText } from '../../../draw/text-layout.js';
+import { t } from '../../../i18n/index.js';
+import { clamp } from '../../../trace/clamp.js';
+import { isLockstep } from '../../../trace/lockstep.js';
+import { bentRoute, cacheRoutes, parameterizeByArcLength } from '../../../views/stage/route.js';
+import { shortName } from '../graph/rounds.js';
+import { COMMANDER, roleName } from '../orders.js';
+import { orderName } from '../signatures.js';
+import { campOutline, roundLabelSize } from '../stage/camps.js';
+import { GENERAL_SCALE_MIN } from '../stage/glyphs.js';
+import { campFigure } from '../stage/layout.js';
+import { tableOf } from './cells.js';
+
+/** @import { Point, Size } from '../../../draw/pen.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+
+/** @typedef {ReturnType<typeof tableOf>} Table */
+/** @typedef {ReturnType<typeof layOutInbox>} Inbox */
+/** @typedef {ReturnType<typeof layOut>} FollowLayout */
+/** @typedef {{ name: string, a: string, r: string }} Label a camp's text before and after it decides */
+
+/** On a narrower stage, in px, the rows are named by numbers, and the roads are short. */
+const WIDE_STAGE_MIN = 560;
+/** The height of a row in px: the least for a letter, what the camps must leave, and the most. */
+const ROW = { min: 13, wanted: 15, max: 42 };
+/** The range of the height of a camp, in px. */
+const CAMP_HEIGHT = { min: 36, max: 108 };
+/** Half the width of a camp, and its height above and below its foot, in px at scale 1. */
+const CAMP = { half: 54, above: 86, below: 12 };
+const SCALE_MIN = 0.1;
+const NAME_WIDTH_MAX = 96;
+/** Below 1, this exponent makes the horseshoe squarer than an ellipse, which leaves room for roads. */
+const ROUNDNESS = 0.6;
+/** Longer labels are used if the camps keep at least this share of their size. */
+const LABELLED_SCALE_SHARE = 0.7;
+
+/**
+ * Chooses the size of the text and the spacing around it, all in px.
+ * @param {Size} size of the stage
+ * @param {number} rowCount
+ */
+function chooseType({ width, height }, rowCount) {
+  const isWide = width >= WIDE_STAGE_MIN;
+  const fitting = Math.min(width / 60, height / (2 * rowCount + 19));
+  const fontSize = Math.floor(clamp(fitting, FONT_SIZE_MIN, 17));
+  const line = Math.round(1.35 * fontSize);
+  // Where the rows leave room, the lines above and below them are this much further apart.
+  const air = clamp((height - 26 * rowCount - 13 * line) / 8, 0, 8);
+  return { isWide, fontSize, line, air, padding: isWide ? 10 : 4 };
+}
+
+/**
+ * Divides the height of the stage among the followed camp, the table's headings (`head`), its rows,
+ * and the votes with the result (`foot`). The camps shrink before the rows do.
+ * @param {Table} table
+ * @param {ReturnType<typeof chooseType>} type
+ * @param {number} height
+ */
+function divideHeight({ m, hasVotes, senders }, { isWide, line, air }, height) {
+  const head = (m > 1 ? 2 : 1) * line + 5 + air;
+  const result = 2 * line + 7 + air;
+  const foot = result + (hasVotes ? 2 * line + 3 + 1.5 * air : 0);
+  // Below the rows there must be room for a camp too, so that the last roads pass above it.
+  const spare = height - head - senders.length * ROW.wanted - 10;
+  const fitting = Math.min(spare - foot + 10, spare / 2, height / 5);
+  const campHeight = clamp(fitting, CAMP_HEIGHT.min, CAMP_HEIGHT.max);
+  const room = height - campHeight - head - Math.max(foot, campHeight + 8) - 2;
+  const row = Math.min(room / senders.length, isWide ? ROW.max : 26);
+  const top = campHeight + (room - senders.length * row) / 2;
+  return { campHeight, top, head, row, foot, result };
+}
+
+/**
+ * Names the rows and columns, and measures the room that these names need, in px.
+ * @param {Scene} scene
+ * @param {number[]} senders
+ * @param {ReturnType<typeof chooseType>} type
+ */
+function nameSenders(scene, senders, { isWide, fontSize, padding }) {
+  const columnNames = senders.map((id) => shortName(scene, id));
+  const rowNames = isWide ? senders.map((id) => fullName(scene, id, fontSize)) : columnNames;
+  const widthOf = (/** @type {string[]} */ texts) =>
+    Number(max(texts, (text) => estimateTextWidth(text, fontSize, 600)));
+  // Without the arrow, this heading would seem to belong to the names of the columns beside it.
+  const rowsHeading = isWide ? `${t('follow-title.rows')} ↓` : '';
+  const indent = padding + widthOf([...rowNames, rowsHeading]) + 3;
+  return { columnNames, rowNames, rowsHeading, indent, nameWidth: widthOf(columnNames) + 1 };
+}
+
+/**
+ * Places the inbox and its table. If rows or columns have no room, `hasTable` is false, and the
+ * roads end along the edge of an inbox that shows only the votes.
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+function layOutInbox(scene, size) {
+  const table = tableOf(scene);
+  const { node, m, senders } = table;
+  const count = senders.length;
+  const type = chooseType(size, count);
+  const { isWide, fontSize, line, padding } = type;
+  const { campHeight, top, head, row, foot, result } = divideHeight(table, type, size.height);
+  const names = nameSenders(scene, senders, type);
+  const columnMin = m > 1 ? Math.max(ROW.min + 1, names.nameWidth) : 0;
+  const tableWidth = (/** @type {number} */ column) => names.indent + count * column + padding;
+  const widthMax = (isWide ? 0.46 : 0.48) * size.width;
+  const hasTable = table.rows.length > 0 && row >= ROW.min && tableWidth(columnMin) <= widthMax;
+  const wanted = hasTable && m > 1 ? tableWidth(Math.max(columnMin, 1.15 * row)) : 0;
+  const width = Math.min(Math.max(wanted, (isWide ? 23 : 12.4) * fontSize), widthMax);
+  const height = hasTable ? head + count * row + foot : size.height - campHeight - 2;
+  const x = size.width - width - (isWide ? 12 : 4);
+  const y = hasTable ? top : campHeight;
+  const lane = hasTable ? row : (height - line - campHeight) / count;
+  const signature = [node, m, table.hasVotes, size.width, size.height, names.rowNames];
+  return {
+    ...table,
+    ...type,
+    ...names,
+    x,
+    y,
+    width,
+    height,
+    hasTable,
+    campHeight,
+    row: lane,
+    column: (width - names.indent - padding) / (m > 1 ? count : 1),
+    /** The upper edge of the lines with the result. */
+    resultY: y + height - result,
+    /** The upper edge of a sender's row. */
+    rowY: (/** @type {number} */ id) => y + (hasTable ? head : line) + lane * senders.indexOf(id),
+    /** Identifies this layout and its language, for the cache of bitmaps. */
+    key: `${signature} ${t('follow-title')}`,
+  };
+}
+
+/** @type {(scene: Scene, id: number, fontSize: number) => string} */
+const fullName = ({ names }, id, fontSize) =>
+  names[id] ? shortenToFit(names[id], NAME_WIDTH_MAX, fontSize, 600) : roleName(id);
+
+/**
+ * Lists the ways to label the camps, from long to short: "General 2 attacks", "2: attack", "2: A".
+ * With the last, only the flag shows the decision.
+ * @param {Scene} scene
+ * @param {Inbox} inbox
+ * @returns {Label[][]} in the order of the senders
+ */
+function labelForms(scene, { senders, fontSize }) {
+  /** @type {(id: number, name: string, decided: (value: string) => string) => Label} */
+  const label = (id, name, decided) =>
+    id === COMMANDER ? { name, a: name, r: name } : { name, a: decided('a'), r: decided('r') };
+  const full = (/** @type {number} */ id) => fullName(scene, id, fontSize);
+  const short = (/** @type {number} */ id) => shortName(scene, id);
+  const action = (/** @type {string} */ value) => t(`stage-action.${value}`);
+  return [
+    senders.map((id) => label(id, full(id), (value) => `${full(id)} ${action(value)}`)),
+    senders.map((id) => label(id, full(id), (value) => `${short(id)}: ${orderName(value)}`)),
+    senders.map((id) =>
+      label(id, short(id), (value) => `${short(id)}: ${orderName(value, false)}`),
+    ),
+    senders.map((id) => label(id, short(id), () => short(id))),
+  ];
+}
+
+/** Evenly spaced points of a horseshoe that opens to the right, from its top end, in a unit square. */
+const HORSESHOE = (() => {
+  const bulge = (/** @type {number} */ value) => Math.sign(value) * Math.abs(value) ** ROUNDNESS;
+  const pointAt = (/** @type {number} */ turn) => ({
+    x: 1 - bulge(Math.sin(turn * Math.PI)),
+    y: (1 - bulge(Math.cos(turn * Math.PI))) / 2,
+  });
+  const turnAt = parameterizeByArcLength(pointAt, 2000);
+  return range(201).map((i) => pointAt(turnAt(i / 200)));
+})();
+
+/**
+ * Chooses points of a path, from its start to its end, with as much room between them as possible.
+ * @param {Point[]} path
+ * @param {number} count
+ * @param {Size} room what each point needs
+ * @returns {Point[] | null} null if the path is too short
+ */
+function spreadAlong(path, count, { width, height }) {
+  /** @type {(a: Point, b: Point) => number} 1 if the two just have their room */
+  const gap = (a, b) => Math.max(Math.abs(a.x - b.x) / width, Math.abs(a.y - b.y) / height);
+  const end = path[path.length - 1];
+  let best = null;
+  for (let wanted = 1; ; wanted *= 1.02) {
+    const points = [path[0]];
+    for (const point of path)
+      if (points.length < count - 1 && gap(point, points[points.length - 1]) >= wanted)
+        points.push(point);
+    if (points.length < count - 1 || gap(end, points[count - 2]) < wanted) return best;
+    best = [...points, end];
+  }
+}
+
+/**
+ * Places the senders' camps on the horseshoe, at the largest scale at which they do not overlap.
+ * @param {Label[]} labels
+ * @param {Inbox} inbox
+ * @param {{ top: number, bottom: number }} field the room for the horseshoe, in px
+ */
+function fitHorseshoe(labels, { x, isWide, fontSize, campHeight }, { top, bottom }) {
+  const texts = labels.flatMap(Object.values);
+  const labelWidth = Math.max(...texts.map((text) => estimateTextWidth(text, fontSize, 600)));
+  for (let scale = (campHeight - 2) / (CAMP.above + CAMP.below); ; scale *= 0.95) {
+    const width = Math.max(2 * CAMP.half * scale, labelWidth) + 2;
+    const above = CAMP.above * scale + 2;
+    const height = above + CAMP.below * scale + fontSize + 3;
+    const left = width / 2 + (isWide ? 10 : 0);
+    const right = x - width / 2 - (isWide ? 60 : 6);
+    const path = HORSESHOE.map((point) => ({
+      x: left + point.x * (right - left),
+      y: top + above + point.y * (bottom - top - height),
+    }));
+    const feet = spreadAlong(path, labels.length, { width, height });
+    if (!feet && scale >= SCALE_MIN) continue;
+    // On a tiny stage the camps have to overlap.
+    const points =
+      feet ?? labels.map((_, i) => path[Math.round((i * (path.length - 1)) / (labels.length - 1))]);
+    const boxes = points.map(({ x, y }) => ({ x: x - width / 2, y: y - above, width, height }));
+    return { labels, scale, feet: points, boxes };
+  }
+}
+
+/**
+ * Whether longer labels are worth the smaller camps that they need.
+ * @param {number} scale of the camps with these labels
+ * @param {number} largest their scale with the shortest labels
+ */
+const isLargeEnough = (scale, largest) =>
+  scale >= Math.max(SCALE_MIN, LABELLED_SCALE_SHARE * largest) &&
+  campFigure(scale) === campFigure(largest);
+
+/**
+ * Fits the followed lieutenant's name into the room above the inbox. The lines of `note` say that
+ * every lieutenant does the same, and are left out if they do not fit.
+ * @param {Scene} scene
+ * @param {Inbox} inbox
+ * @param {number} x the left edge of that room
+ * @param {Size} stage
+ */
+function layOutTitle({ names }, { node, y, line, fontSize, isWide }, x, stage) {
+  const width = stage.width - x - 2;
+  const size = fontSize + (isWide ? 4 : 1);
+  const name = shortenToFit(names[node] || roleName(node), width, size, 700);
+  const lines = wrapText(t('follow-each'), width, fontSize);
+  const isNarrow = lines.some((text) => estimateTextWidth(text, fontSize) > width);
+  const note = isNarrow || (lines.length + 1) * line + 3 > y ? [] : lines;
+  return { x, y: 0, width: width + 2, height: y, name, size, note };
+}
+
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+export function layOut(scene, size) {
+  const { header } = scene.trace;
+  const inbox = layOutInbox(scene, size);
+  const { node, senders, fontSize } = inbox;
+  const top = isLockstep(header) ? roundLabelSize(size) + 6 : 2;
+  const fits = labelForms(scene, inbox).map((labels) =>
+    fitHorseshoe(labels, inbox, { top, bottom: size.height }),
+  );
+  const [shortest] = fits.slice(-1);
+  const { labels, scale, feet, boxes } =
+    fits.find((fit) => isLargeEnough(fit.scale, shortest.scale)) ?? shortest;
+  const ownFoot = { x: inbox.x + CAMP.half * scale, y: inbox.y - CAMP.below * scale - 1 };
+  const nodes = range(header.n).map((id) => ({ id, ...(feet[senders.indexOf(id)] ?? ownFoot) }));
+  const names = senders.map((id, i) => ({
+    id,
+    ...labels[i],
+    x: feet[i].x,
+    y: feet[i].y + CAMP.below * scale + fontSize,
+  }));
+
+  const rowEnd = (/** @type {number} */ id) => ({
+    x: inbox.x - 3,
+    y: inbox.rowY(id) + inbox.row / 2,
+  });
+  /**
+   * Where the roads of a camp begin: below its label if they lead down, and else beside its tents.
+   * @param {number} id
+   */
+  function gate(id) {
+    if (id === node) return { x: inbox.x - 3, y: inbox.y };
+    const box = boxes[senders.indexOf(id)];
+    const bottom = box.y + box.height;
+    const y = clamp(rowEnd(id).y, box.y + 0.25 * box.height, bottom + 1);
+    const isBesideLabel = y > nodes[id].y && y <= bottom;
+    return { x: isBesideLabel ? box.x + box.width : nodes[id].x + CAMP.half * scale, y };
+  }
+  const route = cacheRoutes(nodes, (from, to) => {
+    const start = gate(from.id);
+    const end = to.id === node ? rowEnd(from.id) : gate(to.id);
+    if (to.id === node)
+      return bentRoute(start, { x: pointBetween(start, end, 0.15).x, y: end.y }, end);
+    const halfway = pointBetween(start, end, 0.5);
+    return bentRoute(
+      start,
+      pointBetween(halfway, { x: 0.8 * inbox.x, y: size.height / 2 }, 0.7),
+      end,
+    );
+  });
+  const figure = campFigure(scale);
+  const hasPeople = scene.hasPeople && figure === 'tents';
+  return {
+    ...campOutline({ nodes, scale, figure, hasPeople }),
+    size,
+    inbox,
+    nodes,
+    names,
+    route,
+    scale,
+    figure,
+    hasPeople,
+    /** The room of each camp with its label, and that of the inbox. */
+    scenery: [...boxes, inbox],
+    title: layOutTitle(scene, inbox, ownFoot.x + CAMP.half * scale + 5, size),
+    // The camps' boxes do not overlap, so no mask can cover a name.
+    nameBoxes: [],
+    isCrowded: scale < GENERAL_SCALE_MIN,
+    nodesOnly: false,
+    figuresMax: Infinity,
+  };
+}

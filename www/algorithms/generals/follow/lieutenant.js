@@ -1,0 +1,93 @@
+// Chooses the lieutenant that the stage follows in a large army. From six generals on, OM(m) has
+// too many messages to draw, so the stage shows those to one lieutenant (renderer.js). A switch
+// below the stage goes back to the whole ring.
+
+import { range } from 'd3-array';
+import { nothing } from 'lit';
+import { t } from '../../../i18n/index.js';
+import { sideBySideRuns } from '../../../store/state.js';
+import { choiceButtons } from '../../../ui/setting-fields.js';
+import { defineView } from '../../../ui/view.js';
+import { COMMANDER, roleName } from '../orders.js';
+
+/** @import { ParsedScenario } from '../../../pkg/types.js' */
+/** @import { AlgorithmUi } from '../../../store/algorithm-ui.js' */
+/** @import { State } from '../../../store/state.js' */
+/** @import { Run } from '../../../trace/run.js' */
+
+/** With more generals, the table has no room for its rows. trace_tables.rs has the same limit. */
+const LARGE_ARMY = { min: 6, max: 13 };
+/** The stage option `layout` that shows the whole ring instead of one lieutenant. */
+const RING = 'ring';
+
+/** @type {(army: { algorithm: string, n: number }, m: unknown) => boolean} */
+const isLarge = ({ algorithm, n }, m) =>
+  algorithm === 'om' && n >= LARGE_ARMY.min && n <= LARGE_ARMY.max && Number(m) > 0;
+
+/**
+ * Whether a run is OM(m) with m > 0 and 6 to 13 generals, so that the stage can follow a lieutenant.
+ * @param {Pick<Run, 'trace'>} run
+ */
+export const isLargeArmy = ({ trace: { header } }) => isLarge(header, header.settings.m);
+
+/**
+ * Whether the stage can follow a general of a scenario, which need not have been run yet.
+ * @param {ParsedScenario} parsed
+ * @param {number} node
+ */
+export const canFollow = (parsed, node) => node !== COMMANDER && isLarge(parsed, parsed.values.m);
+
+/**
+ * Returns the lieutenant that the user has selected, or else the one that they followed last, or
+ * else a loyal one. Of the loyal ones it prefers one that is involved in a violation.
+ * @param {State} state
+ * @param {Run} run
+ */
+function chosenLieutenant(state, run) {
+  const { selection, stage } = state;
+  const { header, messages } = run.trace;
+  const isLieutenant = (/** @type {number} */ id) =>
+    Number.isInteger(id) && id > COMMANDER && id < header.n;
+  const selected = selection?.kind === 'message' ? messages.to[selection.id] : selection?.id;
+  // Both sides of a comparison follow the same lieutenant.
+  const runs = [...sideBySideRuns(state), run];
+  const witnesses = runs.flatMap(({ report }) => report.violations.flatMap(({ nodes }) => nodes));
+  const loyal = [...witnesses, ...range(header.n)].filter((id) =>
+    runs.every(({ trace }) => !trace.header.faulty.includes(id)),
+  );
+  return [selected, stage.follow, ...loyal].map(Number).find(isLieutenant) ?? 1;
+}
+
+/** @type {NonNullable<AlgorithmUi['followedNode']>} */
+export function followedLieutenant(state, run) {
+  const { lesson, stage } = state;
+  const showsRing = lesson ? lesson.show.worlds.length > 0 : stage.layout === RING;
+  return isLargeArmy(run) && !showsRing ? chosenLieutenant(state, run) : null;
+}
+
+/**
+ * Whether the stage shows the inbox of the followed lieutenant instead of the ring.
+ * @param {import('../../../views/stage/scene.js').Scene} scene
+ */
+export const showsInbox = (scene) =>
+  isLargeArmy(scene) && scene.followedNode !== null && !scene.isWorld;
+
+/** @type {import('../../../store/algorithm-ui.js').View} */
+export const toolbar = defineView(({ store }) => ({
+  reads: ['stage', 'selection', 'lesson', store.run],
+  render(state, run) {
+    if (!run || !isLargeArmy(run) || state.lesson) return nothing;
+    const labels = { one: roleName(chosenLieutenant(state, run)), [RING]: t('follow-switch.all') };
+    return choiceButtons(
+      t('follow-switch'),
+      Object.keys(labels),
+      state.stage.layout === RING ? RING : 'one',
+      (name) => labels[name === RING ? RING : 'one'],
+      (name) =>
+        store.dispatch({
+          type: 'stage',
+          options: { ...state.stage, layout: name === RING ? RING : undefined },
+        }),
+    );
+  },
+}));

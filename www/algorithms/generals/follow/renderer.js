@@ -1,0 +1,144 @@
+// The renderer for a large army, which follows one lieutenant. Riders bring the reports of the other
+// generals to its inbox, where they fill in a table. The messages to the others are only counted.
+
+import { ORIGIN } from '../../../draw/points.js';
+import { boxAround, boxCenter, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
+import { t, tFor } from '../../../i18n/index.js';
+import { nodePhrase } from '../../../ui/names.js';
+import { falseMessageKey, legendEntry, maskSymbol } from '../../../views/stage/legend.js';
+import { hasByzantine, isByzantine } from '../../../views/stage/scene.js';
+import { orderName } from '../signatures.js';
+import { drawCamp, drawHighlights, drawName, drawRoundLabel } from '../stage/camps.js';
+import { drawRider } from '../stage/glyphs.js';
+import { roleTargets } from '../stage/targets.js';
+import { describeInbox } from './description.js';
+import { layOut } from './layout.js';
+import { drawRiders, drawRoads, hasOwnMessengers, locateRiders, omittedCount } from './riders.js';
+import {
+  drawFirstHandFrame,
+  drawHighlightedCell,
+  drawInbox,
+  drawLieCorner,
+  drawTile,
+  inboxTargets,
+} from './table.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Frame, Renderer } from '../../../views/stage/scene.js' */
+/** @import { FollowLayout } from './layout.js' */
+/** @import { Rider } from './riders.js' */
+
+/** @typedef {Frame<FollowLayout> & { riders: Rider[] }} FollowFrame */
+
+/** @type {Renderer<FollowLayout, FollowFrame>} */
+export const followRenderer = {
+  layOut,
+  locateMessages: locateRiders,
+  showsFollowedNode: true,
+  messageBox: (_scene, _layout, message) => message.box ?? boxAround(message, 0),
+  obstacles: ({ layout }) => layout.scenery,
+  drawLinks: drawRoads,
+  drawNodes(pen, frame) {
+    drawHighlights(pen, frame);
+    for (const camp of frame.layout.nodes) drawCamp(pen, frame, camp);
+    drawInbox(pen, frame);
+    drawNames(pen, frame);
+    drawTitle(pen, frame.layout);
+    drawRiders(pen, frame);
+  },
+  drawMessage(pen, _, { value, carriesFalseValue: isFalse, isHighlighted }, box) {
+    const bounds = boxAround(boxCenter(box), box.width / 2 + 1);
+    pen.cached(`rider load ${[value, isFalse, box.width]}`, bounds, (pen) =>
+      drawTile(pen, box, { value, isFalse }),
+    );
+    if (isHighlighted) pen.rect(box.x, box.y, box.width, box.height).paint('selected');
+  },
+  drawForeground: drawHighlightedCell,
+  targets: (frame) => [...roleTargets(frame), ...inboxTargets(frame)],
+  describe: describeInbox,
+  legend,
+};
+
+/**
+ * Writes the names of the generals. That of a loyal lieutenant also says what it has decided.
+ * @param {Pen} pen
+ * @param {FollowFrame} frame
+ */
+function drawNames(pen, frame) {
+  const { trace, index, now, layout } = frame;
+  const size = layout.inbox.fontSize;
+  drawRoundLabel(pen, frame);
+  for (const label of layout.names) {
+    const { id, x, y, name } = label;
+    const decision = isByzantine(frame, id) ? null : index.decision(now, id);
+    const value = /** @type {'a' | 'r' | undefined} */ (trace.header.values[decision ?? -1]);
+    if (!value || label[value] === name) drawName(pen, frame, { id, x, y, size, text: name });
+    else
+      pen.group({ data: { action: id } }, () =>
+        drawName(pen, frame, { id, x, y, size, text: label[value] }, `order-text.${value}`),
+      );
+  }
+}
+
+/**
+ * Writes the name of the followed lieutenant beside its camp, and that the others do the same.
+ * @param {Pen} pen
+ * @param {FollowLayout} layout
+ */
+function drawTitle(pen, { inbox, title }) {
+  const { name, size, note, x } = title;
+  const baseline = (/** @type {number} */ i) => inbox.y - 6 - (note.length - i) * inbox.line;
+  pen.cached(`title ${inbox.key} ${name} ${x}`, title, (pen) => {
+    pen.group({ data: { followed: inbox.node } }, () =>
+      pen.text(name, x, baseline(0), 'heading', { size }),
+    );
+    note.forEach((text, i) => pen.text(text, x, baseline(i + 1), 'note', { size: inbox.fontSize }));
+  });
+}
+
+/** @param {FollowFrame} frame */
+function legend(frame) {
+  const { index, layout } = frame;
+  const { header } = frame.trace;
+  const { node, m, rows, isFlat, hasTable } = layout.inbox;
+  const square = boxAround(ORIGIN, FONT_SIZE_MIN / 2 + 1);
+  /** @type {(text: string, draw: (pen: Pen) => void) => ReturnType<typeof legendEntry>} */
+  const key = (text, draw) => legendEntry(text, draw, { width: square.width });
+  /** @type {(text: string, tile: Parameters<typeof drawTile>[2]) => ReturnType<typeof key>} */
+  const tileKey = (text, tile) => key(text, (pen) => drawTile(pen, square, tile));
+  const corner = (/** @type {Pen} */ pen) => drawLieCorner(pen, { x: 5, y: -5 }, 10);
+  const greyRider = (/** @type {Pen} */ pen) =>
+    pen.group({ y: 7, scale: 0.24 }, () => drawRider(pen, 'rider-home'));
+  const hasMissing =
+    hasTable && rows.flat().some(({ value, tick }) => value === 'lost' && tick <= frame.now);
+  // The count stays while it is 0, so that the legend does not flicker.
+  const isUnderWay = frame.now > 0 && frame.now < header.ticks;
+  // Grey riders show all other messages, so these need no count.
+  const others = hasOwnMessengers(frame)
+    ? legendEntry(t('follow-passing'), greyRider)
+    : t('follow-omitted', { count: omittedCount(frame) });
+  return {
+    isComplete: true,
+    essentials: [
+      ...['a', 'r'].map((value) => tileKey(orderName(value), { value })),
+      index.falseMessages.length > 0 &&
+        legendEntry(tFor(header, falseMessageKey(index)), corner, { width: 10, isFault: true }),
+      isUnderWay && others,
+      hasMissing &&
+        tileKey(t(isFlat ? 'stage-missing.short' : 'follow-missing'), { value: 'lost' }),
+      index.lies.length > 0 && t('follow-blind', { node: nodePhrase(header, node) }),
+      layout.title.note.length === 0 && t('follow-each.short'),
+      hasTable && isFlat && t('follow-flat'),
+      hasTable && m > 2 && tileKey(t('follow-cell.majority'), { value: 'a', isMajority: true }),
+      hasTable &&
+        m > 1 &&
+        key(t('follow-first-hand'), (pen) => drawFirstHandFrame(pen, boxAround(ORIGIN, 6))),
+      frame.riders.some(({ hasTiles }) => !hasTiles) &&
+        tileKey(t('follow-load'), { value: 'count', text: 'n' }),
+    ],
+    entries: [
+      hasByzantine(frame) &&
+        legendEntry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
+    ],
+  };
+}
