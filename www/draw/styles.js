@@ -60,6 +60,7 @@ const STYLES = {
   changed: { fill: 'gold', opacity: 0.35 },
   // Styles for what a click changes.
   target: { stroke: 'accent', width: 1.5 },
+  'target-rim': { stroke: 'surface', width: 4.4 },
   'target-text': { fill: 'accent', weight: 700, anchor: 'middle' },
   hint: { fill: 'paper', weight: 600, anchor: 'middle' },
   // Styles for the city that the generals besiege.

@@ -180,7 +180,8 @@ export function drawHint(pen, frame, { box, hint = '' }) {
   const label =
     placeLabel(candidates, [...frame.renderer.obstacles(frame)], size) ??
     placeLabel(candidates, [], size);
-  drawOutline(pen, box, 'selected');
+  // The rim keeps the outline visible on a dark tile.
+  for (const style of ['target-rim', 'selected']) drawOutline(pen, box, style);
   if (!label) return;
   drawOutline(pen, label, 'ink');
   drawCenteredText(pen, hint, boxCenter(label), 'hint', HINT.fontSize);
