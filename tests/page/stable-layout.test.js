@@ -3,6 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { withFollowedNode } from '../../www/store/lesson-state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { layOut } from '../../www/views/stage/frame.js';
 import { IS_LONG, sampleOf } from './support/level.js';
 import { UNSENT } from './support/pictures.js';
@@ -20,9 +22,12 @@ const SIZES = [
 /** A short test leaves out larger networks, which take long to compute. */
 const NODES_MAX = IS_LONG ? Infinity : 16;
 
-/** @param {Run} run */
-function positionsIn(run) {
-  const scene = sceneAt(run);
+/**
+ * @param {Run} run
+ * @param {Run} [before] the run that was edited. An edit keeps the lieutenant that the stage follows
+ */
+function positionsIn(run, before = run) {
+  const scene = sceneAt(run, { stage: withFollowedNode(INITIAL_STATE, before) });
   return SIZES.map((size) => layOut(scene, size).layout.nodes);
 }
 
@@ -48,7 +53,7 @@ for (const [name, text] of sampleOf(scenarios(), { quick: 6 })) {
     const limit = run.trace.header.has_messages ? '' : '&until=1s';
     for (const schedule of schedulesFor(run)) {
       const crashed = load(`${plain}${limit}&schedule=${schedule}`);
-      assert.deepEqual(positionsIn(crashed), positionsIn(run), schedule);
+      assert.deepEqual(positionsIn(crashed, run), positionsIn(run), schedule);
     }
   });
 }

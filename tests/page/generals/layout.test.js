@@ -1,4 +1,4 @@
-// The map of the generals does not mislead: arrows pass other camps, each general has the word for
+// The ring of the generals does not mislead: arrows pass other camps, each general has the word for
 // its decision, and the commander is visible among its riders.
 
 import assert from 'node:assert/strict';
@@ -22,7 +22,7 @@ const SIZES = [
 for (const [n, size] of cross(range(3, 9), SIZES)) {
   const scenario = `v=2&alg=om&n=${n}&m=1&messengers=lockstep`;
   const where = `${scenario} at ${size.width} x ${size.height}`;
-  const store = storeAt(scenario, 1);
+  const store = storeAt(scenario, 1, { stage: { layout: 'ring' } });
   const scene = buildScene(store.run() ?? assert.fail(), store.state());
   const frame = /** @type {CampFrame} */ (buildFrame(scene, layOut(scene, size)));
   const { nodes, scale, riderScale, route, scenery } = frame.layout;

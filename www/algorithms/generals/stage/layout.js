@@ -223,7 +223,7 @@ function routeOffset(from, to, n) {
   const outwards = Math.sign(n - 2 * steps);
   const isAdjacent = steps === 1 || steps === n - 1;
   const hasOncoming = from > 0 && outwards !== 0;
-  return outwards * (isAdjacent && n < 8 ? 18 : 7) + (hasOncoming ? 10 : 0);
+  return outwards * (isAdjacent && n <= 8 ? 18 : 7) + (hasOncoming ? 10 : 0);
 }
 
 /**
