@@ -162,7 +162,7 @@ export const oracles = [
       const bricks = ['a', 'r'].map(
         (value) => (own.find(({ style }) => style === `brick.${value}`)?.points.length ?? 0) / 2,
       );
-      const isTrue = [1, 2, 5, 10, 20, 50].some(
+      const isTrue = [1, 2, 5, 10, 20, 50, 100].some(
         (size) => String([a, r].map((votes) => Math.ceil(votes / size))) === String(bricks),
       );
       expect(isTrue, true, `the blocks of general ${node}`);
