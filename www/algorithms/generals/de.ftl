@@ -320,8 +320,8 @@ follow-blind = { CAPITALIZE($node) } weiß nicht, wer lügt.
 follow-passing = reitet zu einem anderen General
 follow-omitted =
     { $count ->
-        [one] 1 Nachricht an andere unterwegs
-       *[other] { $count } Nachrichten an andere unterwegs
+        [one] 1 weitere Nachricht an andere
+       *[other] { $count } weitere Nachrichten an andere
     }
 
 worlds-lie = Lüge

@@ -321,8 +321,8 @@ follow-blind = { CAPITALIZE($node) } cannot tell who lies.
 follow-passing = rides to another general
 follow-omitted =
     { $count ->
-        [one] 1 message on its way to others
-       *[other] { $count } messages on their way to others
+        [one] 1 more message goes to another general
+       *[other] { $count } more messages go to others
     }
 
 ## Worlds and the inbox

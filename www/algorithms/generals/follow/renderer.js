@@ -111,12 +111,12 @@ function legend(frame) {
     pen.group({ y: 7, scale: 0.24 }, () => drawRider(pen, 'rider-home'));
   const hasMissing =
     hasTable && rows.flat().some(({ value, tick }) => value === 'lost' && tick <= frame.now);
-  // The count stays while it is 0, so that the legend does not flicker.
   const isUnderWay = frame.now > 0 && frame.now < header.ticks;
+  const count = omittedCount(frame);
   // Grey riders show all other messages, so these need no count.
   const others = hasOwnMessengers(frame)
     ? legendEntry(t('follow-passing'), greyRider)
-    : t('follow-omitted', { count: omittedCount(frame) });
+    : count > 0 && t('follow-omitted', { count });
   return {
     isComplete: true,
     essentials: [

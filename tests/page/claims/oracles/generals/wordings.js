@@ -46,8 +46,8 @@ export const WORDS = {
   /** @param {number} count */
   omitted: (count) =>
     count === 1
-      ? '1 message on its way to others'
-      : `${count.toLocaleString('en')} messages on their way to others`,
+      ? '1 more message goes to another general'
+      : `${count.toLocaleString('en')} more messages go to others`,
   /** @param {number} count */
   traffic: (count) => `${count.toLocaleString('en')} messages, bundled into arrows`,
 
