@@ -97,7 +97,8 @@ fn collect_rows(scenario: &Scenario, trace: &Trace, depth: usize) -> Vec<Row> {
         }
         let branch = *path.get(1).unwrap_or(&path[0]);
         if !has_majorities || path.len() <= depth {
-            let (from, is_missing) = (path[path.len() - 1], report == Received::Silence);
+            let from = path[path.len() - 1];
+            let is_missing = report == Received::Silence;
             return rows.push(Row { event, branch, from, value: report.counts_as(), is_missing });
         }
         let index = tree.index(&path[..=depth]);

@@ -91,8 +91,9 @@ export function correctionText(run, id) {
 }
 
 /**
- * Returns the two lines below the table, each with its wordings from long to short: the count of
- * the votes, and what follows from it. `value` is the decision, if there is one.
+ * Returns the two lines of text below the table. `counts` gives the numbers of votes, and
+ * `conclusions` says what follows from them. Both list alternative wordings, the longest first.
+ * `value` is the decision, if there is one.
  * @param {Scene} scene
  * @param {number} node
  */

@@ -281,8 +281,8 @@ function drawVotesAlone(pen, frame) {
 }
 
 /**
- * Draws a bar for each order, which grows with its votes. That suits the flat rule, which
- * counts every message, and an inbox that is too small for anything else.
+ * Draws two bars that show the numbers of votes for attack and for retreat. They replace the table
+ * under the flat rule, and when the inbox is too small even for the individual votes.
  * @param {Pen} pen
  * @param {FollowFrame} frame
  */
