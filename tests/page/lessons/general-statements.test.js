@@ -1,6 +1,7 @@
-// The general statements of the lessons, the decks and the view "How it works". statements/texts.js
-// finds them, and each must be quoted in that folder. An entry says why its statements are true: a search
-// finds no counterexample, a run is an example, or a paper proves them.
+// The general statements of the lessons, the decks and the view "How it works": what is bold, what a
+// summary says, and what an algorithm guarantees and assumes. statements/texts.js finds them, and each
+// must be quoted in that folder. An entry says why its statements are true: a search finds no
+// counterexample, a run is an example, or a paper proves them. Definitions and descriptions need no entry.
 //
 // Draw the scenarios of a search from the words of the statement, not from the run of its step. Only
 // the model goes without saying: nothing fails that the lesson or deck has not introduced.
@@ -8,7 +9,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RANDOMISED } from './statements/ben-or.js';
-import { ABOUT_ONE_STEP, DEFINITIONS, DESCRIPTIONS, TOPICS } from './statements/definitions.js';
 import { GENERALS } from './statements/generals.js';
 import { NEIGHBOURS } from './statements/neighbours.js';
 import { PAYMENTS } from './statements/payments.js';
@@ -22,13 +22,7 @@ const TRIES_WITHOUT_CONDITION = 500;
 
 test('each general statement is quoted in an entry, and each quotation is still in use', () => {
   const { required, all } = readStatements();
-  const quoted = [
-    ENTRIES.flatMap(({ says }) => says),
-    DEFINITIONS,
-    DESCRIPTIONS,
-    ABOUT_ONE_STEP,
-    TOPICS,
-  ].flat();
+  const quoted = ENTRIES.flatMap(({ says }) => says);
   const withoutEntry = required.filter((sentence) => !quoted.includes(sentence));
   const unused = quoted.filter((sentence) => !all.includes(sentence));
   assert.deepEqual({ withoutEntry, unused }, { withoutEntry: [], unused: [] });

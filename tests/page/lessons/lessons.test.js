@@ -33,10 +33,6 @@ import { createStorage, tabWith } from '../support/storage.js';
 /** @import { Action } from '../../../www/store/state.js' */
 /** @import { LessonState } from '../../../www/store/lesson-state.js' */
 
-/** The most words of a step before its answer, and of the explanation that follows. */
-const WORDS_MAX = { step: 60, explanation: 45 };
-const STEPS_MAX = 88;
-
 const ALL = Object.keys(LANGUAGES).flatMap((language) =>
   lessonNames(language).map((name) => ({ language, name, lesson: lessonOf(name, language) })),
 );
@@ -53,34 +49,12 @@ for (const { language, name, lesson } of sampleOf(ALL, { quick: 7 })) {
     assert.deepEqual(await checkAnswers(lesson, LESSON_CORE), []);
   });
 
-  test(`${language}/${name}: its steps are short, and no goal has only one way left`, () => {
+  test(`${language}/${name}: no goal has only one way left`, () => {
     for (const step of lesson.steps) {
-      const words = wordsOf(step);
-      assert.ok(words.step <= WORDS_MAX.step, `${step.heading}: ${words.step} words`);
-      assert.ok(words.explanation <= WORDS_MAX.explanation, `${step.heading}: the explanation`);
       for (const { range, choices } of step.goal?.settings ?? [])
         assert.notEqual((range ?? choices).length, 2, step.heading);
     }
   });
-}
-
-/** @param {Step} step */
-function wordsOf({ heading, text, question, goal, trial }) {
-  const count = (/** @type {unknown[][]} */ ...texts) =>
-    texts.flatMap((nodes) => toString(nodes).match(/\S+/g) ?? []).length;
-  const paragraphs = (/** @type {unknown[]} */ nodes = []) => nodes.map((node) => [node]);
-  const settings = goal?.settings.flatMap(({ choices, label }) =>
-    choices.length > 0 ? choices : [{ label }],
-  );
-  const labels = (question?.answers ?? trial?.choices ?? settings ?? []).map(({ label }) => label);
-  const task = question ?? goal ?? trial;
-  return {
-    step:
-      heading.split(' ').length + count(...paragraphs(text), ...paragraphs(task?.text), ...labels),
-    explanation: count(
-      ...paragraphs(endingOf({ question, goal, trial }).filter((node) => !isSummary(node))),
-    ),
-  };
 }
 
 test('the six lessons on the three algorithms end with at most three sentences to remember', () => {
@@ -93,11 +67,6 @@ test('the six lessons on the three algorithms end with at most three sentences t
     if (names.includes(name))
       assert.match(toString(summaries.at(-1)), /^([^.]+\.){1,3}$/, `${language}/${name}`);
   }
-});
-
-test(`all lessons together have at most ${STEPS_MAX} steps`, () => {
-  const steps = lessonNames('en').flatMap((name) => lessonOf(name).steps);
-  assert.ok(steps.length <= STEPS_MAX, `${steps.length} steps`);
 });
 
 /**

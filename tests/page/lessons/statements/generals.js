@@ -238,6 +238,13 @@ export const GENERALS = [
       return [scenario, !succeeds(scenario)];
     },
   },
+  {
+    says: [
+      'Loyal generals must do the same, and obey a loyal commander',
+      'OM(m) checks each general with an OM(m − 1)',
+    ],
+    source: `${LAMPORT}, conditions IC1 and IC2, and section 3`,
+  },
   { says: ['Both take m + 1 rounds'], source: `${LAMPORT}, sections 3 and 4` },
   {
     says: [

@@ -161,6 +161,15 @@ const spreadsFast =
 
 /** @type {Entry[]} */
 export const PAYMENTS = [
+  { says: ['Honest miners follow the longest chain'], source: `${NAKAMOTO}, section 5` },
+  {
+    says: about(
+      'about-lottery',
+      'This model leaves out Bitcoin’s difficulty adjustment, Merkle trees, transaction outputs and fees',
+      'It draws the winners at random, and finds the nonces afterwards',
+    ),
+    source: `${NAKAMOTO}, sections 4, 6, 7 and 9, for what is left out`,
+  },
   {
     says: [
       'With less than half of the power, the chance ever to gain k blocks is $(q/p)^k$',
