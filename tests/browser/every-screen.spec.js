@@ -1,17 +1,18 @@
-// Each step of the lessons on the three algorithms, and each link of the lecture outlines, has its
-// subject, its task and all answers in view, and no text is cut off or overprinted.
+// Each step of each lesson, and each link of the lecture outlines, has its subject, its task and all
+// answers in view, and afterwards its verdict and Next. No text is cut off or overprinted.
 // TEST_LEVEL=long visits them all. With SCREENSHOTS=folder, each screen is also saved there.
 
 import { readOutlines } from '../../www/build/decks.js';
-import { lessonOf, MAIN_LESSONS } from '../page/support/lessons.js';
+import { lessonNames, lessonOf } from '../page/support/lessons.js';
 import { IS_LONG } from '../page/support/level.js';
 import { troubles } from './support/covered-texts.js';
+import { LESSON_FRAMES } from './support/lms.js';
 import { outOfView } from './support/out-of-view.js';
 import { PHONE } from './support/stage.js';
 import { expect, test } from './support/test.js';
 
 /** @import { Frame, Page } from '@playwright/test' */
-/** @import { NamedStep as Step } from '../page/support/lessons.js' */
+/** @import { Step } from '../page/support/lessons.js' */
 
 /** An inbox, three worlds, a table of reports, a puzzle, two charts, the execution graph and the blocks. */
 const SAMPLE =
@@ -22,14 +23,18 @@ const PROJECTOR = { viewport: { width: 1920, height: 1080 } };
 const LAPTOP = { viewport: { width: 1280, height: 600 } };
 const SCREENS = {
   phone: PHONE,
-  'German phone': { ...PHONE, locale: 'de' },
   laptop: LAPTOP,
-  ...(IS_LONG && { 'German laptop': { ...LAPTOP, locale: 'de' } }),
+  'Moodle frame of 367 px': { ...PHONE, viewport: LESSON_FRAMES[367] },
+  'Moodle frame of 714 px': { viewport: LESSON_FRAMES[714] },
   projector: PROJECTOR,
 };
+/** The screens and languages that are tried below the long level. */
+const USUAL_SCREENS = /^(phone|laptop, en|Moodle frame of 367 px, de|projector, en)/;
 /** @type {Record<string, string>} */
 const SUBJECT_BY_VIEW = {
   stage: '.stage-canvas',
+  spacetime: '.stage-canvas',
+  none: '.lesson-text > *',
   diagram: '.graph',
   blocks: '.block-card[aria-label="Block 1"]',
   'many-runs': '.runs-figure',
@@ -43,22 +48,25 @@ const PARTS = [
   '.world-inbox',
   '.same-inboxes',
   '.runs-legend',
+  '.lesson-foot button',
 ];
-const CONTROLS = '#lesson :is(.answers, .stepper, .number-answer, .puzzle, .winners .buttons)';
+const CONTROLS = '.lesson-task :is(button, input)';
 const STAGE_HEIGHT_MIN = 260;
+const FONT_SIZE_MIN = 15;
 
 /**
  * @param {Frame} frame
  * @param {string} moment
  * @param {string[]} required selectors of what must be in view
+ * @param {string[]} [optional] more of them, which may be absent
  */
-async function audit(frame, moment, required) {
+async function audit(frame, moment, required, optional = []) {
   await frame.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
   if (required.includes('.runs-figure'))
     await frame.locator('.runs-figure circle').first().waitFor();
   await frame.locator('[data-sweep=running]').waitFor({ state: 'detached' });
   const findings = async () => [
-    ...(await frame.evaluate(outOfView, { required, optional: PARTS })),
+    ...(await frame.evaluate(outOfView, { required, optional: [...PARTS, ...optional] })),
     ...(await frame.evaluate(troubles)),
   ];
   await expect.configure({ soft: true }).poll(findings, moment).toEqual([]);
@@ -98,30 +106,36 @@ function pressUntilDone() {
  * @param {Step} step
  */
 async function auditStep(frame, step, label = '') {
-  const isPhone = frame.page().viewportSize()?.width === PHONE.viewport.width;
-  const { question, goal, trial, worksheet, show, heading } = step;
-  const hasTask = Boolean(question ?? goal ?? trial ?? worksheet);
-  const hasControl =
-    question ||
-    trial ||
-    worksheet ||
-    goal?.settings.length ||
-    goal?.moves ||
-    show.parts.includes('winners');
-  const isEnglish = await frame.evaluate(() => navigator.language !== 'de');
+  const { task, show, heading } = step;
+  const { isPhone, isEnglish, isSlide } = await frame.evaluate(() => ({
+    isPhone: innerWidth < 640,
+    isEnglish: navigator.language !== 'de',
+    isSlide: 'slide' in document.documentElement.dataset,
+  }));
   if (isEnglish) await expect(frame.locator('#lesson h2')).toHaveText(heading);
-  await audit(frame, `${label} 1 start`, [
-    // Another view could give the answer away.
-    ...(question && show.view !== 'stage' ? [SUBJECT_BY_VIEW.stage] : subjectOf(step, isPhone)),
-    hasTask ? '.lesson-question' : '.lesson-text p',
-    ...(hasControl && !step.isLies ? [CONTROLS] : []),
-  ]);
-  const stageHeight = await frame.locator('#stage').evaluate((el) => el.clientHeight);
-  expect.soft(stageHeight, label).toBeGreaterThanOrEqual(STAGE_HEIGHT_MIN);
+  const subject = subjectOf(step, isPhone);
+  // Another view could give the answer away.
+  const isViewHidden = task?.kind.directive === 'question' && !/stage|none/.test(show.view);
+  // Nobody can scroll through a slide with a clicker.
+  const text = isSlide ? ['.lesson-text', '.outcome'] : [];
+  await audit(
+    frame,
+    `${label} 1 start`,
+    [...(isViewHidden ? [SUBJECT_BY_VIEW.stage] : subject), task ? '.lesson-question' : 'h2'],
+    [CONTROLS, ...text],
+  );
+  const { stageHeight, fontSize } = await frame.evaluate(() => ({
+    stageHeight: document.querySelector('#stage')?.clientHeight,
+    fontSize: parseFloat(
+      getComputedStyle(document.querySelector('.lesson-text') ?? document.body).fontSize,
+    ),
+  }));
+  if (show.view !== 'none')
+    expect.soft(stageHeight, label).toBeGreaterThanOrEqual(STAGE_HEIGHT_MIN);
+  expect.soft(fontSize, label).toBeGreaterThanOrEqual(FONT_SIZE_MIN);
   await frame.waitForFunction(pressUntilDone, null, { polling: 300 });
-  // One can scroll through an explanation on a phone, but not with a clicker.
-  const outcome = hasTask ? [isPhone ? '.outcome-head' : '.outcome'] : [];
-  await audit(frame, `${label} 2 end`, [...subjectOf(step, isPhone), ...outcome]);
+  const picture = show.view === 'none' ? [] : subject;
+  await audit(frame, `${label} 2 end`, [...picture, ...(task ? ['.outcome-head'] : [])], text);
 }
 
 /**
@@ -158,9 +172,10 @@ async function auditLink(frame, fragment) {
  * Opens a link and audits it, on a projector in full screen.
  * @param {Page} page
  * @param {string} fragment
+ * @param {boolean} [isHomework] true to open it as a homework package does
  */
-async function visit(page, fragment) {
-  await page.goto(`./#${fragment}`);
+async function visit(page, fragment, isHomework) {
+  await page.goto(`./#${isHomework ? 'controls=basic&exits=off&' : ''}${fragment}`);
   if (page.viewportSize()?.width === PROJECTOR.viewport.width) {
     await page.locator('[data-digest]').waitFor({ state: 'attached' });
     await page.keyboard.press('f');
@@ -172,18 +187,43 @@ async function visit(page, fragment) {
 test.describe.configure({ mode: 'parallel' });
 
 const isVisited = (/** @type {string} */ address) => IS_LONG || SAMPLE.test(address);
-const steps = MAIN_LESSONS.flatMap((name) =>
+const steps = lessonNames().flatMap((name) =>
   lessonOf(name).steps.map((_, i) => `${name}.${i + 1}`),
 );
 
-for (const [screen, options] of Object.entries(SCREENS)) {
-  test.describe(`on a ${screen}`, () => {
-    test.use(options);
-    for (const step of steps.filter(isVisited))
-      test(step, ({ page }) => visit(page, `lesson=${step}`));
-    test('thirteen generals', ({ page }) => visit(page, THIRTEEN));
+for (const [screen, options] of Object.entries(SCREENS))
+  for (const locale of options === PROJECTOR ? ['en'] : ['en', 'de']) {
+    if (!IS_LONG && !USUAL_SCREENS.test(`${screen}, ${locale}`)) continue;
+    test.describe(`${screen}, ${locale}`, () => {
+      test.use({ ...options, locale });
+      const isHomework = screen.startsWith('Moodle');
+      for (const step of steps.filter(isVisited))
+        test(step, ({ page }) => visit(page, `lesson=${step}`, isHomework));
+      if (!isHomework) test('thirteen generals', ({ page }) => visit(page, THIRTEEN));
+    });
+  }
+
+if (IS_LONG)
+  test('at 1366 x 680, nine in ten steps need no scrolling', async ({ page }) => {
+    test.setTimeout(10 * test.info().timeout);
+    await page.setViewportSize({ width: 1366, height: 680 });
+    const overflow = () =>
+      page.locator('#lesson').evaluate((el) => el.scrollHeight - el.clientHeight);
+    const scrolling = [];
+    for (const step of steps) {
+      await page.goto('about:blank');
+      await page.goto(`./#lesson=${step}`);
+      await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
+      const before = await overflow();
+      const answers = page.locator('[data-lesson=asking] .answers:not(.trial, .worksheet) .answer');
+      if ((await answers.count()) > 0) await answers.first().click();
+      await page.waitForFunction(pressUntilDone, null, { polling: 300 });
+      const pixels = Math.max(before, await overflow());
+      if (pixels > 0) scrolling.push(`${step}: ${pixels} px`);
+    }
+    test.info().annotations.push({ type: `${scrolling.length} of ${steps.length} steps scroll` });
+    expect(scrolling.length, scrolling.join('\n')).toBeLessThanOrEqual(steps.length / 10);
   });
-}
 
 for (const { title, file, slides } of readOutlines()) {
   test.describe(title, () => {

@@ -157,14 +157,14 @@ for (const viewport of [
     const lesson = page.locator('#lesson');
     const { steps } = lessonOf('three-generals');
     const toEnd = () => goToEnd(lesson);
-    for (const { heading, trial } of steps) {
+    for (const { heading, task } of steps) {
       await expect(lesson.locator('h2')).toHaveText(heading);
       for (const paragraph of await lesson.locator('.lesson-text p, .lesson-question').all()) {
         await paragraph.evaluate((el) => el.scrollIntoView());
         await expect(paragraph).toBeInViewport({ ratio: 0.95 });
       }
       const answers = await lesson.locator('[data-answer]').all();
-      for (const answer of answers.slice(0, trial ? undefined : 1)) {
+      for (const answer of answers.slice(0, task.choices ? undefined : 1)) {
         await answer.click();
         await toEnd();
       }

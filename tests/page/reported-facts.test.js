@@ -93,7 +93,7 @@ test('the declared limits of SM(m) are the greatest settings that the core accep
 test('a lesson pauses at the ticks of the entries in the solution of a task', async () => {
   const lesson = lessonOf('paxos', 'en');
   const page = lessonPage({ load: () => lesson });
-  const step = lesson.steps.findIndex(({ goal }) => goal?.solution.includes('timeout-2-at-8ms'));
+  const step = lesson.steps.findIndex(({ task }) => task?.solution?.includes('timeout-2-at-8ms'));
   await page.control.open('paxos', step);
   assert.deepEqual(page.store.state().lesson?.rules.pauses, [0, 8000, 23_000]);
 });
@@ -101,7 +101,7 @@ test('a lesson pauses at the ticks of the entries in the solution of a task', as
 test('a lesson says so if the core cannot tell it where to pause', async () => {
   const { commands, control, store } = lessonPage();
   commands.queryOnce = () => Promise.reject(new Error('The worker has crashed.'));
-  const step = lessonOf('paxos').steps.findIndex(({ goal }) => goal);
+  const step = lessonOf('paxos').steps.findIndex(({ task }) => task?.want);
   await control.open('paxos', step);
   assert.match(JSON.stringify(store.state().notices), /The worker has crashed/);
 });

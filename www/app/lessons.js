@@ -27,7 +27,7 @@ const loadLessonModules = () =>
 
 /**
  * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets. `data-still` marks
- * a step that has no timeline.
+ * a step that has no timeline, and `data-text-only` one that has no picture.
  * @param {Store} store
  */
 function syncLessonPhase(store) {
@@ -36,6 +36,7 @@ function syncLessonPhase(store) {
     if (lesson) dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
     else delete dataset.lesson;
     document.body.toggleAttribute('data-still', lesson?.rules.isStill === true);
+    document.body.toggleAttribute('data-text-only', lesson?.show.view === 'none');
   });
 }
 

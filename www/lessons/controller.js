@@ -9,7 +9,7 @@ import { isSameRunScenario, splitNamedMoment, withParams } from '../trace/scenar
 import { pack } from '../platform/packed-text.js';
 import { withRetry } from '../platform/loading.js';
 import { typesetFormulas } from '../markdown/parse.js';
-import { rulesFor, stepShowsPart } from '../store/lesson-state.js';
+import { rulesFor } from '../store/lesson-state.js';
 import { showsMove } from '../store/scenario-sources.js';
 import { fnv1a } from '../store/share-link.js';
 import { noticeAction } from '../store/state.js';
@@ -53,9 +53,10 @@ const remarksFor = ({ scenario, remarks }, shownScenarios) =>
  * @param {Page} page
  * @param {Step} step
  * @param {string} scenario
- * @param {boolean} play
+ * @param {boolean} shouldPlay ignored if the step does not show its run
  */
-async function openStepRun({ store, commands, update }, step, scenario, play) {
+async function openStepRun({ store, commands, update }, step, scenario, shouldPlay) {
+  const play = shouldPlay && !store.state().lesson?.rules.isStill;
   const { worlds } = step.show;
   if (worlds.length === 0) {
     update({ remarks: remarksFor(step, [scenario]) });
@@ -174,7 +175,7 @@ function createLessonOpener(page, tellTask) {
       show,
       rules: { ...rulesFor(show), ...task?.kind.rules?.(task, step) },
       runs: [],
-      attempts: [],
+      taskState: task?.kind.initialState ?? null,
       phase: firstPhase(step),
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson);
@@ -327,17 +328,9 @@ export function createLessonController(store, services) {
     },
     /** @type {(scenario: string, play: boolean) => Promise<boolean>} */
     showRun: (scenario, play) => openStepRun(page, step(), scenario, play),
-    /**
-     * Whether the page jumps to the end of a run, because the answer comes from many runs and this
-     * one is only an example. A run on which the step has several remarks plays instead.
-     * @param {string} scenario
-     * @param {LessonState['runSets']} runSets
-     */
-    isOnlyExample: (scenario, runSets) =>
-      runSets.length > 0 && remarksFor(step(), [scenario]).length <= 1,
-    /** Plays from the tick at which the step begins. With a chart in place of the run, jumps to its end. */
+    /** Plays from the tick at which the step begins. If the run is not shown, jumps to its end. */
     play() {
-      if (stepShowsPart(store.state(), 'chart')) return control.jumpToEnd();
+      if (state().rules.isStill) return control.jumpToEnd();
       store.dispatch({ type: 'seek', now: startTick(step().scenario) });
       // A step that begins at the end of its run has nothing to play.
       store.dispatch({ type: 'play', on: store.state().now < store.state().ticks });

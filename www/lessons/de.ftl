@@ -2,7 +2,7 @@
 
 lesson-course =
     .generals = Die byzantinischen Generäle
-    .votes = Mehrheiten
+    .votes = Mehrheitsentscheide
     .payments = Zahlungen und Blockchains
     .replication = Raft, Paxos und PBFT
     .programs = Algorithmen in Python
@@ -21,28 +21,27 @@ lesson-no-credit = Dieser Schritt zählt noch nicht, weil dir die Lösung gezeig
     .retry = Selbst versuchen
 lesson-finished = Abgeschlossen
 lesson-close = Lektion schließen
-lesson-choose = Gib eine Antwort. Dann läuft die Animation.
-lesson-number = Eine Zahl
+lesson-scroll = Mehr Text ↓
+lesson-number = Zahl eingeben
     .hint = Eine Zahl wie 1200 oder 0,25, ohne Einheit
     .send = Antworten
-lesson-your-guess = dein Tipp
-lesson-right-answer = richtig
-lesson-wrong = Nicht ganz. Die Antwort
-lesson-watch = Sieh zu, was geschieht.
-lesson-to-end = Zum Ende springen
+lesson-your-guess = Deine Antwort
+lesson-wrong = Nicht ganz. Richtig ist
+lesson-watch = Schau, was passiert.
+lesson-to-end = Zum Ergebnis springen
 lesson-right = Richtig
-lesson-less = Eins weniger
-lesson-more = Eins mehr
+lesson-less = Verringern
+lesson-more = Erhöhen
 lesson-reached = Ziel erreicht
 lesson-solution = Lösung
-lesson-unreached = Es geht nicht
+lesson-unreached = Es ist unmöglich
 lesson-tries =
-    So geht es nicht. Versuche noch { $count ->
-        [one] eine andere Wahl
-       *[other] { $count } andere
+    So klappt es nicht. Probiere noch { $count ->
+        [one] eine weitere Kombination
+       *[other] { $count } weitere Kombinationen
     }.
 lesson-checking = Das Ergebnis wird berechnet …
-lesson-not-yet = Noch nicht. Versuche es weiter.
+lesson-not-yet = So klappt es noch nicht. Probiere weiter.
 lesson-puzzle =
     { $count ->
         [one] Noch 1 Zug
@@ -50,21 +49,21 @@ lesson-puzzle =
     }
     .failed = Noch nicht gelöst.
     .play = Testen
-lesson-waiting = Der Lauf wartet auf dich.
+lesson-waiting = Der Lauf pausiert, bis du deinen Zug machst.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile
-lesson-try-line = Diese Zeile versuchen
+lesson-try-line = Testen
 lesson-again = Von vorn
 lesson-back = Zurück
 lesson-next = Weiter
 lesson-skip = Überspringen
 lesson-next-lesson = Nächste Lektion
-lesson-own-lesson = Eine eigene Lektion
-lesson-cannot-open = Diese Lektion hat Fehler. Behebe sie und öffne sie noch einmal.
-lesson-answer-is = Die Antwort
+lesson-own-lesson = Deine eigene Lektion
+lesson-cannot-open = Diese Lektion enthält Fehler. Behebe sie und öffne die Lektion erneut.
+lesson-answer-is = Antwort
 
-lesson-lies-list = Deine Nachrichten als Liste
-lesson-lies-count = Deine Lügen: { $lies }.
+lesson-lies-list = Deine Nachrichten als Liste zeigen
+lesson-lies-count = Lügen bisher: { $lies }
 
 ## Worksheets. The algorithms have the texts of their blanks.
 

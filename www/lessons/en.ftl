@@ -2,13 +2,13 @@
 
 lesson-course =
     .generals = The Byzantine generals
-    .votes = Majorities
+    .votes = Majority voting
     .payments = Payments and blockchains
     .replication = Raft, Paxos and PBFT
     .programs = Algorithms in Python
 lesson-tutorial = Tutorial: write and check your first program
 lesson-assignments = Assignments
-    .intro = Write an algorithm in Python, and see which cases it passes.
+    .intro = Write an algorithm in Python and see which test cases it passes.
 lesson-step = Step { $step } of { $steps }
 lesson-steps = Steps
 lesson-step-link =
@@ -21,28 +21,27 @@ lesson-no-credit = This step does not count yet, because the answer was shown to
     .retry = Try it yourself
 lesson-finished = Finished
 lesson-close = Close the lesson
-lesson-choose = Give an answer. Then the run plays.
-lesson-number = A number
+lesson-scroll = More text ↓
+lesson-number = Enter a number
     .hint = A number such as 1200 or 0.25, without a unit
     .send = Answer
-lesson-your-guess = your guess
-lesson-right-answer = right answer
-lesson-wrong = Not quite. The answer
+lesson-your-guess = Your answer
+lesson-wrong = Not quite. The answer is
 lesson-watch = Watch what happens.
-lesson-to-end = Go to the end
+lesson-to-end = Skip to the result
 lesson-right = Correct
-lesson-less = One less
-lesson-more = One more
+lesson-less = Decrease
+lesson-more = Increase
 lesson-reached = Goal reached
 lesson-solution = Solution
 lesson-unreached = It cannot be done
 lesson-tries =
     That does not work. Try { $count ->
-        [one] one more choice
-       *[other] { $count } more choices
+        [one] one more combination
+       *[other] { $count } more combinations
     }.
 lesson-checking = Computing the result …
-lesson-not-yet = Not yet. Keep trying.
+lesson-not-yet = That does not work yet. Keep trying.
 lesson-puzzle =
     { $count ->
         [one] 1 move left
@@ -50,21 +49,21 @@ lesson-puzzle =
     }
     .failed = Not solved yet.
     .play = Try it
-lesson-waiting = The run waits for you.
+lesson-waiting = The run is paused until you make your move.
 lesson-program = The program
 lesson-missing-line = The missing line
-lesson-try-line = Try this line
+lesson-try-line = Try it
 lesson-again = Start over
 lesson-back = Back
 lesson-next = Next
 lesson-skip = Skip
 lesson-next-lesson = Next lesson
-lesson-own-lesson = A lesson of your own
-lesson-cannot-open = This lesson has mistakes. Correct them, and open it again.
-lesson-answer-is = The answer
+lesson-own-lesson = Your own lesson
+lesson-cannot-open = This lesson contains errors. Correct them and open it again.
+lesson-answer-is = Answer
 
-lesson-lies-list = Your messages as a list
-lesson-lies-count = Your lies: { $lies }.
+lesson-lies-list = Show your messages as a list
+lesson-lies-count = Lies so far: { $lies }
 
 ## Worksheets. The algorithms have the texts of their blanks.
 

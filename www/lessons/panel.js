@@ -5,23 +5,24 @@ import { html, nothing } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { t } from '../i18n/index.js';
 import { renderMarkdown, problemList } from '../markdown/render.js';
+import { byId } from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
 import { programIn } from '../programs/library.js';
-import { stepShowsPart } from '../store/lesson-state.js';
+import { isWaiting, stepShowsPart } from '../store/lesson-state.js';
 import { button, iconButton, linkButton } from '../ui/buttons.js';
 import { lessonButtons } from '../ui/fault-menus.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
 import { PRACTICE, PRACTICE_STEPS } from './practice.js';
 import { requiredSteps } from './progress.js';
-import { isWaiting } from './tasks/goal.js';
-import { codeBlock, hasEnded, hasEndedMove } from './tasks/templates.js';
+import { hasEnded, hasEndedMove } from './tasks/templates.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { LessonController } from './controller.js' */
 /** @import { Lesson } from './parse.js' */
+/** @import { Task } from './tasks/kind.js' */
 
 /** A program with more lines than this is collapsed, so that the task stays visible. */
 const EXPANDED_LINES_MAX = 25;
@@ -29,7 +30,7 @@ const EXPANDED_LINES_MAX = 25;
 /** @param {string} program */
 function programListing(program) {
   if (!program) return nothing;
-  const listing = html`<div class="lesson-program">${codeBlock(program)}</div>`;
+  const listing = html`<pre class="lesson-program">${program}</pre>`;
   return program.split('\n').length <= EXPANDED_LINES_MAX
     ? listing
     : html`<details><summary>${t('lesson-program')}</summary>${listing}</details>`;
@@ -105,7 +106,8 @@ function lessonFooter({ name, step, phase, rules }, steps, control) {
     ((rules.limit || hasEndedMove(control.store.state())) && again);
   const exercise = isLastStep && isDone ? PRACTICE_STEPS.get(name) : undefined;
   const practise = () => control.open(PRACTICE, exercise ?? 0);
-  return html`<footer class="lesson-foot">${step > 0 ? back : nothing}${restart || nothing}
+  return html`<footer class="lesson-foot" data-prompt=${t('lesson-scroll')}
+    >${step > 0 ? back : nothing}${restart || nothing}
     ${exercise === undefined ? nothing : button('practise', t('lesson-practise'), practise, 'ghost')}
     ${isLastStep && !next ? nothing : forward}</footer>`;
 }
@@ -128,15 +130,48 @@ function runsPart([runs], { opened }, { showRun }) {
   return html`<div class="lesson-runs">${until(part)}</div>`;
 }
 
+/**
+ * Renders a task with its feedback. Until it is done, style.css keeps it in view above the footer.
+ * @param {Task} task
+ * @param {LessonController} control
+ * @param {unknown} tools
+ */
+function taskPart(task, control, tools) {
+  const lesson = control.state();
+  const feedback = task.kind[lesson.phase === 'done' ? 'outcome' : 'status']?.(task, control);
+  return html`${task.kind.material?.(task, control)}
+    <div class="lesson-bar" data-prompt=${t('lesson-scroll')}>
+      <div class="lesson-task">${task.kind.render(task, control, tools)}
+      <div role="status">${feedback}${creditNote(lesson, control)}</div></div></div>`;
+}
+
+/**
+ * Scrolls to the top of the picture. This has an effect only on a phone, where the picture and the
+ * text scroll as one page.
+ */
+const scrollToPicture = () => scrollTo(0, byId('header').offsetHeight);
+
+/**
+ * Scrolls as little as possible to show the feedback. If it does not fit, its beginning matters most.
+ * @param {HTMLElement} el
+ */
+function scrollToFeedback(el) {
+  scrollToPicture();
+  // If the text has no scroll bar of its own, scrolling far would move the picture out of view.
+  const hasScrollBar = el.scrollHeight > el.clientHeight;
+  const parts = `.outcome-head ${hasScrollBar ? ', .lesson-bar, .outcome' : ''}`;
+  for (const part of el.querySelectorAll(parts)) part.scrollIntoView({ block: 'nearest' });
+}
+
 /** @type {Mount<LessonController>} */
 export const mount = defineView(({ el, store, query }, control) => {
   let shownStep = '';
   const actions = document.createElement('div');
   const unmountActions = lessonButtons(actions, store, control.commands);
-  const endMark = document.createElement('div');
+  const endMark = Object.assign(document.createElement('div'), { className: 'lesson-end' });
   new IntersectionObserver(
     (entries) => el.toggleAttribute('data-more', !entries.at(-1)?.isIntersecting),
-    { root: el, rootMargin: '24px' },
+    { root: document },
   ).observe(endMark);
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
@@ -144,61 +179,45 @@ export const mount = defineView(({ el, store, query }, control) => {
     if (lesson && lesson.problems.length > 0) {
       return html`<div class="lesson-inner">${lessonHeader(t('lesson-own-lesson'), nothing, control)}
         <p class="lesson-text" role="alert">${t('lesson-cannot-open')}</p>
-        ${problemList(lesson.problems)}</div>${endMark}`;
+        ${problemList(lesson.problems)}</div>`;
     }
     if (!lesson || !text) return nothing;
     const { heading, text: body, scenario, task } = control.step();
     const hasButtons = stepShowsPart(state, 'timeouts') || stepShowsPart(state, 'winners');
-    const tools = [
-      hasButtons ? actions : nothing,
-      stepShowsPart(state, 'program') ? programListing(programIn(scenario)) : nothing,
-    ];
+    const tools = hasButtons ? actions : nothing;
     return html`<div class="lesson-inner">
       <h2 id="lesson-heading" tabindex="-1" dir="auto">${heading}</h2>
       <div class="lesson-text">${renderMarkdown(body)}</div>
-      ${task ? task.kind.render(task, control, tools) : tools}
-      ${task && html`<div role="status">${creditNote(lesson, control)}${task.kind[lesson.phase === 'done' ? 'outcome' : 'status']?.(task, control)}</div>`}
+      ${stepShowsPart(state, 'program') ? programListing(programIn(scenario)) : nothing}
+      ${task ? taskPart(task, control, tools) : tools}
       ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
       ${lessonFooter(lesson, text.steps.length, control)}
       ${lessonHeader(text.title, stepLinks(lesson, text, control), control)}</div>${endMark}`;
   };
   return {
-    reads: ['lesson', 'preview', 'phase', hasEnded, isWaiting],
+    reads: ['lesson', 'preview', 'phase', 'playing', hasEnded, isWaiting],
     render: template,
     dispose: unmountActions,
-    updated: ({ lesson }, before) => {
+    updated: ({ lesson, playing }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
-      // When the step changes, move the focus to the new heading, but not when the lesson first
-      // opens.
-      if (step && shownStep && step !== shownStep) {
-        el.scrollTo(0, 0);
-        // On a small screen the whole page scrolls, so reset that too, or the stage would hide the
-        // heading.
-        document.scrollingElement?.scrollTo(0, 0);
-        document.getElementById('lesson-heading')?.focus();
-      }
-      // The button that has finished a task may be gone, or may have lost its use.
-      const isFinished =
-        step === shownStep && lesson?.phase === 'done' && before?.lesson?.phase !== 'done';
-      if (
-        isFinished &&
-        document.hasFocus() &&
-        document.activeElement?.matches('body, #actions, #actions *')
-      )
-        query('.outcome')?.focus({ preventScroll: true });
+      const previousStep = shownStep;
       shownStep = step;
-      if (lesson?.runSets.length && lesson === before?.lesson) return;
-      // The link that ends the run must be in view, or a paused run would seem to be stuck. Scroll
-      // only if the panel has its own scroll bar, because scrolling the page would move the stage.
-      if (el.scrollHeight > el.clientHeight)
-        el.querySelector('.lesson-row, .lesson-runs')?.scrollIntoView({ block: 'nearest' });
-      // Scroll to the outcome when the step is done, or after a typed line of code or a move,
-      // whose feedback is below the program or the buttons.
-      if (lesson?.phase !== 'done' && !el.querySelector('.missing-line, .winners, .worksheet'))
+      // When a lesson first opens, the focus and the header stay where they are.
+      if (!lesson || !previousStep) return;
+      if (step !== previousStep) {
+        el.scrollTo(0, 0);
+        scrollToPicture();
+        query('h2')?.focus({ preventScroll: true });
         return;
-      // If the outcome is higher than the panel, its beginning matters most.
-      for (const part of el.querySelectorAll('.outcome, .outcome-head, .lesson-credit'))
-        part.scrollIntoView({ block: 'nearest' });
+      }
+      if (playing && !before?.playing) scrollToPicture();
+      const { phase, taskState } = before?.lesson ?? {};
+      if (lesson.phase === phase && lesson.taskState === taskState) return;
+      scrollToFeedback(el);
+      // The button that was pressed may be gone, or may have lost its use.
+      const lostFocus = lesson.phase === 'done' ? 'body, #actions, #actions *' : 'body';
+      if (document.hasFocus() && document.activeElement?.matches(lostFocus))
+        query('.lesson-guess, .outcome')?.focus({ preventScroll: true });
     },
   };
 });

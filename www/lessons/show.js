@@ -18,8 +18,11 @@ import { withSettings } from './settings.js';
 const WORLDS_MAX = 3;
 /** The maximum length, in characters, of a lesson's comment on a run (`::remark`). */
 const REMARK_LENGTH_MAX = 200;
-/** The views that a step can show, which are those about a single run. */
-const STEP_VIEWS = VIEW_NAMES.filter((name) => name !== 'many-runs' && name !== 'code');
+/** A step can show any view of a single run, or no picture at all. */
+const STEP_VIEWS = [
+  ...VIEW_NAMES.filter((name) => name !== 'many-runs' && name !== 'code'),
+  'none',
+];
 
 /**
  * Parses a `::remark` directive.

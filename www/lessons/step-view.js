@@ -8,7 +8,6 @@ import { choiceButtons } from '../ui/setting-fields.js';
 import { defineView, switchView } from '../ui/view.js';
 import { VIEWS, viewTitle } from '../views/index.js';
 import { firstViolatedProperty } from '../views/worlds.js';
-import { worksheetView } from './tasks/worksheet.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
@@ -20,25 +19,18 @@ const STAGE_VIEWS = ['stage', 'spacetime'];
  * Returns the name of the view that the lesson step shows instead of the stage, or `beside` if the
  * algorithm's UI adds a view next to the stage, or an empty string for the stage alone. While a
  * question is unanswered, no view replaces the stage, because a diagram would reveal the answer.
- * Only a chart or a worksheet's picture does, because the question is about it.
+ * Only a chart or the task's own picture does, because the question is about it.
  * @param {State} state
  */
 function chosenView(state) {
   const { lesson, ui } = state;
   if (!lesson) return '';
   const { view, worlds } = lesson.show;
-  if (worlds.length > 0) return '';
+  if (worlds.length > 0 || view === 'none') return '';
   if (stepShowsPart(state, 'chart')) return 'many-runs';
   if (!STAGE_VIEWS.includes(view) && (lesson.phase !== 'asking' || lesson.rules.isStill))
     return view;
   return ui?.lesson?.sideView?.(state) ? 'beside' : '';
-}
-
-/** @type {(state: State) => import('../ui/view.js').Mount<any> | null | undefined} */
-function contentOf(state) {
-  const name = chosenView(state);
-  if (name === 'beside') return state.ui?.lesson?.sideView?.(state);
-  return name === 'worksheet' ? worksheetView : VIEWS[name]?.mount;
 }
 
 /**
@@ -129,9 +121,16 @@ export function mount(el, store, control) {
   }
   updateLabel();
   store.subscribe(updateLabel);
+  const currentTask = () => store.state().lesson && control.step()?.task;
   function lessonAxis() {
-    const task = store.state().lesson && control.step()?.task;
+    const task = currentTask();
     return task?.kind.chart?.(task, control) ?? {};
+  }
+  /** @type {(state: State) => import('../ui/view.js').Mount<any> | null | undefined} */
+  function contentOf(state) {
+    const name = chosenView(state);
+    if (name === 'beside') return state.ui?.lesson?.sideView?.(state);
+    return currentTask()?.kind.view ?? VIEWS[name]?.mount;
   }
   const services = { commands: control.commands, control, lessonAxis };
   switchView(contentOf)(body, store, services);

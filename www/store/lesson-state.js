@@ -15,8 +15,8 @@ import { splitList, parseParams, withParams } from '../trace/scenario.js';
 /**
  * Which views and parts of the page a lesson step displays.
  * @typedef {object} Show
- * @property {string} view the name of a view. While a question is unanswered, the stage is shown
- *   instead
+ * @property {string} view the name of a view, or `none` for a step without a picture. While a
+ *   question is unanswered, the stage is shown instead of another view
  * @property {number | null} follow the node from whose viewpoint the step shows the run, or null
  * @property {number} phases how many of the latest phases the space-time diagram shows
  * @property {readonly string[]} parts the optional elements of the page that are visible, from
@@ -110,7 +110,7 @@ export const DEFAULT_SHOW = {
  *   fault, for the second, and so on
  * @property {string[]} unusedKeys settings of which the page does not say that they change nothing
  * @property {boolean} isViolationWanted true if a run that solves the task shows no failure in red
- * @property {boolean} isStill true if a picture replaces the run, so that there is no timeline
+ * @property {boolean} isStill true if the step does not show its run, so that there is no timeline
  */
 
 /** @type {Rules['phases']} */
@@ -121,7 +121,7 @@ export const ANSWERED_PHASES = ['checking', 'playing', 'trying', 'done'];
  * @param {Show} show
  * @returns {Rules}
  */
-export const rulesFor = ({ parts }) => ({
+export const rulesFor = ({ view, parts }) => ({
   phases: parts.some((part) => NODE_ACTION_PARTS.includes(part)) ? ANSWERED_PHASES : [],
   gestures: parts.flatMap((part) => GESTURES_BY_PART[part] ?? []),
   limit: null,
@@ -129,7 +129,7 @@ export const rulesFor = ({ parts }) => ({
   pauses: [],
   unusedKeys: [],
   isViolationWanted: false,
-  isStill: parts.includes('chart'),
+  isStill: view === 'none' || parts.includes('chart'),
 });
 
 /**
@@ -145,7 +145,7 @@ export const rulesFor = ({ parts }) => ({
  * @property {string | null} seed that of the step's run, if the step draws new ones
  * @property {'asking' | 'checking' | 'playing' | 'trying' | 'done'} phase `asking`: waiting for the
  *   user's first choice; `checking`: the core is checking whether new settings reach the goal;
- *   `playing`: the run is showing the answer; `trying`: the goal is not reached yet; `done`: the
+ *   `playing`: the run that decides the answer is playing; `trying`: the goal is not reached yet; `done`: the
  *   task is finished, or the step has none
  * @property {string | null} guess
  * @property {string | null} answer the correct answer, computed by the core
@@ -161,12 +161,7 @@ export const rulesFor = ({ parts }) => ({
  * @property {readonly Remark[]} remarks the lesson's comments that apply to the displayed run
  * @property {Rules} rules
  * @property {readonly Run[]} runs the step's side-by-side runs, once they are computed
- * @property {readonly Attempt[]} attempts the choices that the user has tried, the newest last
- */
-
-/**
- * @typedef {{ value: string, failedByRun: boolean[] }} Attempt a choice that the user tried, and
- *   for each side-by-side run whether it failed
+ * @property {any} taskState what the step's task must remember. Only its kind reads or changes it
  */
 
 /** @type {LessonState} */
@@ -189,7 +184,7 @@ const INITIAL_LESSON = Object.freeze({
   remarks: [],
   rules: rulesFor(DEFAULT_SHOW),
   runs: [],
-  attempts: [],
+  taskState: null,
 });
 
 /**
@@ -267,6 +262,12 @@ export function nextActionTick({ lesson, scenario, now }) {
   const tick = lesson.rules.pauses[splitList(parseParams(scenario).schedule).length] ?? Infinity;
   return tick >= now ? tick : Infinity;
 }
+
+/**
+ * Whether playback has paused for the user to act.
+ * @param {State} state
+ */
+export const isWaiting = (state) => state.phase === 'ready' && nextActionTick(state) === state.now;
 
 /**
  * The length of a new run's timeline, and the playhead on it. A lesson step with a single run plays

@@ -36,4 +36,5 @@ pub(crate) const AREAS: &[Area] = &[
         words: &["program", "Program"],
         shared_files: &["fluent", "scenario-keys", "settings"],
     },
+    Area { name: "lessons", words: &["lesson", "question"], shared_files: &["fluent", "slides"] },
 ];

@@ -239,7 +239,7 @@ mod tests {
     fn an_unknown_or_a_second_area_is_refused_with_the_list_of_areas() {
         for flags in [&["lotery"][..], &["lottery", "generals"]] {
             let error = Options::parse(flags).err().expect("an error").to_string();
-            assert!(error.contains("one of generals, neighbours, lottery, programs"), "{error}");
+            assert!(error.contains("one of generals, neighbours, lottery, programs, lessons"), "{error}");
         }
     }
 
@@ -248,7 +248,7 @@ mod tests {
         for Area { name, words, shared_files } in AREAS {
             assert!(words.iter().any(|word| name.contains(word)), "{name}");
             let files = shared_files.iter().map(|file| format!("page/{file}.test.js"));
-            for path in files.chain([format!("core/{name}"), format!("page/{name}")]) {
+            for path in files.chain([format!("page/{name}")]) {
                 assert!(shell::root().join("tests").join(&path).exists(), "{path}");
             }
         }

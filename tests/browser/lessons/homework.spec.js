@@ -4,7 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { pack } from '../../../www/platform/packed-text.js';
 import { goal, prose, question } from '../../page/support/lesson-texts.js';
 import { saved } from '../support/downloads.js';
-import { launch } from '../support/lms.js';
+import { launch, LESSON_FRAMES } from '../support/lms.js';
 import { outOfView } from '../support/out-of-view.js';
 import { expect, test } from '../support/test.js';
 
@@ -396,6 +396,11 @@ for (const [frameWidth, screen] of /** @type {const} */ ([
           .poll(() => page.frames()[2].evaluate(outOfView, parts), `${name}.${step}`)
           .toEqual([]);
       }
+      // every-screen.spec.js tries every step at this size.
+      const size = await page
+        .frames()[2]
+        .evaluate(() => ({ width: innerWidth, height: innerHeight }));
+      expect(size).toEqual(LESSON_FRAMES[frameWidth]);
       const { y = 0, height = 0 } = (await page.frames()[1].locator('body').boundingBox()) ?? {};
       expect(y, 'the top, below the bar').toBeGreaterThanOrEqual(61);
       expect(y + height, 'the bottom').toBeLessThanOrEqual(screen.height + 1);

@@ -39,8 +39,8 @@ test('on the first visit the reader guesses, and only then sees the run and its 
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await expect(lesson.getByText('enough for a tie')).toBeHidden();
   await goToEnd(page);
-  await expect(outcomeOf(page)).toContainText('Not quite. The answer: It retreats');
-  await expect(lesson.locator('[data-answer=r]')).toContainText('right answer');
+  await expect(outcomeOf(page)).toContainText('Not quite. The answer is: It retreats');
+  await expect(lesson).toContainText('Your answer: It attacks');
   await expect(outcomeOf(page)).toContainText('One lie is enough for a tie');
 });
 
@@ -57,7 +57,7 @@ test('a goal is reached with the keyboard, and the next visit continues after it
   await goToEnd(page);
   await expect(outcomeOf(page)).toContainText('four generals tolerate one traitor');
   await lesson.locator('[data-step=n-less]').click();
-  await expect(outcomeOf(page)).toContainText('Not yet. Keep trying.');
+  await expect(outcomeOf(page)).toContainText('does not work yet');
 
   await lesson.locator('[data-action=lesson-next]').click();
   await expect(lesson.getByRole('heading')).toBeFocused();
@@ -193,7 +193,7 @@ test('a reader adds the missing line, and then no run breaks the program @main',
   await expect(outcomeOf(page)).toContainText(/line 1\d/);
   await line.fill('me.send(1, message.value)');
   await tryLine.click();
-  await expect(outcomeOf(page)).toContainText('Not yet');
+  await expect(outcomeOf(page)).toContainText('does not work yet');
   await line.fill('me.broadcast(message.value)');
   await line.press('Enter');
   await goToEnd(page);
@@ -219,7 +219,8 @@ function layoutProblems() {
     overlap: run.right > text.left + 1 && run.bottom > text.top + 1,
     small: Math.min(run.height, run.width, text.height, text.width) < 120,
     wide: scrollWidth > innerWidth,
-    high: scrollHeight > innerHeight,
+    // In a narrow frame, the picture and the text scroll as one page.
+    high: innerWidth >= 640 && scrollHeight > innerHeight,
   })
     .filter(([, isWrong]) => isWrong)
     .map(([name]) => name);

@@ -2,8 +2,10 @@
 // is large enough. TEST_LEVEL=long measures the pictures of every step.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { pack } from '../../../www/platform/packed-text.js';
 import { lessonOf } from '../../page/support/lessons.js';
 import { IS_LONG } from '../../page/support/level.js';
+import { outOfView } from '../support/out-of-view.js';
 import { holdDownloads } from '../support/slow-network.js';
 import { goToEnd } from '../support/panel.js';
 import { expect, test } from '../support/test.js';
@@ -116,9 +118,10 @@ for (const screen of [PHONES[0], { width: 360, height: 560 }]) {
     await page.setViewportSize(screen);
     const lesson = page.locator('#lesson');
     const hasArrow = () =>
-      lesson.evaluate((el) => getComputedStyle(el, '::after').content !== 'none');
-    const isCut = () =>
-      lesson.locator('footer').evaluate((el) => el.getBoundingClientRect().top >= innerHeight);
+      lesson
+        .locator('footer')
+        .evaluate((el) => getComputedStyle(el, '::before').content !== 'none');
+    const isCut = () => page.evaluate(() => document.body.offsetHeight > innerHeight + 24);
     for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SCROLL_SAMPLE) {
       await page.goto('about:blank');
       await page.goto(`./?lang=de#lesson=${step}`);
@@ -126,52 +129,38 @@ for (const screen of [PHONES[0], { width: 360, height: 560 }]) {
       await expect.poll(async () => !(await isCut()) || hasArrow(), step).toBe(true);
       const unreachable = () =>
         lesson.locator(':is(button, input, summary):visible').evaluateAll((all) =>
-          // From top to bottom, so that the step ends up scrolled to its end.
-          all
-            .toSorted((a, b) => a.getBoundingClientRect().y - b.getBoundingClientRect().y)
-            .flatMap((el) => {
-              el.scrollIntoView({ block: 'center' });
-              const { x, y, width, height } = el.getBoundingClientRect();
-              return el.contains(document.elementFromPoint(x + width / 2, y + height / 2))
-                ? []
-                : el.outerHTML;
-            }),
+          all.flatMap((el) => {
+            el.scrollIntoView({ block: 'start' });
+            const { x, y, width, height } = el.getBoundingClientRect();
+            return el.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+              ? []
+              : el.outerHTML;
+          }),
         );
       await expect.poll(unreachable, step).toEqual([]);
+      await page.evaluate(() => scrollTo(0, document.body.offsetHeight));
       await expect.poll(hasArrow, step).toBe(false);
     }
   });
 }
 
-test('on a phone, Next follows the three rules of OM(m), and does not cover them', async ({
+test('on a phone, the feedback repeats the question and the answer below the playing run', async ({
   page,
 }) => {
   await page.setViewportSize(PHONES[0]);
-  await page.goto('./#lesson=oral-messages.2');
-  await page.locator('.answer').first().click();
-  await goToEnd(page);
-  const outcome = page.locator('.outcome');
-  await expect(outcome.locator('li')).toHaveCount(3);
-  const gap = await outcome.evaluate(
-    (el) =>
-      Number(document.querySelector('.lesson-foot')?.getBoundingClientRect().top) -
-      el.getBoundingClientRect().bottom,
+  const task = ':::question\nWhy?\n\n- [ ] By luck\n- [x] By majority\n\n---\n\nTwo beat one.\n:::';
+  const text = `# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=4"}\n\n${'Read this.\n\n'.repeat(30)}${task}`;
+  await page.goto(`./#lesson-text=${pack(text)}`);
+  await page.locator('[data-digest]').waitFor({ state: 'attached' });
+  await page.getByText('Read this.').last().scrollIntoViewIfNeeded();
+  await expect(page.locator('#stage')).not.toBeInViewport();
+  await page.getByRole('button', { name: 'By luck' }).click();
+  await expect(page.locator('.lesson-task')).toContainText(
+    /Why\?\s*Your answer: By luck\s*Not quite. The answer is: By majority\s*Two beat one/,
   );
-  expect(gap).toBeGreaterThanOrEqual(0);
-  // The guess was wrong, but the lesson has asked for it.
-  await expect(outcome.locator('.icon')).toHaveCount(0);
-});
-
-test('on a phone, Next is in view above a chart of runs, with the sign that there is more', async ({
-  page,
-}) => {
-  await page.setViewportSize(PHONES[0]);
-  await page.goto('./#lesson=lottery.3');
-  await page.locator('.answer').first().click();
-  await goToEnd(page);
-  await expect(page.locator('.outcome')).toBeInViewport({ ratio: 0.99 });
-  await expect(page.locator('[data-action=lesson-next]')).toBeInViewport({ ratio: 0.99 });
-  await expect(page.locator('#lesson')).toHaveAttribute('data-more');
+  const required = ['#stage', '.lesson-task', '[data-action=lesson-next]'];
+  await expect.poll(() => page.evaluate(outOfView, { required, optional: [] })).toEqual([]);
+  await expect(page.locator('.lesson-guess')).toBeFocused();
 });
 
 /** Answers below a table, answers below a large army, and a stepper. */

@@ -59,11 +59,16 @@ export function troubles() {
       if (area(box) > 0) lines.push({ text, node, box });
     }
   }
+  /**
+   * A lesson's text scrolls behind these opaque bars.
+   * @param {Line} line
+   */
+  const barOf = ({ node }) => node.parentElement?.closest('.lesson-bar, .lesson-foot');
   lines.forEach((one, position) =>
     lines.slice(position + 1).forEach((other) => {
       const { width, height } = shared(one.box, other.box);
       // The boxes of lines are higher than their letters.
-      if (one.node !== other.node && width > 2 && height > 6) {
+      if (one.node !== other.node && barOf(one) === barOf(other) && width > 2 && height > 6) {
         found.push(`“${one.text}” lies on “${other.text}”`);
       }
     }),

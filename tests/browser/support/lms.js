@@ -13,6 +13,9 @@ import { readFileSync } from 'node:fs';
  *   stays online. It answers nothing, or nothing from the next commit on, or everything but commits
  */
 
+/** The size of the lesson inside Moodle's frame of each width, on a laptop and on a phone. */
+export const LESSON_FRAMES = { 714: { width: 714, height: 594 }, 367: { width: 345, height: 578 } };
+
 const ORIGIN = 'http://127.0.0.1:5199';
 const SCORM_AGAIN = new URL(
   '../../../node_modules/scorm-again/dist/scorm12.min.js',

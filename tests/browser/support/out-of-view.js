@@ -5,7 +5,7 @@
  * @param {object} selectors
  * @param {string[]} selectors.required each must match a visible element; the first is checked
  * @param {string[]} selectors.optional all visible elements that match these are checked
- * @returns {string[]} what is missing, or not wholly in view
+ * @returns {string[]} what is missing, or not wholly in view, or covered
  */
 export function outOfView({ required, optional }) {
   const isShown = (/** @type {Element} */ el) => el.checkVisibility({ visibilityProperty: true });
@@ -26,13 +26,24 @@ export function outOfView({ required, optional }) {
       ]),
     );
   }
+  /** @param {Element} el */
+  function isCovered(el) {
+    const box = el.getBoundingClientRect();
+    return shown('.lesson-bar, .lesson-foot').some((bar) => {
+      const { left, top, bottom } = bar.getBoundingClientRect();
+      return (
+        !bar.contains(el) && box.right > left + 2 && box.bottom > top + 2 && box.top < bottom - 2
+      );
+    });
+  }
   /** @type {(selector: string, el?: Element) => string[]} */
   function check(selector, el) {
     if (!el) return [`${selector} is not shown`];
     if (el instanceof HTMLCanvasElement && Math.min(el.clientWidth, el.clientHeight) < 120)
       return [`${selector} is too small`];
     const pixels = Math.round(hiddenPixels(el));
-    return pixels > 2 ? [`${pixels} px of ${selector} are out of view`] : [];
+    if (pixels > 2) return [`${pixels} px of ${selector} are out of view`];
+    return isCovered(el) ? [`${selector} is covered by the bar of the lesson`] : [];
   }
   return [
     ...required.flatMap((selector) => check(selector, shown(selector)[0])),

@@ -34,7 +34,7 @@ export async function* eachView(page) {
 }
 
 /**
- * Presses "Go to the end" in a lesson. On a slow machine, a short run can end first, and the link goes.
+ * Presses "Skip to the result" in a lesson. On a slow machine, a short run can end first, and the link goes.
  * @param {Page | import('@playwright/test').Locator} scope
  */
 export async function goToEnd(scope) {

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { parseLesson } from '../../../www/lessons/parse.js';
 import { toString } from 'mdast-util-to-string';
 import { checkAnswers, readLesson } from '../../../www/lessons/check.js';
 import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks/question.js';
@@ -12,14 +13,16 @@ import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors
 import { animationAddress, pictureAddress, SVG_BOMB, svgAddress } from '../support/authors.js';
 import { ask } from '../support/core.js';
 import { goal, lessonText, prose, question } from '../support/lesson-texts.js';
-import { LESSON_CORE, lessonFrom } from '../support/lessons.js';
+import { LESSON_CORE } from '../support/lessons.js';
+
+/** @import { Question } from '../../../www/lessons/tasks/question.js' */
 import { requestErrorText } from '../../../www/i18n/core-texts.js';
 
 /**
  * @param {string} text
  * @returns {any[]}
  */
-const nodesOf = (text) => lessonFrom(stepWith(text)).steps[0].text;
+const nodesOf = (text) => parseLesson(stepWith(text)).steps[0].text;
 
 /**
  * @param {string} text
@@ -33,7 +36,7 @@ const problemsOf = async (text) =>
 test('a colon stays in a heading, and fenced code keeps its lines', () => {
   const code = 'def start(me):\n    me.decide(1)';
   const text = stepWith(`## A vote of 3:1\n\n\`\`\`python\n${code}\n\`\`\``);
-  const [, step] = lessonFrom(text).steps;
+  const [, step] = parseLesson(text).steps;
   assert.equal(step.heading, 'A vote of 3:1');
   assert.deepEqual(
     step.text.map((node) => [node.type, toString(node)]),
@@ -149,7 +152,7 @@ test('mistakes of an author name the line, what was got and what is allowed', as
 });
 
 test('answers that the author gives are marked without the core', async () => {
-  const lesson = lessonFrom(stepWith(CHOICES + NUMBER));
+  const lesson = parseLesson(stepWith(CHOICES + NUMBER));
   const none = { ...LESSON_CORE, ask: () => assert.fail('The core was asked.') };
   assert.deepEqual(await checkAnswers(lesson, none), []);
   /**
@@ -157,8 +160,8 @@ test('answers that the author gives are marked without the core', async () => {
    * @param {string[]} all
    */
   async function marks(step, all) {
-    const { question, scenario } = lesson.steps[step];
-    assert.ok(question);
+    const { task, scenario } = lesson.steps[step];
+    const question = /** @type {Question} */ (task);
     const { answer } = await findCorrectAnswer(question, scenario, none);
     return all.map((given) => isCorrectAnswer(question, given, answer));
   }
@@ -169,9 +172,9 @@ test('answers that the author gives are marked without the core', async () => {
 
 test('a question may have a list before its choices', () => {
   const text = CHOICES.replace('Which is true?', '1. One\n2. Two\n\nWhich is true?');
-  const { question: asked } = lessonFrom(stepWith(text)).steps[1];
+  const asked = /** @type {Question} */ (parseLesson(stepWith(text)).steps[1].task);
   assert.deepEqual(
-    [asked?.text.map(({ type }) => type), asked?.authorAnswer],
+    [asked.text.map(({ type }) => type), asked.authorAnswer],
     [['list', 'paragraph'], '2'],
   );
 });

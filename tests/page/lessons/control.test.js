@@ -97,16 +97,25 @@ test('a run that arrives after the reader’s answer is still played', async () 
   assert.deepEqual(opened, [scenario]);
 });
 
-test('the step of a goal is done when the run that shows it has ended', async () => {
-  const { store, control, go, reply } = await openLesson((notify) => notify());
-  go(3);
-  store.dispatch({ type: 'ready', ticks: 9, n: 4, at: 0 });
-  reply({ answer: 'yes', scenario: 'v=2&alg=om&n=4' });
-  await control.change({ n: '4' });
-  assert.equal(store.state().lesson?.phase, 'playing');
-  store.dispatch({ type: 'seek', now: 9 });
-  assert.equal(store.state().lesson?.phase, 'done');
-});
+for (const [task, phaseAfterwards] of Object.entries({
+  ':::question{ask="agreement"}\nAgreed?\n\n- `held` Yes\n- `violated` No': 'playing',
+  ':::question\nWhy?\n\n- [x] So\n- [ ] Not so': 'done',
+  ':::question{ask="mean messages in 3 runs" tolerance="1"}\nHow many?': 'done',
+  ':::question{ask="breaks in 100 tries"}\nBreaks?\n\n- `yes` Yes\n- `no` No': 'done',
+  ':::goal{want="validity is held" solution="n=4"}\nAdd one.\n\n- `n=3..5` Generals': 'done',
+}))
+  test(`only a prediction of the run waits for its end: ${task.split('\n')[0]}`, async () => {
+    for (const view of ['stage', 'none']) {
+      const text = `# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=3&t=1"}\n::show{view="${view}"}\n\n${task}\n\n---\n\nBecause.\n:::`;
+      const { store, control, settle, phase } = lessonPage({ load: () => parseLesson(text) });
+      await control.open('own', 0);
+      await control.reveal();
+      await settle();
+      // A step without a picture has nothing to play or to wait for.
+      const expected = view === 'none' ? ['done', false] : [phaseAfterwards, true];
+      assert.deepEqual([phase(), store.state().playing], expected, text);
+    }
+  });
 
 test('a late solution changes nothing after the lesson was closed', async () => {
   const { control, go, opened, reply } = await openLesson();
@@ -132,15 +141,15 @@ for (const name of sampleOf(lessonNames(), { quick: 4 })) {
   test(`${name}: each answer starts the run, although the core has not replied`, async () => {
     const { store, commands, control, settle } = lessonPage();
     commands.ask = () => new Promise(() => {});
-    for (const [index, { question, show }] of lessonOf(name).steps.entries()) {
-      if (!question) continue;
+    for (const [index, { task }] of lessonOf(name).steps.entries()) {
+      if (task?.kind.directive !== 'question') continue;
       await control.open(name, index);
       const start = store.state().now;
       control.answer(null);
       await settle();
-      const { playing, now, ticks } = store.state();
-      // A chart hides the run. At the end of the run, the panel shows a progress bar.
-      const isAtEnd = show.parts.includes('chart') || start === ticks;
+      const { playing, now, ticks, lesson } = store.state();
+      // Some steps hide the run. At the end of the run, the panel shows a progress bar.
+      const isAtEnd = lesson?.rules.isStill || start === ticks;
       assert.ok(isAtEnd ? now === ticks : playing, `step ${index + 1}`);
     }
   });
@@ -206,7 +215,7 @@ test('a goal is neither missed nor reached while the core searches', async () =>
   const changing = control.change({ n: '4' });
   assert.equal(phase(), 'checking');
   await changing;
-  assert.equal(phase(), 'playing');
+  assert.equal(phase(), 'done');
 });
 
 test('the worlds of a trial do not play before the first choice', async () => {
@@ -256,14 +265,14 @@ for (const name of ['three-generals', 'oral-messages', 'lottery'])
         const { lesson, scenario, now, opened } = store.state();
         return { ...lesson, runs: lesson?.runs.length, scenario, now, from: opened?.from };
       }
-      for (const [step, { question, goal, worksheet, show }] of lessonOf(name).steps.entries()) {
+      for (const [step, { task, show }] of lessonOf(name).steps.entries()) {
         await control.open(name, step);
         await settle();
         const unanswered = seen();
-        if (question) await control.answer(question.answers[0]?.value ?? '1');
-        if (goal?.tries) await control.change({ schedule: '' });
-        if (goal && show.parts.includes('actions')) await act(parseParams(goal.solution));
-        if (worksheet) for (const guess of 'ra'.repeat(12)) fillBlank(worksheet, control, guess);
+        if (task?.answers) await control.answer(task.answers[0]?.value ?? '1');
+        if (task?.tries) await control.change({ schedule: '' });
+        if (task?.solution && show.parts.includes('actions')) await act(parseParams(task.solution));
+        if (task?.query) for (const guess of 'ra'.repeat(12)) fillBlank(task, control, guess);
         for (let tries = 0; tries < 20 && phase() !== 'done'; tries++) {
           if (phase() !== 'playing') await control.reveal();
           store.dispatch({ type: 'seek', now: Infinity });

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { parseLesson } from '../../../www/lessons/parse.js';
 import { expandRange, withSettings } from '../../../www/lessons/settings.js';
 import { canEnterSolution } from '../../../www/lessons/tasks/goal.js';
-import { lessonFrom } from '../support/lessons.js';
 import { parse } from '../support/core.js';
 
 test('a range has its ends, and at most 20 round steps between them', () => {
@@ -42,8 +42,9 @@ Break it.
 Done.
 :::
 `;
-  const [{ goal, scenario }] = lessonFrom(lesson).steps;
-  assert.ok(goal && canEnterSolution(goal));
+  const [{ task, scenario }] = parseLesson(lesson).steps;
+  const goal = /** @type {import('../../../www/lessons/tasks/goal.js').Goal} */ (task);
+  assert.ok(canEnterSolution(goal));
   assert.ok(!canEnterSolution({ ...goal, solution: 'loss=17%' }));
   for (const { key, range } of goal.settings) {
     assert.equal(range?.length, 11);

@@ -4,6 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { trial } from '../../../www/lessons/tasks/trial.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
 import { lessonPage } from '../support/lesson-page.js';
@@ -54,7 +55,8 @@ function wordsAt(state, run) {
   const { phase, show } = state.lesson ?? assert.fail('no lesson is open');
   const { n, faulty } = run.trace.header;
   const isAsking = phase === 'asking';
-  const hasStage = (isAsking || show.view === 'stage') && show.worlds.length === 0;
+  const isStage = show.view === 'stage' || (isAsking && show.view !== 'none');
+  const hasStage = isStage && show.worlds.length === 0;
   const svg = hasStage && n <= DRAWN_NODES_MAX ? draw(buildScene(run, state)).text : '';
   return [
     isAsking ? '' : sentenceIn({ state: () => state, run: () => run }),
@@ -79,13 +81,13 @@ async function shownWords(name, index) {
     return ticks.filter((now) => now >= start).flatMap((now) => wordsAt({ ...state, now }, run));
   }
   const words = wordsAt(store.state(), currentRun());
-  const { goal, trial } = lessonOf(name).steps[index];
+  const { task } = lessonOf(name).steps[index];
   // The runs of a trial are not played before the student has chosen a rule.
-  if (!trial) {
+  if (task?.kind !== trial) {
     store.dispatch({ type: 'lesson', change: { phase: 'done' } });
     words.push(...whilePlaying());
   }
-  if (goal?.solution && IS_LONG) {
+  if (task?.solution && IS_LONG) {
     await control.reveal();
     words.push(...whilePlaying());
   }

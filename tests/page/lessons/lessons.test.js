@@ -24,11 +24,10 @@ import { lessonToResume } from '../../../www/app/lessons.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { ask, parse } from '../support/core.js';
-import { LESSON_CORE, lessonFrom, lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { LESSON_CORE, lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
 import { createStorage, tabWith } from '../support/storage.js';
 
-/** @import { NamedStep as Step } from '../support/lessons.js' */
 /** @typedef {ReturnType<typeof lessonOf>} Lesson */
 /** @import { Action } from '../../../www/store/state.js' */
 /** @import { LessonState } from '../../../www/store/lesson-state.js' */
@@ -37,8 +36,6 @@ const ALL = Object.keys(LANGUAGES).flatMap((language) =>
   lessonNames(language).map((name) => ({ language, name, lesson: lessonOf(name, language) })),
 );
 
-/** @param {Pick<Step, 'question' | 'goal' | 'trial'>} step */
-const endingOf = ({ question, goal, trial }) => (question ?? goal ?? trial)?.explanation ?? [];
 /** @param {{ type: string }} node */
 const isSummary = ({ type }) => type === 'blockquote';
 
@@ -51,7 +48,7 @@ for (const { language, name, lesson } of sampleOf(ALL, { quick: 7 })) {
 
   test(`${language}/${name}: no goal has only one way left`, () => {
     for (const step of lesson.steps) {
-      for (const { range, choices } of step.goal?.settings ?? [])
+      for (const { range, choices } of step.task?.settings ?? [])
         assert.notEqual((range ?? choices).length, 2, step.heading);
     }
   });
@@ -62,40 +59,22 @@ test('the six lessons on the three algorithms end with at most three sentences t
     ' ',
   );
   for (const { language, name, lesson } of ALL) {
-    const summaries = lesson.steps.map((step) => endingOf(step).filter(isSummary));
+    const summaries = lesson.steps.map(({ task }) => task?.explanation.filter(isSummary) ?? []);
     assert.equal(summaries.flat().length, Number(names.includes(name)), `${language}/${name}`);
     if (names.includes(name))
       assert.match(toString(summaries.at(-1)), /^([^.]+\.){1,3}$/, `${language}/${name}`);
   }
 });
 
+/** The fields of a step, at any depth, that hold a text or its place in the file. */
+const TEXT_FIELDS = ['heading', 'text', 'label', 'explanation', 'line', 'runLine'];
+
 /**
- * What must not depend on the language.
+ * All that must not depend on the language, which is everything but the texts.
  * @param {Lesson} lesson
  */
 const shapeOf = ({ steps }) =>
-  steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
-    scenario,
-    remarks: remarks.map(({ node, changes, from, until }) => [node, changes, from, until]),
-    show: [
-      show.view,
-      show.follow,
-      show.phases,
-      show.parts,
-      show.worlds.map((one) => [one.changes, one.groupSize]),
-    ],
-    tried: trial?.choices.map(({ value }) => value),
-    ask: question?.ask,
-    answers: question?.answers.map(({ value }) => value),
-    want: goal?.want,
-    solution: goal?.solution,
-    lies: [goal?.until, goal?.tries],
-    settings: goal?.settings.map(({ key, range, choices }) => ({
-      key,
-      range,
-      choices: choices.map(({ value }) => value),
-    })),
-  }));
+  JSON.parse(JSON.stringify(steps, (key, value) => (TEXT_FIELDS.includes(key) ? null : value)));
 
 test('every language has the same lessons with the same steps, runs and questions', () => {
   for (const language of Object.keys(LANGUAGES)) {
@@ -117,7 +96,7 @@ test('every language has the same lessons with the same steps, runs and question
  */
 function wrongLines(text) {
   try {
-    lessonFrom(text);
+    parseLesson(text);
   } catch (error) {
     assert.ok(error instanceof LessonError);
     return [...new Set(error.problems.map(({ line }) => line))];
@@ -174,7 +153,7 @@ const SLOW = {
 
 for (const [name, [text, message]] of Object.entries(SLOW)) {
   test(`a lesson is refused before it is parsed if it has ${name}`, () => {
-    assert.throws(() => lessonFrom(BEGIN + text), { message });
+    assert.throws(() => parseLesson(BEGIN + text), { message });
   });
 }
 
@@ -209,14 +188,14 @@ test('a lesson may have 99 steps, and 750,000 characters with its pictures', () 
 });
 
 test('a part may have a space before its name', () => {
-  const [step] = lessonFrom(
+  const [step] = parseLesson(
     `${BEGIN}::: lies{against="agreement" solution="schedule=alter-0-to-1-round-1-says-r"}\nLie.\n:::`,
   ).steps;
-  assert.equal(step.goal?.want, 'agreement is violated');
+  assert.equal(/** @type {any} */ (step.task).want, 'agreement is violated');
 });
 
 test('a refused run and an unreachable goal are reported with their lines', async () => {
-  const lesson = lessonFrom(`# T
+  const lesson = parseLesson(`# T
 
 ## One
 
@@ -263,7 +242,7 @@ What?
 test('a computed number may differ from a choice, or from what is typed, by the tolerance', async () => {
   // OM(1) with four generals sends 3 + 6 messages.
   const asked = (/** @type {number} */ tolerance, choices = '- `2` Two\n- `7` Seven\n- `10` Ten') =>
-    lessonFrom(
+    parseLesson(
       `${BEGIN}:::question{ask="greatest messages in 3 runs with m=1" tolerance="${tolerance}"}\n` +
         `How many?\n\n${choices}\n\n---\n\nNine.\n:::`,
     );
@@ -272,8 +251,10 @@ test('a computed number may differ from a choice, or from what is typed, by the 
     [asked(2), '10', '7'],
     [asked(2, ''), '11', '12'],
   ])) {
-    const [{ question, scenario }] = lesson.steps;
-    assert.ok(question);
+    const [{ task, scenario }] = lesson.steps;
+    const question = /** @type {import('../../../www/lessons/tasks/question.js').Question} */ (
+      task
+    );
     assert.deepEqual(await checkAnswers(lesson, LESSON_CORE), []);
     const { answer } = await findCorrectAnswer(question, scenario, LESSON_CORE);
     assert.ok(
@@ -286,7 +267,7 @@ test('HTML in a lesson stays plain text', () => {
   const text = '<img src=x onerror=alert(1)> <script>alert(1)</script>';
   const {
     steps: [step],
-  } = lessonFrom(BEGIN + text);
+  } = parseLesson(BEGIN + text);
   assert.equal(toString(step.text), text);
   const [paragraph] = step.text;
   assert.ok(paragraph.type === 'paragraph');
@@ -396,7 +377,7 @@ const blocksOf = (language) =>
     .map((block) => block.slice(language.length + 1));
 
 test('the lesson and every question in the guide for lecturers work', async () => {
-  const lessons = blocksOf('markdown').map(lessonFrom);
+  const lessons = blocksOf('markdown').map(parseLesson);
   for (const one of lessons) {
     assert.deepEqual(await typesetFormulas(one), []);
     assert.deepEqual(await checkRuns(one, LESSON_CORE), []);

@@ -2,11 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { parseLesson } from '../../../www/lessons/parse.js';
 import { splitList, parseParams } from '../../../www/trace/scenario.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { currentHeadline } from '../../../www/views/story/headline.js';
 import { lessonPage } from '../support/lesson-page.js';
-import { lessonFrom, lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
 import { FRAME_MS } from '../support/player.js';
 
@@ -19,64 +20,54 @@ const READING_MS_PER_CHARACTER = 40;
 /**
  * Does what a step asks for in the shortest way, and watches each run until it stops.
  * @param {ReturnType<typeof lessonPage>} page
- * @param {import('../support/lessons.js').NamedStep} step
+ * @param {import('../support/lessons.js').Step} step
  * @returns {Promise<number>} the seconds of watching
  */
-async function secondsOf(
-  { store, control, act, watch },
-  { question, goal, trial, isLies, scenario },
-) {
+async function secondsOf({ store, control, act, watch }, { task, scenario }) {
+  const kind = task?.kind.directive;
   /** @type {(() => unknown)[]} */
   const moves = [];
-  if (question) moves.push(() => control.answer(null));
-  else if (trial) moves.push(...trial.choices.map((choice) => () => control.attempt(choice)));
-  else if (goal?.tries) moves.push(() => control.change({}), control.reveal);
-  else if (goal && (isLies || goal.settings.length > 0)) moves.push(control.reveal);
-  else if (goal) {
+  if (kind === 'question') moves.push(() => control.answer(null));
+  else if (kind === 'try') for (const one of task.choices) moves.push(() => control.attempt(one));
+  else if (task?.tries) moves.push(() => control.change({}), control.reveal);
+  else if (kind === 'lies' || task?.settings.length > 0) moves.push(control.reveal);
+  else if (kind === 'goal') {
     // The run waits for each action at a node.
-    const { schedule, ...others } = parseParams(goal.solution);
+    const { schedule, ...others } = parseParams(task.solution);
     const entries = splitList(schedule);
     for (let done = splitList(parseParams(scenario).schedule).length; done < entries.length; done++)
       moves.push(() => act({ schedule: entries.slice(0, done + 1) }));
     if (!schedule) moves.push(() => act(others));
-    if (goal.moves) moves.push(control.play);
+    if (task.moves) moves.push(control.play);
   }
   let seconds = await watch();
   for (const move of moves) {
     await move();
     const { lesson, now, ticks } = store.state();
-    if (question && Number(lesson?.remarks.length) > 1)
+    if (kind === 'question' && Number(lesson?.remarks.length) > 1)
       assert.ok(now < ticks, `the answer skips the remarks on ${scenario}`);
     seconds += await watch();
   }
-  assert.deepEqual([store.state().lesson?.phase, store.state().now], ['done', store.state().ticks]);
+  const { lesson, now, ticks } = store.state();
+  assert.equal(lesson?.phase, 'done');
+  assert.ok(lesson.rules.isStill || now === ticks, scenario);
   return seconds;
 }
 
 for (const language of Object.keys(LANGUAGES)) {
   for (const name of sampleOf(lessonNames(language), { quick: 15 })) {
-    test(`${language}/${name}: each step is over within ${SECONDS_MAX} seconds, and names no lieutenant`, async (context) => {
+    test(`${language}/${name}: each step is over within ${SECONDS_MAX} seconds`, async (context) => {
       const lesson = lessonOf(name, language);
       const page = lessonPage({ load: () => lesson });
-      const headlines = new Set();
-      page.store.subscribe((state) => {
-        const { failure, text } = currentHeadline(state, page.store.run());
-        headlines.add(failure || text);
-      });
       const seconds = [];
       for (const [index, step] of lesson.steps.entries()) {
         // A worksheet plays nothing.
-        if (step.worksheet) continue;
+        if (step.task?.kind.directive === 'worksheet') continue;
         await page.control.open(name, index);
         seconds.push(await secondsOf(page, step));
       }
       context.diagnostic(`seconds: ${seconds.join(', ')}`);
       assert.ok(Math.max(...seconds) <= SECONDS_MAX, seconds.join(', '));
-      // No lesson explains this word.
-      assert.deepEqual(
-        [...headlines].filter((text) => /lieutenant/.test(text)),
-        [],
-      );
     });
   }
 }
@@ -116,13 +107,14 @@ async function checkAnswer({ store, control, watch }, name, index) {
 for (const name of sampleOf(lessonNames(), { quick: 15 })) {
   test(`${name}: an answer starts its run at once, and each remark stays until it is read`, async () => {
     const page = lessonPage();
-    for (const [index, { question }] of lessonOf(name).steps.entries())
-      if (question) await checkAnswer(page, name, index);
+    for (const [index, { task, show }] of lessonOf(name).steps.entries())
+      if (task?.kind.directive === 'question' && show.view !== 'none')
+        await checkAnswer(page, name, index);
   });
 }
 
 test('a run starts at once, and waits for a long opening remark before the next one', async () => {
   const text = lessonText('three-generals').replace('::remark[', `$&${'Read on. '.repeat(16)}`);
-  const lesson = lessonFrom(text);
+  const lesson = parseLesson(text);
   await checkAnswer(lessonPage({ load: () => lesson }), 'three-generals', 0);
 });

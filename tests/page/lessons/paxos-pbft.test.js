@@ -146,7 +146,7 @@ for (const [name, steps] of Object.entries(TOLD)) {
     for (const language of Object.keys(LANGUAGES)) {
       const lesson = lessonOf(name, language);
       assert.ok(lesson.steps.length <= STEPS_MAX);
-      assert.equal(lesson.steps.filter(({ goal }) => goal).length, 1);
+      assert.equal(lesson.steps.filter(({ task }) => task?.want).length, 1);
       for (const step of lessonText(name, language).split(/^## /m))
         assert.ok((step.match(/\*\*.+?\*\*/g) ?? []).length <= TERMS_MAX, step);
     }
@@ -214,7 +214,7 @@ test('the others accept only B from the new primary', () => {
 });
 
 test('whoever follows the advice prevents a decision, and each prepare has a higher ballot', () => {
-  const { goal } = lessonOf('paxos').steps[5];
+  const { task: goal } = lessonOf('paxos').steps[5];
   // The prepare of node 2 arrives after 18 ms, and its promises after 28 ms.
   for (let ms = 18.5; ms < 28; ms++) {
     const schedule = `request-0-at-0ms('a'),timeout-2-at-8ms,timeout-0-at-${ms}ms`;
@@ -229,7 +229,7 @@ test('whoever follows the advice prevents a decision, and each prepare has a hig
 slowTest(
   'none of the 64 choices of the lying primary keeps the others from deciding one value',
   () => {
-    const { goal } = lessonOf('pbft').steps[5];
+    const { task: goal } = lessonOf('pbft').steps[5];
     const plain = scenarioOf('pbft', 6);
     const targets = faultyMessageGroups(load(plain), 0)
       .filter(({ tick }) => tick <= (goal?.until ?? Infinity))

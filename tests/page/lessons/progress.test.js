@@ -102,9 +102,9 @@ test('a worksheet does not count if one blank was revealed', async () => {
 test('Page Down that only goes on after the user’s own choice does not cost the task', async () => {
   const sheet = await openLesson(TASKS.worksheet);
   await sheet.control.go(1);
-  while (sheet.phase() !== 'done') {
+  for (let blank = 0; blank < 2; blank++) {
     fillBlank(taskOf(sheet), sheet.control, 'r');
-    if (sheet.control.state().answer !== null) await sheet.control.reveal();
+    if (sheet.control.state().taskState.isExplained) await sheet.control.reveal();
   }
   await sheet.settle();
   assert.deepEqual(counted(sheet), [2]);

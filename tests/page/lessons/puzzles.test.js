@@ -35,7 +35,7 @@ const subsetsOf = (items, most) => [
 
 /** @type {(step: number, changes: Record<string, any>) => boolean} */
 const solves = (step, changes) =>
-  ask(String(steps[step].goal?.want), withParams(steps[step].scenario, changes)).answer === 'yes';
+  ask(String(steps[step].task.want), withParams(steps[step].scenario, changes)).answer === 'yes';
 
 const PAIRS = subsetsOf(range(6), 2).flatMap((ends) => (ends.length === 2 ? ends.join('-') : []));
 
@@ -112,7 +112,7 @@ const PUZZLES = [
 ];
 
 for (const [index, [last, ...others], editOf] of PUZZLES) {
-  const { heading, goal } = steps[index];
+  const { heading, task: goal } = steps[index];
   test(`${heading}: a failed try, a move too many, a move back, and the solution`, async (context) => {
     const { store, commands, control, settle, watch, phase } = lessonPage();
     await control.open('neighbours', index);
@@ -203,7 +203,7 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
 }
 
 for (const [index, [node], editOf] of PUZZLES) {
-  const key = String(steps[index].goal?.key);
+  const key = String(steps[index].task.key);
   test(`in a puzzle with one move that changes ${key}, each guess replaces the last`, async () => {
     const lesson = parseLesson(lessonText('neighbours').replaceAll('moves="3"', 'moves="1"'));
     /** @param {number[]} guesses */

@@ -15,7 +15,7 @@ import { lessonPage } from '../support/lesson-page.js';
 import { lessonNames, lessonOf } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
 
-/** @import { NamedStep as Step } from '../support/lessons.js' */
+/** @import { Step } from '../support/lessons.js' */
 /** @import { Store } from '../../../www/store/store.js' */
 
 const PREDICATES = { ...GENERALS, ...VOTES, ...PAYMENTS, ...PROGRAMS };
@@ -57,12 +57,13 @@ function falseRemarks(store, predicates) {
  * @param {Step} step
  * @returns {(() => unknown)[]}
  */
-function otherRuns({ store, control, act }, { goal, isLies, show, scenario }) {
+function otherRuns({ store, control, act }, { task, show, scenario }) {
   const samples = (store.state().lesson?.runSets ?? []).flatMap((runs) =>
     runs.seeds.map((seed) => withParams(runs.scenario, { seed })),
   );
   const sample = samples.find((text) => parseParams(text).seed !== parseParams(scenario).seed);
-  const hasControls = goal?.solution && (isLies || goal.settings.length > 0);
+  const hasControls =
+    task?.solution && (task.kind.directive === 'lies' || task.settings.length > 0);
   return [
     sample && (() => control.showRun(sample, true)),
     hasControls && control.reveal,
@@ -84,7 +85,7 @@ for (const name of lessonNames()) {
       const page = lessonPage({ prefersReducedMotion: true });
       const { store, control } = page;
       await control.open(name, index);
-      if (step.question) {
+      if (step.task?.kind.directive === 'question') {
         assert.deepEqual(shownRemarks(store), [], 'before the answer');
         await control.answer(null);
       }

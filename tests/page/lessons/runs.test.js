@@ -90,7 +90,7 @@ test('there is no formula for runs that do not meet its assumptions', () => {
 });
 
 test('the merchant needs five confirmations, by the runs and by the formula', () => {
-  const { goal, scenario } = lessonOf('attacks').steps[3];
+  const { task: goal, scenario } = lessonOf('attacks').steps[3];
   for (const confirmations of [4, 5]) {
     const found = ask(goal?.want ?? '', withParams(scenario, { confirmations }));
     assert.equal(found.answer, confirmations === 5 ? 'yes' : 'no');
@@ -160,7 +160,7 @@ test('every split of the four miners forks the chain, and healing leaves two sta
     const text = withParams(scenarioOf('lottery', 3), { schedule: `isolate-${group}-at-1s` });
     assert.ok(measuresOf(text).forks > 0, text);
   }
-  const { scenario, goal } = lessonOf('lottery').steps[4];
+  const { scenario, task: goal } = lessonOf('lottery').steps[4];
   const healed = load(withParams(scenario, parseParams(goal?.solution ?? '')));
   const moves = chainOf(healed).reorganisations.map(({ node, depth }) => [node, depth]);
   assert.deepEqual(moves?.map(String).sort(), ['0,2', '1,2']);

@@ -44,7 +44,7 @@ const showing = (change) => ({
 });
 
 test('each of the four rules for three generals fails in some world', () => {
-  const broken = RULES.trial?.choices.map(({ value }) =>
+  const broken = RULES.task.choices.map((/** @type {{ value: string }} */ { value }) =>
     worldsWith(value).map((run) => firstViolatedProperty(run, Infinity)),
   );
   assert.deepEqual(broken, [

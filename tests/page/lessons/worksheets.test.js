@@ -7,13 +7,15 @@ import { range } from 'd3-array';
 import { toString } from 'mdast-util-to-string';
 import { readLesson } from '../../../www/lessons/check.js';
 import { handleClickerPress } from '../../../www/lessons/clicker.js';
+import { parseLesson } from '../../../www/lessons/parse.js';
 import { fillBlank, worksheetPicture } from '../../../www/lessons/tasks/worksheet.js';
 import { linkFragment, parseLessonAddress } from '../../../www/store/address.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
 import { marksOf } from '../claims/observe.js';
 import { call } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
-import { LESSON_CORE, lessonFrom, lessonOf } from '../support/lessons.js';
+import { LESSON_CORE, lessonOf } from '../support/lessons.js';
+import { byLevel } from '../support/level.js';
 import * as student from '../support/student.js';
 import { markupOf } from '../support/template.js';
 
@@ -23,7 +25,7 @@ import { markupOf } from '../support/template.js';
 /** @typedef {ReturnType<typeof look>} Screen */
 /** @typedef {{ answer: string, votes: string[] }} Solution `votes` are all that count */
 
-const SEEDS = 200;
+const SEEDS = byLevel(10, 50, 200);
 const SIZES = [
   { width: 390, height: 320 },
   { width: 520, height: 364 },
@@ -272,9 +274,9 @@ for (const [scenario, query] of [
   ['lottery&n=6&blocks=4&block_time=10ms', 'stale blocks'],
 ]) {
   test(`an author’s worksheet can be solved: ${scenario}`, async () => {
-    const lesson = lessonFrom(lessonWith(scenario, `ask="${query}" seeds="new"`));
+    const lesson = parseLesson(lessonWith(scenario, `ask="${query}" seeds="new"`));
     const page = lessonPage({ load: () => lesson });
-    for (const seed of range(0, 200, 20)) {
+    for (const seed of range(0, byLevel(40, 200, 200), 20)) {
       await page.control.open('own', 0, String(seed));
       const run = page.store.run() ?? assert.fail(page.control.state().problem);
       solve(page, run.ui.exam?.task(buildScene(run, page.store.state())) ?? '');
@@ -315,7 +317,7 @@ test('Page Down reveals one blank, then asks the next, and gives no score', asyn
   press(1);
   assert.deepEqual([subjectOf(look(page)), look(page).listed], ['3', ['A', 'A']]);
   range(10).forEach(() => press(1));
-  assert.match(look(page).status, /^ ?The answer/);
+  assert.match(look(page).status, /^ ?Answer/);
 });
 
 test('the address has the seed, and opens the same exercise, also after another was begun', async () => {
@@ -328,7 +330,7 @@ test('the address has the seed, and opens the same exercise, also after another 
   await other.control.go(0);
   await other.control.open(address.name, address.step, address.seed);
   assert.equal(other.store.state().scenario, page.store.state().scenario);
-  assert.deepEqual(other.control.state().attempts, []);
+  assert.deepEqual(other.control.state().taskState.firstChoices, []);
 });
 
 test('an exercise that is not answered yet keeps its seed when the user comes back to it', async () => {

@@ -200,11 +200,13 @@ test('in the middle of a double spend, the blocks use the width', () => {
 
 test('the lesson asks about no more blocks than its stage shows', () => {
   const numbers = 'no one two three four five six seven eight nine ten'.split(' ');
-  for (const { scenario, question } of lessonOf('lottery').steps) {
+  for (const { scenario, task } of lessonOf('lottery').steps) {
     const run = load(scenario);
     const frame = draw(sceneAt(run, { now: run.trace.header.ticks }), SIZES[0]);
     const { blocks } = placeTree(/** @type {any} */ (frame));
-    for (const [words, count] of JSON.stringify(question ?? '').matchAll(/(\w+) blocks/g))
+    for (const [words, count] of JSON.stringify(task?.answers ? task : '').matchAll(
+      /(\w+) blocks/g,
+    ))
       assert.ok((Number(count) || numbers.indexOf(count.toLowerCase())) < blocks.size, words);
   }
 });

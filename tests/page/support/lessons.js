@@ -6,6 +6,8 @@ import { withPrograms } from '../../../www/lessons/programs.js';
 import { emptyPage } from './commands.js';
 import { ask, parse } from './core.js';
 
+/** @import { Lesson } from '../../../www/lessons/parse.js' */
+
 /** What the page needs to validate a lesson. */
 export const LESSON_CORE = { preview: parse, ask, computeRuns: emptyPage().computeRuns };
 
@@ -24,39 +26,12 @@ export const lessonText = (name, language = 'en') =>
   withPrograms(read(`${language}/${name}.md`), (file) => read(`programs/${file}`));
 
 /**
- * A step with its task under the name of its kind. Lies, puzzles and chosen winners are goals.
- * @typedef {import('../../../www/lessons/parse.js').Step & {
- *   question: import('../../../www/lessons/tasks/question.js').Question | null,
- *   trial: import('../../../www/lessons/tasks/trial.js').Trial | null,
- *   goal: import('../../../www/lessons/tasks/goal.js').Goal
- *     & { until?: number, tries?: number, key?: string, moves?: number } | null,
- *   worksheet: import('../../../www/lessons/tasks/worksheet.js').Worksheet | null,
- *   isLies: boolean }} NamedStep
+ * A step whose task may have the fields of any kind.
+ * @typedef {Omit<import('../../../www/lessons/parse.js').Step, 'task'> & { task: any }} Step
  */
 
-/**
- * @param {import('../../../www/lessons/parse.js').Step} step
- * @returns {NamedStep}
- */
-export function withNamedTask(step) {
-  /** @type {(...directives: string[]) => any} */
-  const named = (...directives) =>
-    directives.includes(String(step.task?.kind.directive)) ? step.task : null;
-  const tasks = { question: named('question'), trial: named('try'), goal: named('goal', 'lies') };
-  return Object.assign(step, tasks, {
-    worksheet: named('worksheet'),
-    isLies: named('lies') !== null,
-  });
-}
-
-/** @param {string} text */
-export function lessonFrom(text) {
-  const lesson = parseLesson(text);
-  return { ...lesson, steps: lesson.steps.map(withNamedTask) };
-}
-
-/** @param {string} name */
-export const lessonOf = (name, language = 'en') => lessonFrom(lessonText(name, language));
+/** @type {(name: string, language?: string) => Omit<Lesson, 'steps'> & { steps: Step[] }} */
+export const lessonOf = (name, language) => parseLesson(lessonText(name, language));
 
 /** The lessons on the generals, the neighbours and the lottery, and their comparison. */
 export const MAIN_LESSONS = [

@@ -7,7 +7,7 @@ import { errorText, requestErrorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
 import { programIn } from '../../programs/library.js';
-import { allowsMoves, nextActionTick, NODE_ACTION_PARTS } from '../../store/lesson-state.js';
+import { allowsMoves, isWaiting, NODE_ACTION_PARTS } from '../../store/lesson-state.js';
 import { noticeAction } from '../../store/state.js';
 import {
   decodeValue,
@@ -29,7 +29,6 @@ import {
 import {
   answerButton,
   checkingProgress,
-  codeBlock,
   hasEndedMove,
   taskFeedback,
   taskText,
@@ -37,7 +36,6 @@ import {
 } from './templates.js';
 
 /** @import { PhrasingContent } from 'mdast' */
-/** @import { State } from '../../store/state.js' */
 /** @import { LessonController } from '../controller.js' */
 /** @import { Choice } from '../directives.js' */
 /** @import { Task, TaskKind } from './kind.js' */
@@ -97,12 +95,10 @@ export const goal = {
   firstPhase: 'trying',
   onOpen: pauseForSolution,
   onMove: (task, control) => judgeMove(task, control),
-  render(task, control, tools) {
-    const hasLine = task.settings.some(({ key }) => key === MISSING_LINE);
-    return html`${taskText(task)}${hasLine ? missingLineForm(task, control) : tools}
-      ${settingControls(task, control)}
-      ${control.state().phase === 'playing' ? watchPart(control) : nothing}`;
-  },
+  material: (task, control) => (hasMissingLine(task) ? programWithGap(control) : nothing),
+  render: (task, control, tools) => html`${taskText(task)}${tools}
+    ${hasMissingLine(task) ? missingLineForm(task, control) : nothing}${settingControls(task, control)}
+    ${control.state().phase === 'playing' ? watchPart(control) : nothing}`,
   status: (_, control) => goalStatus(control),
   outcome({ explanation }, { state }) {
     const { answer, isRevealed } = state();
@@ -110,7 +106,10 @@ export const goal = {
     const title = t(answer === 'no' ? 'lesson-unreached' : reached);
     return taskFeedback(!isRevealed, title, renderMarkdown(explanation));
   },
-  reveal: (task, control) => changeSettings(task, control, parseParams(task.solution)),
+  reveal(task, control) {
+    const judge = task.settings.length > 0 ? atOnce : afterTheRun;
+    return changeSettings(task, control, parseParams(task.solution), judge);
+  },
   countsAfterReveal: () => true,
   chart: (task, control) => ({
     key: task.settings[0]?.key,
@@ -178,8 +177,17 @@ async function pauseForSolution(task, { store, commands, step, allow }) {
  * @returns {Partial<import('../../store/lesson-state.js').LessonState>}
  */
 
-/** @type {Judge} */
-const untilReached = (answer) => ({ answer, phase: answer === 'yes' ? 'playing' : 'trying' });
+/**
+ * For new settings, whose run only illustrates the result.
+ * @type {Judge}
+ */
+const atOnce = (answer) => ({ answer, phase: answer === 'yes' ? 'done' : 'trying' });
+
+/**
+ * For moves on the stage, whose effect the user should watch first.
+ * @type {Judge}
+ */
+const afterTheRun = (answer) => ({ answer, phase: answer === 'yes' ? 'playing' : 'trying' });
 
 /**
  * Applies the user's changes to the settings, asks the core whether they reach the goal, and shows
@@ -189,7 +197,7 @@ const untilReached = (answer) => ({ answer, phase: answer === 'yes' ? 'playing' 
  * @param {Record<string, string>} changes
  * @param {Judge} [judge]
  */
-export async function changeSettings({ want }, control, changes, judge = untilReached) {
+export async function changeSettings({ want }, control, changes, judge = atOnce) {
   const { state, step, update } = control;
   const settings = { ...state().settings, ...changes };
   update({ settings, problem: '', phase: 'checking' });
@@ -199,9 +207,7 @@ export async function changeSettings({ want }, control, changes, judge = untilRe
   if (hasMovedOn()) return;
   // The core can reject the change, for example if the user's line of code has an error.
   if (typeof result === 'string') return update({ phase: 'trying', problem: result, runSets: [] });
-  const shownScenario = result.scenario ?? changedScenario;
-  const skips = control.isOnlyExample(shownScenario, result.runs);
-  if ((await control.showRun(shownScenario, !skips)) && skips) control.jumpToEnd();
+  await control.showRun(result.scenario ?? changedScenario, true);
   if (!hasMovedOn()) update({ ...judge(result.answer), runSets: result.runs });
 }
 
@@ -213,7 +219,7 @@ export async function changeSettings({ want }, control, changes, judge = untilRe
  * @param {Record<string, string>} [settings] the moves, if controls continue from them
  * @param {Judge} [judge]
  */
-export async function judgeMove({ want }, control, settings = {}, judge = untilReached) {
+export async function judgeMove({ want }, control, settings = {}, judge = afterTheRun) {
   control.update({ settings, problem: '', answer: null, phase: 'playing' });
   const hasMovedOn = control.watchForMovingOn();
   const result = await control.ask(want, control.store.state().scenario).catch(requestErrorText);
@@ -223,6 +229,19 @@ export async function judgeMove({ want }, control, settings = {}, judge = untilR
   );
 }
 
+/** @param {Goal} task */
+const hasMissingLine = ({ settings }) => settings.some(({ key }) => key === MISSING_LINE);
+
+/**
+ * Renders the program, with the line that was last tried in its gap.
+ * @param {LessonController} control
+ */
+function programWithGap({ state, step }) {
+  const [before, indent, after] = splitAtMissingLine(programIn(step().scenario));
+  const line = state().settings[MISSING_LINE] ?? `# ${t('lesson-missing-line')}`;
+  return html`<pre class="lesson-program">${before}${indent}<mark>${line}</mark>${after}</pre>`;
+}
+
 /**
  * @param {Goal} task
  * @param {LessonController} control
@@ -230,7 +249,6 @@ export async function judgeMove({ want }, control, settings = {}, judge = untilR
 function missingLineForm(task, control) {
   const lesson = control.state();
   const { name, step, settings } = lesson;
-  const [before, indent, after] = splitAtMissingLine(programIn(control.step().scenario));
   const line = settings[MISSING_LINE] ?? control.progress.read(lesson).lines[step] ?? '';
   const onTyped = withInputValue((text) => control.progress.saveLine(lesson, text));
   const submit = withSubmittedValue(MISSING_LINE, (text) =>
@@ -238,12 +256,11 @@ function missingLineForm(task, control) {
   );
   return keyed(
     `${name} ${step}`,
-    html`<form class="lesson-program" @submit=${submit}>${codeBlock(before)}
-    <div class="missing-line"><pre>${indent}</pre><input class="field" name=${MISSING_LINE} required
+    html`<form class="missing-line" @submit=${submit}>
+    <input class="field" name=${MISSING_LINE} required
       aria-label=${t('lesson-missing-line')} placeholder=${t('lesson-missing-line')}
       autocomplete="off" autocapitalize="off" spellcheck="false"
-      .value=${line} @input=${onTyped}></div>
-    ${codeBlock(after)}
+      .value=${line} @input=${onTyped}>
     <button class="primary" data-action="try-line">${t('lesson-try-line')}</button></form>`,
   );
 }
@@ -301,9 +318,6 @@ const settingControls = (task, control) =>
         changeSettings(task, control, { [key]: value });
       return (setting.range ? stepper : choices)(setting, current, choose);
     });
-
-/** @param {State} state */
-export const isWaiting = (state) => state.phase === 'ready' && nextActionTick(state) === state.now;
 
 /**
  * Renders what the user should do next.

@@ -18,8 +18,9 @@
  */
 
 /**
- * A task keeps its progress in the store's `LessonState`, so that a step can be resumed. It sets the
- * phase to `playing` and gives `answer` a value, and the step is done once the run has ended.
+ * A task keeps its progress in the store's `LessonState`, so that a step can be resumed. It finishes
+ * by setting the phase to `done`. If the user should see the run first, it sets the phase to
+ * `playing` and gives `answer` a value, and the step is done once the run has ended.
  * @template T the fields of a task of this kind
  * @typedef {object} TaskKind
  * @property {string} directive the name after `:::`
@@ -35,6 +36,9 @@
  * @property {(task: Task & T, scenario: string, core: Core) => Promise<string | null>} [checkAnswer]
  *   finds a mistake in the author's answer, when a lesson is opened from a file
  * @property {LessonState['phase']} firstPhase `asking` hides everything that tells the answer
+ * @property {unknown} [initialState] the value of `taskState` when the step opens
+ * @property {import('../../ui/view.js').Mount<{ control: LessonController }>} [view] the task's own
+ *   picture, which replaces the stage
  * @property {(task: Task & T, step: Step) => Partial<Rules>} [rules] what the step allows, where that
  *   differs from what its `::show` implies
  * @property {(task: Task & T, control: LessonController) => Promise<boolean>} [openRun] chooses and
@@ -45,8 +49,10 @@
  *   changed the run on the stage
  * @property {(task: Task & T, control: LessonController) => unknown} [onChange] runs after each change
  *   of the state
+ * @property {(task: Task & T, control: LessonController) => unknown} [material] renders what the
+ *   user must read for the task. It scrolls with the step's text
  * @property {(task: Task & T, control: LessonController, tools: unknown) => unknown} render the task's
- *   text and controls. `tools` are the step's program, or its buttons for faults
+ *   text and controls, which stay in view. `tools` are the step's buttons for faults
  * @property {(task: Task & T, control: LessonController) => unknown} [status] renders what a screen
  *   reader announces until the task is done
  * @property {(task: Task & T, control: LessonController) => unknown} outcome takes the place of `status`

@@ -32,6 +32,8 @@ import { changeSettings, goal, goalStatus, judgeMove } from './goal.js';
 export const lies = {
   ...goal,
   directive: 'lies',
+  /** Each set of lies that the user has tried, as a sorted schedule. */
+  initialState: [],
   parse(node, _, report) {
     const tries = numberAttribute(node, 'tries', report);
     return {
@@ -59,7 +61,7 @@ export const lies = {
   },
   render: (task, control) => goal.render(task, control, lieButtons(task, control)),
   status({ tries }, control) {
-    const count = tries - control.state().attempts.length;
+    const count = tries - control.state().taskState.length;
     return goalStatus(control, tries ? t('lesson-tries', { count }) : undefined);
   },
   async reveal(task, control) {
@@ -78,12 +80,11 @@ export const lies = {
 const countingTries =
   ({ tries }, { state }) =>
   (answer) => {
-    const earlier = state().attempts;
-    const value = splitList(state().settings.schedule).sort().join();
-    const isNew = value !== '' && earlier.every((attempt) => attempt.value !== value);
-    const attempts = isNew ? [...earlier, { value, failedByRun: [] }] : earlier;
-    const isOver = answer === 'yes' || attempts.length >= (tries || Infinity);
-    return { answer, attempts, phase: isOver ? 'playing' : 'trying' };
+    const { taskState: earlier, settings } = state();
+    const schedule = splitList(settings.schedule).sort().join();
+    const tried = schedule === '' || earlier.includes(schedule) ? earlier : [...earlier, schedule];
+    const isOver = answer === 'yes' || tried.length >= (tries || Infinity);
+    return { answer, taskState: tried, phase: isOver ? 'playing' : 'trying' };
   };
 
 /**

@@ -1,4 +1,4 @@
-// A question: the user picks an answer or types a number, and then the run shows what is right.
+// A question: the user picks an answer or types a number, and then learns what is right.
 
 import { least } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -25,7 +25,6 @@ import { answerButton, taskFeedback, taskText, watchPart } from './templates.js'
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { ReportProblem } from '../../markdown/parse.js' */
 /** @import { QuestionAnswer } from '../../pkg/types.js' */
-/** @import { LessonState } from '../../store/lesson-state.js' */
 /** @import { Core } from '../check.js' */
 /** @import { LessonController } from '../controller.js' */
 /** @import { Choice } from '../directives.js' */
@@ -139,7 +138,7 @@ function isWithinTolerance(text, answer, tolerance) {
  * @returns {Promise<QuestionAnswer>}
  */
 export async function findCorrectAnswer({ ask, authorAnswer, answers, tolerance }, scenario, core) {
-  if (authorAnswer) return { answer: authorAnswer, scenario, runs: [] };
+  if (authorAnswer) return { answer: authorAnswer, scenario: null, runs: [] };
   const result = await core.ask(ask, scenario);
   const distance = (/** @type {string} */ text) =>
     Math.abs(Number(parseNumber(text)) - Number(result.answer));
@@ -179,7 +178,8 @@ async function checkAnswer(task, scenario, core) {
 /**
  * Records the user's guess, and plays the step's run. The run starts at once, because the correct
  * answer may have to wait for a download or a search. If that answer comes with another run, such as
- * a counterexample, that one plays next.
+ * a counterexample, that one plays next. The verdict waits for the end of the run only if the user
+ * was asked to predict that very run.
  * @param {Question} task
  * @param {LessonController} control
  * @param {string | null} guess null if the presenter reveals the answer without a guess
@@ -198,27 +198,13 @@ export async function giveAnswer(task, control, guess) {
   const result = await finding;
   if (hasMovedOn()) return;
   if (typeof result === 'string') return update({ phase: 'asking', problem: result });
-  // If the question is about many runs, keep showing the step's own run until the user clicks one
-  // of the others in the chart.
-  if (control.isOnlyExample(scenario, result.runs)) control.jumpToEnd();
-  else if (result.runs.length === 0 && result.scenario && result.scenario !== scenario)
-    await showRun(result.scenario, true);
+  const { answer, runs } = result;
+  // If the question is about many runs, keep showing the step's own run until the user picks one of
+  // the others in the chart.
+  const answerScenario = runs.length === 0 ? result.scenario : null;
+  if (answerScenario && answerScenario !== scenario) await showRun(answerScenario, true);
   if (hasMovedOn()) return;
-  update({ answer: result.answer, runSets: result.runs });
-  if (result.scenario === null) control.finish();
-}
-
-/**
- * @param {Choice} choice
- * @param {LessonState} lesson
- * @param {(guess: string) => unknown} choose
- */
-function guessButton({ value, label }, { guess, phase, answer }, choose) {
-  const isChosen = value === guess;
-  const isRight = phase === 'done' && value === answer;
-  const note = isRight ? t('lesson-right-answer') : isChosen ? t('lesson-your-guess') : '';
-  const state = { value, isChosen, isRight, disabled: phase !== 'asking' && !isChosen };
-  return answerButton(renderMarkdown(label), { ...state, note }, () => choose(value));
+  update({ answer, runSets: runs, phase: answerScenario === scenario ? 'playing' : 'done' });
 }
 
 /**
@@ -226,7 +212,7 @@ function guessButton({ value, label }, { guess, phase, answer }, choose) {
  * @param {(guess: string) => unknown} choose
  */
 function numberField({ state, update }, choose) {
-  const { name, step, guess, phase } = state();
+  const { name, step, guess } = state();
   const submit = withSubmittedValue('number', (text) => choose(text.trim()));
   return keyed(
     `${name} ${step}`,
@@ -234,9 +220,8 @@ function numberField({ state, update }, choose) {
     <input class="field" name="number" required pattern=${NUMBER_PATTERN} autocomplete="off"
       aria-labelledby="lesson-question" placeholder=${t('lesson-number')}
       title=${t('lesson-number.hint')} .value=${guess ?? ''}
-      ?readonly=${phase !== 'asking'} @input=${withInputValue((text) => update({ guess: text }))}>
-    <button class="primary" data-action="answer-number" ?disabled=${phase !== 'asking'}
-      >${t('lesson-number.send')}</button></form>`,
+      @input=${withInputValue((text) => update({ guess: text }))}>
+    <button class="primary" data-action="answer-number">${t('lesson-number.send')}</button></form>`,
   );
 }
 
@@ -253,7 +238,17 @@ function correctNumberText({ tolerance }, answer) {
 }
 
 /**
- * Renders the correct answer and the explanation, after the run has shown the answer.
+ * The label of the choice with this value, or undefined if the user types a number.
+ * @param {Question} task
+ * @param {string | null} value
+ */
+function choiceLabel({ answers }, value) {
+  const choice = answers.find((one) => one.value === value);
+  return choice && renderMarkdown(choice.label);
+}
+
+/**
+ * Renders the verdict and the explanation. Unless the user was right, it names the correct answer.
  * @param {Question} task
  * @param {LessonController} control
  */
@@ -261,31 +256,31 @@ function outcome(task, { state }) {
   const { guess, answer } = state();
   const chosenAnswer = task.answers.find(({ value }) => value === (guess ?? answer));
   const explanation = renderMarkdown([...(chosenAnswer?.explanation ?? []), ...task.explanation]);
-  const correctChoice = task.answers.find(({ value }) => value === answer);
-  const label = correctChoice
-    ? renderMarkdown(correctChoice.label)
-    : correctNumberText(task, answer);
-  const isRight = guess !== null && isCorrectAnswer(task, guess, answer);
-  const verdict = isRight ? 'lesson-right' : guess === null ? 'lesson-answer-is' : 'lesson-wrong';
-  return taskFeedback(isRight, html`${t(verdict)}: <bdi>${label}</bdi>`, explanation);
+  if (guess !== null && isCorrectAnswer(task, guess, answer))
+    return taskFeedback(true, t('lesson-right'), explanation);
+  const verdict = t(guess === null ? 'lesson-answer-is' : 'lesson-wrong');
+  const label = choiceLabel(task, answer) ?? correctNumberText(task, answer);
+  return taskFeedback(false, html`${verdict}: <bdi>${label}</bdi>`, explanation);
 }
 
 /**
+ * Renders the question with its choices, or afterwards with the user's answer.
  * @param {Question} task
  * @param {LessonController} control
  * @param {unknown} tools
  */
 function render(task, control, tools) {
-  const lesson = control.state();
-  const choose = (/** @type {string} */ guess) => giveAnswer(task, control, guess);
-  return html`${tools}${taskText(task)}
-    ${
-      task.answers.length > 0
-        ? html`<ul class="answers" aria-labelledby="lesson-question">${task.answers.map((answer) =>
-            guessButton(answer, lesson, choose),
-          )}</ul>`
-        : numberField(control, choose)
-    }
-    <p class="lesson-hint quiet small">${t('lesson-choose')}</p>
-    ${lesson.phase === 'playing' ? watchPart(control) : nothing}`;
+  const { phase, guess } = control.state();
+  if (phase !== 'asking') {
+    const givenAnswer = html`<p class="lesson-guess" tabindex="-1"
+      >${t('lesson-your-guess')}: <bdi>${choiceLabel(task, guess) ?? guess}</bdi></p>`;
+    return html`${taskText(task)}${guess === null ? nothing : givenAnswer}${tools}
+      ${phase === 'playing' ? watchPart(control) : nothing}`;
+  }
+  const choose = (/** @type {string} */ value) => giveAnswer(task, control, value);
+  const buttons = task.answers.map(({ value, label }) =>
+    answerButton(renderMarkdown(label), { value }, () => choose(value)),
+  );
+  const choices = html`<ul class="answers" aria-labelledby="lesson-question">${buttons}</ul>`;
+  return html`${taskText(task)}${buttons.length > 0 ? choices : numberField(control, choose)}`;
 }

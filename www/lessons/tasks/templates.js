@@ -16,13 +16,13 @@ export const taskText = ({ text }) =>
 /**
  * Renders one answer as a button in a list item.
  * @param {unknown} label
- * @param {{ value: string | number, isChosen: boolean, isRight?: boolean,
- *   disabled?: boolean, note?: unknown }} state `note` is a small line below the label
+ * @param {{ value: string | number, isChosen?: boolean, isRight?: boolean, note?: unknown }}
+ *   state `note` is a small line below the label
  * @param {() => void} choose
  */
-export const answerButton = (label, { value, isChosen, isRight, disabled, note }, choose) =>
+export const answerButton = (label, { value, isChosen, isRight, note }, choose) =>
   html`<li><button class="answer" data-answer=${value}
-    ?data-right=${isRight} aria-pressed=${isChosen} ?disabled=${disabled}
+    ?data-right=${isRight} aria-pressed=${isChosen ?? nothing}
     @click=${choose}><span dir="auto">${label}</span>${note ? html` <small>${note}</small>` : nothing}</button></li>`;
 
 /**
@@ -53,10 +53,6 @@ export function watchPart({ store, jumpToEnd }) {
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
     ${linkButton('to-end', t('lesson-to-end'), jumpToEnd)}</p>`;
 }
-
-/** @param {string} text */
-export const codeBlock = (text) =>
-  text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}</pre>` : nothing;
 
 /**
  * Whether the user has made an attempt on the stage. It counts only once its run has ended, because

@@ -16,6 +16,12 @@ import { answerButton, hasEnded, taskFeedback, taskText, watchPart } from './tem
 
 /** @typedef {Task & { choices: Choice[] }} Trial */
 
+/**
+ * The task's state: for the value of each choice that has been tried, whether it failed in each world.
+ * @type {(control: LessonController) => Record<string, boolean[]>}
+ */
+const resultsOf = ({ state }) => state().taskState;
+
 /** @param {LessonController} control */
 const isPlayingChoice = ({ state, store }) =>
   state().phase === 'trying' && !hasEnded(store.state());
@@ -31,13 +37,13 @@ export const trial = {
   },
   variants: ({ choices }) => choices.map(({ value }) => parseParams(value)),
   firstPhase: 'asking',
+  initialState: {},
   render,
   outcome: ({ explanation }) => taskFeedback(true, t('lesson-trial'), renderMarkdown(explanation)),
   /** Plays on if a choice is being tried, and else tries the next one. */
   async reveal(task, control) {
     if (isPlayingChoice(control)) return playToNextRemark(control.store);
-    const { attempts } = control.state();
-    const next = task.choices.find(({ value }) => attempts.every((one) => one.value !== value));
+    const next = task.choices.find(({ value }) => !resultsOf(control)[value]);
     return next && tryChoice(task, control, next);
   },
   countsAfterReveal: isPlayingChoice,
@@ -51,15 +57,14 @@ export const trial = {
  */
 export async function tryChoice({ choices }, control, { value }) {
   const { state, update } = control;
-  const others = state().attempts.filter((earlier) => earlier.value !== value);
-  update({ settings: parseParams(value), guess: value, attempts: others });
+  update({ settings: parseParams(value), guess: value });
   if (state().phase === 'asking') update({ phase: 'trying' });
   const hasMovedOn = control.watchForMovingOn();
   if (!(await control.showRun(control.step().scenario, true)) || hasMovedOn()) return;
   const fails = state().runs.map((run) => firstViolatedProperty(run, Infinity) !== null);
-  const attempts = [...others, { value, failedByRun: fails }];
-  const isLast = state().phase === 'trying' && attempts.length === choices.length;
-  update(isLast ? { attempts, phase: 'playing', answer: 'yes' } : { attempts });
+  const taskState = { ...resultsOf(control), [value]: fails };
+  const isLast = state().phase === 'trying' && choices.every((one) => taskState[one.value]);
+  update(isLast ? { taskState, phase: 'playing', answer: 'yes' } : { taskState });
 }
 
 /**
@@ -80,12 +85,13 @@ function worldMark(hasFailed, index) {
  * @param {unknown} tools
  */
 function render(task, control, tools) {
-  const { attempts, guess } = control.state();
+  const { guess } = control.state();
+  const results = resultsOf(control);
   const isOver = hasEnded(control.store.state());
   const choiceButton = (/** @type {Choice} */ choice) => {
     const { value, label } = choice;
     const isKnown = value !== guess || isOver;
-    const fails = isKnown ? attempts.find((one) => one.value === value)?.failedByRun : undefined;
+    const fails = isKnown ? results[value] : undefined;
     const worlds = fails?.flatMap((hasFailed, i) => (hasFailed ? i + 1 : []));
     const note =
       worlds &&
@@ -96,7 +102,7 @@ function render(task, control, tools) {
       tryChoice(task, control, choice),
     );
   };
-  return html`${tools}${taskText(task)}
+  return html`${taskText(task)}${tools}
     <ul class="answers trial" aria-labelledby="lesson-question">${task.choices.map(choiceButton)}</ul>
-    ${attempts.at(-1)?.value === guess && !isOver ? watchPart(control) : nothing}`;
+    ${guess && results[guess] && !isOver ? watchPart(control) : nothing}`;
 }

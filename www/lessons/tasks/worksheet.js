@@ -120,11 +120,20 @@ function shownExercise({ query }, { store }) {
 }
 
 /**
- * The index of the current blank. `attempts` has the user's first choice for each blank, and while
- * `answer` is set, the last of them is being explained.
+ * The task's state. `firstChoices` has the user's first choice for each blank so far, or an empty
+ * string if it was revealed. While `isExplained` is true, the last of them is being explained.
+ * @type {(lesson: LessonState) => { firstChoices: string[], isExplained: boolean }}
+ */
+const sheetOf = ({ taskState }) => taskState;
+
+/**
+ * The index of the current blank.
  * @param {LessonState} lesson
  */
-const positionOf = ({ attempts, answer }) => attempts.length - Number(answer !== null);
+function positionOf(lesson) {
+  const { firstChoices, isExplained } = sheetOf(lesson);
+  return firstChoices.length - Number(isExplained);
+}
 
 /**
  * Judges a choice for the current blank. A wrong one is explained, until the user takes the right one.
@@ -136,12 +145,12 @@ export function fillBlank(task, control, guess) {
   const lesson = control.state();
   const blanks = shownExercise(task, control)?.blanks ?? [];
   const blank = blanks[positionOf(lesson)];
-  const isExplained = lesson.answer !== null;
+  const { firstChoices, isExplained } = sheetOf(lesson);
   if (!blank || (isExplained && guess !== null && guess !== blank.answer)) return;
-  const attempt = { value: guess ?? '', failedByRun: [guess !== blank.answer] };
-  const attempts = isExplained ? lesson.attempts : [...lesson.attempts, attempt];
-  const answer = isExplained || guess === blank.answer ? null : blank.answer;
-  control.update({ attempts, answer, guess: guess ?? lesson.guess });
+  const taskState = isExplained
+    ? { firstChoices, isExplained: false }
+    : { firstChoices: [...firstChoices, guess ?? ''], isExplained: guess !== blank.answer };
+  control.update({ taskState, guess: guess ?? lesson.guess });
   if (positionOf(control.state()) === blanks.length) control.finish();
 }
 
@@ -171,9 +180,10 @@ function render(task, control) {
   const position = positionOf(lesson);
   const blank = exercise.blanks[position];
   if (!blank) return valueList(exercise, position);
+  const { firstChoices, isExplained } = sheetOf(lesson);
   const buttons = exercise.choices.map(({ value, label }) => {
-    const isRight = value === lesson.answer;
-    const isChosen = value === lesson.attempts[position]?.value;
+    const isRight = isExplained && value === blank.answer;
+    const isChosen = value === firstChoices[position];
     const note = isRight ? t('worksheet-go-on') : isChosen && t('worksheet-your-answer');
     return answerButton(coloredText(label), { value, isChosen, isRight, note }, () =>
       fillBlank(task, control, value),
@@ -193,13 +203,15 @@ function render(task, control) {
 function status(task, control) {
   const lesson = control.state();
   const position = positionOf(lesson);
-  const blank = shownExercise(task, control)?.blanks[position];
+  const blanks = shownExercise(task, control)?.blanks ?? [];
+  const blank = blanks[position];
   if (!blank) return lesson.problem;
-  if (lesson.answer !== null) {
-    const verdict = lesson.attempts[position].value && t('worksheet-wrong');
+  const { firstChoices, isExplained } = sheetOf(lesson);
+  if (isExplained) {
+    const verdict = firstChoices[position] && t('worksheet-wrong');
     return html`<p class="outcome"><span>${verdict} ${coloredText(blank.reason)}</span></p>`;
   }
-  const wasRight = lesson.attempts[position - 1]?.failedByRun[0] === false;
+  const wasRight = position > 0 && firstChoices[position - 1] === blanks[position - 1].answer;
   return html`${wasRight ? taskFeedback(true, t('worksheet-right'), nothing) : nothing}
     <p class="unseen">${plainText(blank.facts)} ${blank.question}</p>`;
 }
@@ -208,12 +220,15 @@ function status(task, control) {
  * @param {Worksheet} task
  * @param {LessonController} control
  */
-function outcome({ explanation }, { state }) {
-  const { attempts, guess } = state();
-  const right = attempts.filter(({ failedByRun: [isWrong] }) => !isWrong).length;
-  const score = t('worksheet-score', { right, count: attempts.length });
-  const heading = guess === null ? t('lesson-answer-is') : score;
-  return taskFeedback(right === attempts.length, heading, renderMarkdown(explanation));
+function outcome(task, control) {
+  const lesson = control.state();
+  const blanks = shownExercise(task, control)?.blanks;
+  if (!blanks) return nothing;
+  const { firstChoices } = sheetOf(lesson);
+  const right = blanks.filter(({ answer }, i) => answer === firstChoices[i]).length;
+  const score = t('worksheet-score', { right, count: blanks.length });
+  const heading = lesson.guess === null ? t('lesson-answer-is') : score;
+  return taskFeedback(right === blanks.length, heading, renderMarkdown(task.explanation));
 }
 
 /**
@@ -233,7 +248,7 @@ export function worksheetPicture(task, control, size, query) {
 }
 
 /** @type {import('../../ui/view.js').Mount<{ control: LessonController }>} */
-export const worksheetView = defineView(({ el, store, query, update }, { control }) => {
+const worksheetView = defineView(({ el, store, query, update }, { control }) => {
   const queryCore = control.commands.createCachedQuery(update);
   const task = () => /** @type {Worksheet} */ (control.step().task);
   return {
@@ -284,6 +299,8 @@ export const worksheet = {
     if (typeof found === 'string') report(task.line, found);
   },
   firstPhase: 'asking',
+  initialState: { firstChoices: [], isExplained: false },
+  view: worksheetView,
   rules: () => ({ isStill: true }),
   async openRun(task, { commands, state, step, update, showRun, watchForMovingOn }) {
     const hasMovedOn = watchForMovingOn();
@@ -300,5 +317,5 @@ export const worksheet = {
     hasNewSeeds && button('another', t('worksheet-another'), () => openAnother(control), 'ghost'),
   reveal: async (task, control) => fillBlank(task, control, null),
   // After a wrong choice, the answer is known already.
-  countsAfterReveal: ({ state }) => state().answer !== null,
+  countsAfterReveal: ({ state }) => sheetOf(state()).isExplained,
 };
