@@ -1,6 +1,7 @@
 about-chang-roberts = Leader-Wahl im Ring (Chang-Roberts)
-    .summary = Jeder Knoten sendet seine Kennung an seinen Nachfolger und gibt nur größere weiter.
-        Der Knoten, dessen Kennung zurückkommt, ist der Leader und gibt das bekannt.
+    .summary = Jeder Knoten sendet seine Kennung an den nächsten Knoten im Ring und leitet nur
+        Kennungen weiter, die größer sind als seine eigene. Der Knoten, dessen Kennung zu ihm
+        zurückkommt, gibt bekannt, dass er der Leader ist.
     .guarantee-1 = [agreement:Übereinstimmung]: Alle Knoten wählen den Knoten mit der größten
         Kennung und entscheiden sich für seine Eingabe.
     .guarantee-2 = [termination:Terminierung]: Die Wahl braucht zwischen 2n − 1 und n(n + 1)/2
@@ -8,8 +9,8 @@ about-chang-roberts = Leader-Wahl im Ring (Chang-Roberts)
     .assumption-1 = Die Knoten bilden einen Ring, und keiner ist fehlerhaft.
     .assumption-2 = Kennungen sind eindeutig. Hier ist die Kennung eines Knotens seine Eingabe, und
         bei Gleichstand zählt seine Nummer.
-    .assumption-3 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
+    .assumption-3 = Jede Nachricht kommt irgendwann an, kann sich aber beliebig verspäten.
 
 example-chang-roberts-worst-case = Leader-Wahl im Ring
-    .text = Nur die größte Kennung, 60, läuft um den ganzen Ring. Diese Reihenfolge ist der
-        schlechteste Fall: 21 Nachrichten wählen den Leader, und 6 geben ihn bekannt.
+    .text = Nur die größte Kennung, 60, läuft um den ganzen Ring. Diese Anordnung ist der
+        ungünstigste Fall: Die Wahl braucht 21 Nachrichten, die Bekanntgabe 6 weitere.

@@ -1,8 +1,9 @@
 about-consistency = Interaktive Konsistenz
-    .summary = Jeder Knoten sagt den anderen seine Eingabe. Dann gibt er weiter, was er gehört hat.
-        Für jeden anderen Knoten nimmt er den Wert, den mehr als die Hälfte der Berichte nennt, sonst
-        „unknown“ (unbekannt). Diese Werte und seine Eingabe sind sein Vektor. Er entscheidet sich
-        für den Plan: die Mehrheit des Vektors, nach derselben Regel.
+    .summary = Jeder Knoten sendet seine Eingabe an die anderen und gibt dann weiter, was er gehört
+        hat. Für jeden anderen Knoten nimmt er den Wert, der in mehr als der Hälfte der Berichte
+        vorkommt, andernfalls „unknown“ (unbekannt). Zusammen mit seiner eigenen Eingabe bilden
+        diese Werte seinen Vektor. Den Plan bestimmt er, indem er dieselbe Mehrheitsregel auf den
+        Vektor anwendet.
     .guarantee-1 = [agreement:Übereinstimmung]: Alle korrekten Knoten erhalten denselben Vektor und
         damit denselben Plan.
     .guarantee-2 = Der Vektor enthält die Eingabe jedes korrekten Knotens.
@@ -11,10 +12,10 @@ about-consistency = Interaktive Konsistenz
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-consistency-vectors = Der Austausch von Vektoren
-    .text = G3 nennt jedem General eine andere Zahl, doch alle loyalen erhalten
-        (1, 2, unknown, 4).
+    .text = G3 nennt jedem General eine andere Zahl, doch alle loyalen Generäle kommen auf (1, 2,
+        unknown, 4).
     .end = Alle loyalen Generäle haben denselben Vektor: (1, 2, unknown, 4). Keine Zahl hat darin die
         Mehrheit.
 example-consistency-holds = Jeder General beobachtet
-    .text = Jeder General ist für Angriff (A) oder Rückzug (R). Einer lügt, doch alle loyalen planen
-        den Angriff.
+    .text = Jeder General ist für Angriff (A) oder Rückzug (R). Einer lügt, doch alle loyalen
+        Generäle planen den Angriff.

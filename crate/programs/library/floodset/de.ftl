@@ -1,8 +1,8 @@
 about-floodset = FloodSet
-    .summary = In jeder Runde sendet jeder Knoten alle Werte, die er kennt. Nach f + 1 Runden
-        entscheidet er sich für den kleinsten.
-    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
-        verschieden.
+    .summary = In jeder Runde sendet jeder Knoten alle Werte, die er kennt, an die anderen. Nach f +
+        1 Runden entscheidet er sich für den kleinsten.
+    .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
+        verschiedene Werte.
     .guarantee-2 = [validity:Gültigkeit]: Die Entscheidung ist die Eingabe eines Knotens.
     .guarantee-3 = [termination:Terminierung]: Alle korrekten Knoten entscheiden sich nach f + 1
         Runden.
@@ -10,9 +10,9 @@ about-floodset = FloodSet
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-floodset-late-value = FloodSet
-    .text = Knoten 0 fällt aus, während er A sendet, darum bekommen es nicht alle. In der zweiten
-        Runde wird es weitergegeben, und alle entscheiden sich für A.
+    .text = Knoten 0 fällt aus, während er A sendet, sodass A nicht alle erreicht. In der zweiten
+        Runde wird der Wert weitergegeben, und alle übrigen Knoten entscheiden sich für A.
 
 example-floodset-fails = FloodSet: eine Runde zu wenig
-    .text = Ein Ausfall braucht zwei Runden. Hier entscheiden sich die Knoten nach einer, wenn noch
-        nicht alle A kennen.
+    .text = Um einen Ausfall zu tolerieren, sind zwei Runden nötig. Hier entscheiden sich die Knoten
+        schon nach einer, bevor alle von A erfahren haben.

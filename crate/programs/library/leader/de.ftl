@@ -1,12 +1,12 @@
 about-leader = Ein Anführer, der nie fehlerhaft ist
     .summary = Knoten 0 sendet seine Eingabe an alle Knoten, und sie entscheiden sich dafür.
-    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
-        verschieden.
+    .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
+        verschiedene Werte.
     .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 korrekt, entscheiden sich die korrekten
         Knoten für seine Eingabe.
     .assumption-1 = Knoten 0 ist ehrlich.
-    .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
+    .assumption-2 = Jede Nachricht kommt irgendwann an, kann sich aber beliebig verspäten.
 
 example-leader-holds = Ein ehrlicher Anführer
-    .text = Knoten 0 sagt allen Knoten seine Eingabe. Die beiden byzantinischen Knoten können daran
-        nichts ändern.
+    .text = Knoten 0 sendet seine Eingabe direkt an alle Knoten, deshalb können die beiden
+        byzantinischen Knoten nichts ausrichten.

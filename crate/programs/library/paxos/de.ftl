@@ -1,10 +1,10 @@
 about-paxos = Paxos
-    .summary = Ein Proposer sammelt Zusagen einer Mehrheit. Von den Werten, die sie angenommen
-        haben, schlägt er den mit dem höchsten Ballot vor, sonst seinen eigenen. Ein Wert ist
-        gewählt, wenn eine Mehrheit den Vorschlag annimmt. Sende einem Knoten eine Anfrage, damit er
-        diesen Wert vorschlägt.
-    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
-        verschieden.
+    .summary = Ein Proposer sammelt zuerst Zusagen einer Mehrheit. Haben einige dieser Knoten schon
+        einen Wert angenommen, schlägt er den mit der höchsten Ballot-Nummer vor, andernfalls seinen
+        eigenen. Ein Wert ist gewählt, sobald eine Mehrheit den Vorschlag annimmt. Damit ein Knoten
+        einen Wert vorschlägt, sende ihm diesen Wert als Anfrage.
+    .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
+        verschiedene Werte.
     .guarantee-2 = [validity:Gültigkeit]: Die Entscheidung ist ein Wert, den ein Knoten
         vorgeschlagen hat.
     .guarantee-3 = [termination:Terminierung]: Ein Proposer entscheidet sich, wenn eine Mehrheit
@@ -14,5 +14,6 @@ about-paxos = Paxos
     .assumption-2 = Nachrichten dürfen sich verspäten, verloren gehen oder doppelt ankommen.
 
 example-paxos-two-proposers = Paxos
-    .text = Knoten 0 schlägt A vor. Dann will Knoten 4 mit einer höheren Nummer B vorschlagen. Er
-        erfährt, dass A angenommen wurde, und muss auch A vorschlagen.
+    .text = Knoten 0 schlägt A vor. Danach will Knoten 4 mit einer höheren Ballot-Nummer B
+        vorschlagen. Er erfährt aber, dass A schon angenommen wurde, und muss deshalb ebenfalls A
+        vorschlagen.

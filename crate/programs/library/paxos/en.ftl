@@ -1,15 +1,16 @@
 about-paxos = Paxos
-    .summary = A proposer collects promises from a majority. Of the values that they have accepted,
-        it proposes the one with the highest ballot, or else its own. A value is chosen when a
-        majority accepts the proposal. Send a node a request to make it propose that value.
+    .summary = A proposer first collects promises from a majority. If any of those nodes have
+        already accepted a value, it proposes the one with the highest ballot number; otherwise, it
+        proposes its own. A value is chosen once a majority accepts the proposal. To make a node
+        propose a value, send it that value as a request.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: The decision is a value that some node has proposed.
     .guarantee-3 = [termination:Termination]: A proposer decides if a majority answers before its
-        timer expires, and no other proposer disturbs it.
-    .assumption-1 = Nodes may crash and restart, but none is Byzantine. What they have promised and
-        accepted is on disk.
+        timer expires and no other proposer interferes.
+    .assumption-1 = Nodes may crash and restart, but none is Byzantine. They store their promises
+        and accepted values on disk.
     .assumption-2 = Messages may be late, lost or duplicated.
 
 example-paxos-two-proposers = Paxos
-    .text = Node 0 proposes A. Then node 4 wants to propose B with a higher ballot. It learns that A
-        has been accepted, and must propose A, too.
+    .text = Node 0 proposes A. Node 4 then wants to propose B with a higher ballot number, but
+        learns that A has already been accepted, so it must propose A too.

@@ -351,8 +351,7 @@ export const GENERALS = [
       'One message is always the last, and nobody confirms it',
       ...about(
         'about-two-generals',
-        'If the last one is lost, one general can attack alone',
-        'No number of receipts prevents that',
+        'If the last message is lost, one general may attack alone, no matter how many receipts they exchange',
       ),
     ],
     source: 'Gray (1978), section 5.8.3.3, for all other rules',
@@ -367,8 +366,8 @@ export const GENERALS = [
   {
     says: about(
       'about-two-generals',
-      'Agreement: Both generals decide the same',
-      'Both are loyal, and every message arrives within its round',
+      'Agreement: Both generals make the same decision',
+      'Both generals are loyal, and every message arrives within its round',
     ),
     always: twoGeneralsAgree(''),
     butNot: twoGeneralsAgree('&loss=0.3'),

@@ -107,11 +107,11 @@ export const PROGRAMS = [
   {
     says: about(
       'about-abd',
-      'Linearizability: Each operation seems to take effect at one moment between its request and its answer',
+      'Linearizability: Each operation appears to take effect at a single moment between its request and its response',
       'Termination: A correct node answers each command that reaches it',
       'Fewer than half of the nodes crash, and none is Byzantine',
-      'Every message arrives, after any delay',
-      'Clients do not retry: a put at a second node would take effect twice',
+      'Every message eventually arrives, but may be delayed arbitrarily',
+      'Clients do not retry, because a put sent to a second node would take effect twice',
     ),
     source: 'Attiya, Bar-Noy and Dolev (1995)',
     always: holds('abd', { sizes: SIZES.above2F, isAsync: true, keys: '&commands=2' }),
@@ -120,13 +120,13 @@ export const PROGRAMS = [
   {
     says: about(
       'about-chang-roberts',
-      'Agreement: All nodes elect the node with the greatest identifier, and decide its input',
+      'Agreement: All nodes elect the node with the greatest identifier and decide that node’s input',
       'Termination: The election takes between 2n − 1 and n(n + 1)/2 messages',
       'The announcement takes n more',
       'The nodes form a ring, and none is faulty',
       'Identifiers are unique',
-      'Here the identifier of a node is its input, and its number breaks a tie',
-      'Every message arrives, after any delay',
+      'Here, a node’s identifier is its input, and ties are broken by node number',
+      'Every message eventually arrives, but may be delayed arbitrarily',
     ),
     source: 'Chang and Roberts (1979)',
     ...toleratesF(
@@ -138,8 +138,8 @@ export const PROGRAMS = [
   {
     says: about(
       'about-consistency',
-      'Agreement: All correct nodes get the same vector, and so the same plan',
-      'The vector has the input of each correct node',
+      'Agreement: All correct nodes end up with the same vector, and therefore the same plan',
+      'The vector contains the input of every correct node',
       'At most one node crashes or is Byzantine, and there are at least four nodes',
       'The network is synchronous: every message arrives within its round',
     ),
@@ -165,7 +165,7 @@ export const PROGRAMS = [
     says: about(
       'about-eig',
       'Agreement: No two honest nodes decide differently',
-      'Validity: If all honest nodes have the same input, the correct ones decide it',
+      'Validity: If all honest nodes have the same input, the correct nodes decide that value',
       'Termination: All correct nodes decide after f + 1 rounds',
       'At most f nodes crash or are Byzantine, and n > 3f',
       'The network is synchronous: every message arrives within its round',
@@ -193,7 +193,7 @@ export const PROGRAMS = [
       'Agreement: No two honest nodes decide differently',
       'Validity: If node 0 is correct, the correct nodes decide its input',
       'Node 0 is honest',
-      'Every message arrives, after any delay',
+      'Every message eventually arrives, but may be delayed arbitrarily',
     ),
     always: holds('leader', { sizes: SIZES.allButOne, lies: true, isAsync: true, firstFaulty: 1 }),
     butNot: holds('leader', { sizes: SIZES.oneFault, lies: true }),
@@ -205,7 +205,8 @@ export const PROGRAMS = [
         'about-missing-line',
         'Agreement: No two honest nodes decide differently',
         'Validity: If node 0 is correct, the correct nodes decide its input',
-        'The line is written, and at most one of at least four nodes crashes or is Byzantine',
+        'The missing line has been filled in',
+        'There are at least four nodes, and at most one of them crashes or is Byzantine',
         'The network is synchronous: every message arrives within its round',
       ),
       'A node passes the order on',
@@ -226,7 +227,7 @@ export const PROGRAMS = [
         'Agreement: No two honest nodes decide differently',
         'Validity: The decision is a value that some node has proposed',
         'Nodes may crash and restart, but none is Byzantine',
-        'What they have promised and accepted is on disk',
+        'They store their promises and accepted values on disk',
         'Messages may be late, lost or duplicated',
       ),
       'Any two majorities share a node',
@@ -241,7 +242,7 @@ export const PROGRAMS = [
   {
     says: about(
       'about-paxos',
-      'Termination: A proposer decides if a majority answers before its timer expires, and no other proposer disturbs it',
+      'Termination: A proposer decides if a majority answers before its timer expires and no other proposer interferes',
     ),
     always: holds('paxos', { sizes: SIZES.above2F, keys: '&delay=20ms' }),
     butNot: holds('paxos', { sizes: SIZES.above2F, keys: '&delay=200ms' }),
@@ -255,7 +256,7 @@ export const PROGRAMS = [
         'Termination: The correct nodes decide in a view with a correct primary, if all their messages arrive in time',
         'At most f nodes crash or are Byzantine, and n > 3f',
         'Nobody can forge the signature of an honest node',
-        'Every message arrives, after any delay',
+        'Every message eventually arrives, but may be delayed arbitrarily',
       ),
       'In PBFT, a node decides only when enough others know of the quorum, too',
       'The second round of votes tells a node whether enough others are prepared, too',
@@ -270,9 +271,9 @@ export const PROGRAMS = [
   {
     says: about(
       'about-phase-king',
-      'One of the f + 1 kings is correct',
+      'At least one of the f + 1 kings is correct',
       'Agreement: No two honest nodes decide differently',
-      'Validity: If all honest nodes have the same input, the correct ones decide it',
+      'Validity: If all honest nodes have the same input, the correct nodes decide that value',
       'Termination: All correct nodes decide after 2(f + 1) rounds',
       'At most f nodes crash or are Byzantine, and n > 4f',
       'The network is synchronous: every message arrives within its round',
@@ -284,12 +285,12 @@ export const PROGRAMS = [
     says: [
       ...about(
         'about-raft',
-        'Election Safety: A term has at most one leader',
-        'Leader Completeness: A leader has all entries that were committed in earlier terms',
+        'Election Safety: There is at most one leader per term',
+        'Leader Completeness: A leader’s log contains all entries that were committed in earlier terms',
         'State Machine Safety: No two nodes commit different entries at the same index',
-        'Termination: A command is committed if a leader gets it and reaches a majority for long enough',
+        'Termination: A command is committed if a leader receives it and stays in contact with a majority for long enough',
         'Nodes may crash and restart, but none is Byzantine',
-        'Term, vote and log are on disk',
+        'Each node stores its term, vote and log on disk',
         'Messages may be late, lost or duplicated',
       ),
       'A leader needs more than half of the votes, so a term never has two',
@@ -322,7 +323,7 @@ export const PROGRAMS = [
       'Validity: If node 0 is correct, the correct nodes decide its input',
       'Totality: If one honest node decides, all correct nodes do',
       'At most f nodes crash or are Byzantine, and n > 3f',
-      'Every message arrives, after any delay',
+      'Every message eventually arrives, but may be delayed arbitrarily',
     ),
     source: 'Bracha (1987)',
     ...toleratesF('reliable-broadcast', { sizes: SIZES.above3F, lies: true, isAsync: true }),
@@ -346,7 +347,7 @@ export const PROGRAMS = [
     says: about(
       'about-three-phase-commit',
       'Agreement: No two honest nodes decide differently',
-      'Validity: The nodes commit only if all have voted for it',
+      'Validity: The nodes commit only if all of them voted to commit',
       'Termination: All correct nodes decide, even if coordinators crash',
       'Nodes may crash, but none is Byzantine',
       'The network is synchronous: every message arrives within its round',
@@ -362,7 +363,7 @@ export const PROGRAMS = [
     says: about(
       'about-two-phase-commit',
       'Agreement: No two honest nodes decide differently',
-      'Validity: The nodes commit only if all have voted for it',
+      'Validity: The nodes commit only if all of them voted to commit',
       'Termination: All correct nodes decide, unless the coordinator crashes',
       'Nodes may crash, but none is Byzantine',
       'The network is synchronous: every message arrives within its round',
