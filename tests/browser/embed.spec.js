@@ -75,7 +75,9 @@ for (const [place, open] of Object.entries(PLACES)) {
     await page.keyboard.press('Delete');
     await page.keyboard.insertText(SELFISH);
     await embed.locator('[data-action=check]').click();
-    await expect(embed.locator('.workbench .check-result')).toContainText('Violated: agreement');
+    await expect(embed.locator('.workbench .check-result')).toContainText(
+      'A violation of “agreement”',
+    );
     expect(requests.filter((url) => !/^(blob|data):|\/(embed|host)\.html/.test(url))).toEqual([]);
     expect(wrong).toEqual([]);
   });

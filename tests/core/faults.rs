@@ -871,7 +871,7 @@ fn the_command_names_entries_without_effect() {
     let answer = call(&["run", &text], "");
     assert_eq!(answer.code, 0);
     assert!(
-        answer.err.contains("drop-0-to-1-msg-2 changed nothing, because no such message"),
+        answer.err.contains("drop-0-to-1-msg-2 had no effect because no such message"),
         "{}",
         answer.err
     );

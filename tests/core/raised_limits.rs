@@ -165,7 +165,7 @@ fn the_command_and_a_sweep_name_the_limit_that_ends_a_run() {
     let flipping = "alg=neighbours&n=1000&graph=ring&update=sync&tie=random&stable=10000";
     for (text, code, sentence) in [
         (ENDLESS, "messages", "The run ends at the limit of 1000000 messages."),
-        (flipping, "changes", "The run ends at the limit of 1000000 changes of values."),
+        (flipping, "changes", "The run ends at the limit of 1000000 value changes."),
         ("alg=neighbours&n=400&until=1s", "until", "The run ends at its time limit of 1000 ms."),
         ("alg=neighbours&n=400&rounds=1", "rounds", "The run ends at its limit of 1 round."),
         ("alg=ben-or&n=6&t=2&strategy=split&rounds=5", "rounds", "its limit of 5 rounds."),

@@ -105,7 +105,7 @@ test('the guide gives each default of `blocks`', () => {
     `\`confirmations + ${blocksOf('strategy=withhold') - 2}\``,
     `confirmations + ${blocksOf('strategy=private') - 2} with strategy=private`,
     `${blocksOf('strategy=selfish')} with strategy=selfish`,
-    `${blocksOf('until=9s').toLocaleString('en')} if until is given`,
+    `${blocksOf('until=9s').toLocaleString('en')} if “until” is set`,
   ])
     assert.ok(line.includes(expected), expected);
 });

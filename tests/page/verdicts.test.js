@@ -78,7 +78,7 @@ test('a program breaks validity at its first wrong decision, and the page names 
     [1999, 2000].map((tick) => shown(tick).validity),
     ['open', 'violated'],
   );
-  assert.match(markup(2000), /Node 1 has decided B, but all honest nodes have started with A\./);
+  assert.match(markup(2000), /Node 1 decided B, although all honest nodes started with A\./);
 });
 
 test('a program with properties of its own gets their verdict, and none about decisions', () => {
@@ -193,7 +193,7 @@ test('a mere limit leaves termination open, and a deadline after the last event 
   assert.equal(limited.shown(limited.end).termination, 'open');
   assert.match(limited.ending, /^The run ends at its time limit of 1,200 ms\.$/);
   assert.equal(late.shown(late.end).termination, 'violated');
-  assert.match(late.ending, /Termination is violated\. .* 0, 1\. The run ends at its deadline/);
+  assert.match(late.ending, /Termination is violated\. .* 0, 1\. The run reaches its deadline/);
 });
 
 test('in a vote the timeline names the round of the slowest node', () => {

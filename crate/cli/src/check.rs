@@ -18,13 +18,17 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
-A check tries 20000 random runs, or fewer if they take long. If none fails, that
-is no proof: a run that was not tried may still fail.
-Several programs can be checked at once. seed=N chooses other random runs.
+By default, a check tries 20000 random runs, or fewer if they are slow. Finding no
+violation is not a proof, because a run that was not tried may still fail. Add seed=N
+to try a different set of runs. You can check several programs at once.
 
-Exit codes: 0 no violation was found, 1 a property is violated or has an error,
-2 wrong input, or a file could not be read. With several files, the highest code
-counts. Ctrl+C prints the result so far, and the exit code is then 130.";
+Exit codes:
+  0    No violation was found
+  1    A property was violated or raised an error
+  2    The input is invalid, or a file could not be read
+  130  The check was interrupted with Ctrl+C, and the result so far was printed
+
+With several files, the highest exit code is returned.";
 
 /// What to check.
 #[derive(clap::Args)]
@@ -40,7 +44,8 @@ pub(crate) struct CheckArguments {
     from: u32,
     #[command(flatten)]
     threads: Threads,
-    /// Also print what was searched, and the less important steps of a long counterexample.
+    /// Also print the properties and limits of the search, and the minor steps that are omitted
+    /// from a long counterexample.
     #[arg(long)]
     verbose: bool,
     /// The output format: readable text, or one line of JSON for each file.
@@ -110,10 +115,10 @@ fn write_text(
     let style = if line["property"].is_null() { BOLD } else { BAD };
     writeln!(out, "{label}{}\n{rest}", paint(style, result))?;
     if let Some(scenario) = line["scenario"].as_str() {
-        writeln!(out, "To watch it: bivouac open {}", input.replay_arguments(scenario))?;
+        writeln!(out, "To watch this run: bivouac open {}", input.replay_arguments(scenario))?;
     }
     if let Some(run) = line["next_run"].as_u64() {
-        writeln!(out, "To go on with further runs, add --from {run}")?;
+        writeln!(out, "To continue with more runs, add --from {run}")?;
     }
     Ok(())
 }

@@ -41,7 +41,7 @@ struct DescribedColumn {
     algorithms: Vec<&'static str>,
 }
 
-const KEY_HELP: &str = "A column for each key that varies. It has the name of the key.";
+const KEY_HELP: &str = "One column for each varied setting, named after its key.";
 const NO_SUFFIX: &[&str] = &[""];
 
 const fn share_group(name: &'static str, help: &'static str) -> ColumnGroup {
@@ -51,10 +51,10 @@ const fn share_group(name: &'static str, help: &'static str) -> ColumnGroup {
 const VERDICTS: [ColumnGroup; 3] = [
     share_group(
         "PROPERTY_held",
-        "For each property: the runs in which it holds, of those in which it is not vacuous.",
+        "The runs in which the property held, out of those in which it applies (is not vacuous).",
     ),
-    share_group("PROPERTY_violated", "The same for the runs in which it is violated."),
-    share_group("PROPERTY_open", "The same for the runs that end before its verdict is known."),
+    share_group("PROPERTY_violated", "The runs in which the property was violated."),
+    share_group("PROPERTY_open", "The runs that ended before the property's verdict was known."),
 ];
 
 /// Prints all algorithms, parameters, measures and table columns as JSON, with their English help
@@ -91,18 +91,19 @@ fn describe_tables() -> Tables {
         |name, unit, help| ColumnGroup { name, ends: &DISTRIBUTION_SUFFIXES, unit, help };
     let mut cell = vec![
         ColumnGroup { name: "KEY", ends: NO_SUFFIX, unit: "", help: KEY_HELP },
-        single("runs", "How many runs there were."),
+        single("runs", "The number of runs."),
         single(
             "refused",
-            "How many runs were not possible: the scenario is not valid, or too large.",
+            "The number of runs that were refused because the scenario is invalid or too large.",
         ),
-        single("errors", "In how many of the runs the program or a property had an error."),
-        single("at_limit", "How many of the runs ended at a limit, and not by themselves."),
+        single("errors", "The number of runs in which the program or a property raised an error."),
+        single("at_limit", "The number of runs that were cut off by a limit."),
     ];
     cell.extend(VERDICTS);
-    let rounds = "The rounds of the runs in which no eventually-property is violated or open.";
+    let rounds =
+        "The number of rounds, for runs in which no liveness property is violated or open.";
     cell.push(distribution("rounds", "rounds", rounds));
-    cell.push(distribution("messages", "messages", "The messages sent."));
+    cell.push(distribution("messages", "messages", "The number of messages sent."));
     cell.extend(bivouac::sweep::all_measures(&REGISTRY).map(|measure| {
         let help = texts::static_text("measures", measure.name);
         if measure.is_value() {
@@ -111,8 +112,8 @@ fn describe_tables() -> Tables {
             distribution(measure.name, texts::unit_name(measure.unit), help)
         }
     }));
-    let key = "A column for each key that varies, with numbers or words. It has the name of the \
-               key, after key_ if another column has this name.";
+    let key = "One column of numbers or strings for each varied setting, named after its key. If \
+               another column already has that name, the prefix key_ is added.";
     let key = run_column(RunColumn::new("KEY", ColumnType::Int, key));
     let key = DescribedColumn { kind: "int64 or dictionary of strings", ..key };
     let [first, second, scenario, seed] = identity_columns().map(run_column);

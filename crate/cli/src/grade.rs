@@ -23,11 +23,13 @@ use std::{fs, io, panic};
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
-Exit codes: 0 all cases have passed, 1 a case has failed, or the output could not
-be written, 2 the assignment, one of its properties or an option is wrong.
+If a property raises an error, the case is marked ERROR and earns no points.
 
-A case in which a property has an error is marked ERROR, and earns no points.
-Ctrl+C writes the submissions that are finished, and the exit code is then 130.";
+Exit codes:
+  0    All cases passed
+  1    A case failed, or the output could not be written
+  2    The assignment, one of its properties or an option is invalid
+  130  Grading was interrupted with Ctrl+C, and only finished submissions were written";
 
 /// The maximum size of a submission, in bytes. A larger file is not read.
 const FILE_MAX: u64 = 1 << 20;
@@ -94,11 +96,11 @@ pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
         && cases.is_empty()
     {
         let count = assignment.cases.len();
-        return Err(Error::Usage(format!("--case {number}: the cases are 1 to {count}.")));
+        return Err(Error::Usage(format!("--case {number}: choose a case from 1 to {count}.")));
     }
     let count = arguments.submissions.len();
     if arguments.format == GradeFormat::Gradescope && count > 1 {
-        let error = format!("--format gradescope takes one submission, not {count}.");
+        let error = format!("--format gradescope accepts only one submission, but got {count}.");
         return Err(Error::Usage(error));
     }
     let mut inputs: Vec<&Path> = arguments.submissions.iter().map(PathBuf::as_path).collect();
@@ -111,7 +113,10 @@ pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
     let submissions = grade_all(&arguments.submissions, &cases);
     let is_partial = submissions.len() < count;
     if is_partial {
-        eprintln!("bivouac: interrupted. {} of {count} submissions are graded.", submissions.len());
+        eprintln!(
+            "bivouac: interrupted after grading {} of {count} submissions.",
+            submissions.len()
+        );
     }
     if submissions.is_empty() {
         return Ok(EXIT_INTERRUPTED);
@@ -149,7 +154,10 @@ fn read_assignment(name: &str) -> Result<Assignment> {
     let names = BUILT_IN_ASSIGNMENTS.map(|(name, _)| name);
     let source = if is_shipped(name) { Ok(name.into()) } else { read_text(Path::new(name)) };
     let source = source.map_err(|error| {
-        Error::Usage(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
+        Error::Usage(format!(
+            "{name}: {error}. Use a TOML file or one of these built-in assignments: {}.",
+            names.join(", ")
+        ))
     })?;
     Assignment::read(&REGISTRY, &source).map_err(|invalid| {
         let sentence = strip_control_characters(&texts::error_message(&invalid.error));
@@ -165,10 +173,7 @@ fn read_submission(path: &Path) -> io::Result<String> {
         return Err(io::Error::other("it is a link, a folder or a device, not a regular file"));
     }
     if metadata.len() > FILE_MAX {
-        return Err(io::Error::other(format!(
-            "it has {} bytes, which is too long",
-            metadata.len()
-        )));
+        return Err(io::Error::other(format!("it is too large ({} bytes)", metadata.len())));
     }
     read_text(path)
 }
@@ -194,7 +199,8 @@ fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<Graded
     if is_interrupted() {
         return None;
     }
-    let program = read_submission(path).map_err(|error| format!("The file was not read: {error}."));
+    let program =
+        read_submission(path).map_err(|error| format!("The file could not be read: {error}."));
     let outcome = program.and_then(|program| {
         let attempt = panic::catch_unwind(|| {
             let mut grader = Grader::new(&REGISTRY, case, &program);
@@ -202,7 +208,10 @@ fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<Graded
             let grade = grader.grade();
             (format_feedback(case, &grade), grade)
         });
-        attempt.map_err(|_| "Bivouac failed on this program. Please report this.".to_owned())
+        attempt.map_err(|_| {
+            "This program caused an internal error in Bivouac. Please report it as a bug."
+                .to_owned()
+        })
     });
     let (feedback, grade) = outcome.unwrap_or_else(|reason| (reason, Grade::refused(Vec::new())));
     (!is_interrupted()).then_some(GradedCase { number, case, grade, feedback })

@@ -27,13 +27,13 @@ const DISPLAYED_MAX: usize = 10_000;
 pub(crate) struct InputArguments {
     /// Settings such as alg=om n=7 delay=10ms loss=5%. The first argument may also be a name from
     /// `bivouac list`, a scenario such as 'alg=om&n=7', a share link, or a file that contains one.
-    /// Settings that follow override the ones it contains.
+    /// Any settings after it override the values that it contains.
     ///
-    /// An argument NAME.py is a Python program, which every node runs. The default is four nodes. A
-    /// setting in capitals, such as TIMEOUT=200, overrides a constant of the program.
+    /// An argument that ends in .py is a Python program for every node to run. By default there are
+    /// four nodes. A setting in capitals, such as TIMEOUT=200, overrides a constant in the program.
     #[arg(required = true, value_name = "SCENARIO")]
     words: Vec<String>,
-    /// Take the network from an edge list: a file with two node labels on each line, separated by
+    /// Read the network from an edge list: a file with two node labels on each line, separated by
     /// spaces, a tab, a comma or a semicolon. This sets n, edges and names.
     #[arg(long, value_name = "FILE")]
     edges: Option<PathBuf>,
@@ -72,7 +72,9 @@ impl InputArguments {
             self.words.iter().any(|word| !word.contains('&') && Pairs::of(word).has(key))
         };
         if let Some(key) = ["n", "edges", "graph"].into_iter().find(|key| is_argument(key)) {
-            return Err(Error::Usage(format!("--edges sets the network, so leave out {key}.")));
+            return Err(Error::Usage(format!(
+                "--edges already defines the network, so it cannot be combined with {key}."
+            )));
         }
         let network = self.network.get().cloned().map_or_else(|| edges::read(path), Ok)?;
         let network = Pairs::of(self.network.get_or_init(|| network));
@@ -174,7 +176,7 @@ fn scenario_from_words<'a>(words: impl Iterator<Item = &'a str>) -> Result<Strin
     if list::algorithm_and_example_names().all(|name| name != scenario) {
         return Err(list::unknown_name_error(
             scenario,
-            "no algorithm and no scenario",
+            "not a known algorithm or example",
             list::algorithm_and_example_names(),
         ));
     }
@@ -204,12 +206,12 @@ fn read_scenario(file: &str) -> Result<String> {
 fn misplaced_file_error(file: &str) -> Error {
     Error::Usage(match Path::new(file).extension().and_then(|it| it.to_str()) {
         Some("toml" | "md") => format!(
-            "{file} is no scenario. For an assignment or a lesson, run `bivouac open`, and drop \
-             the file onto the page."
+            "{file} is not a scenario. To load an assignment or a lesson, run `bivouac open` and \
+             drop the file into the browser window."
         ),
         _ => format!(
-            "{file}: the file of a scenario must be the first argument, and have one line of \
-             settings of at most 1 MiB. For an edge list, write --edges {file}"
+            "{file}: a scenario file must be the first argument and contain a single line of \
+             settings (at most 1 MiB). If this is an edge list, write --edges {file}"
         ),
     })
 }
@@ -242,7 +244,7 @@ fn combine_into_scenario<'a>(
         [] => text,
         [file] => with_program(&text, file)?,
         _ => {
-            let error = format!("{}: only one program is allowed", programs.join(", "));
+            let error = format!("{}: only one program can be run at a time.", programs.join(", "));
             return Err(Error::Usage(error));
         }
     };
@@ -259,7 +261,7 @@ pub(crate) fn read_text(path: &Path) -> io::Result<String> {
     String::from_utf8(fs::read(path)?).map_err(|error| {
         let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
         let line = valid.split(|&byte| byte == b'\n').count();
-        let advice = format!("line {line} is not in UTF-8. Save the file in that encoding");
+        let advice = format!("line {line} is not valid UTF-8. Save the file in that encoding");
         io::Error::new(io::ErrorKind::InvalidData, advice)
     })
 }

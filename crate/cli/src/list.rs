@@ -47,7 +47,7 @@ pub(crate) fn algorithm_and_example_names() -> impl Iterator<Item = &'static str
 }
 
 /// The error for a `name` that is not in `names`, with a suggestion. `what` completes the message,
-/// as in "no algorithm".
+/// as in "not a known algorithm".
 pub(crate) fn unknown_name_error(
     name: &str,
     what: &str,
@@ -55,8 +55,8 @@ pub(crate) fn unknown_name_error(
 ) -> Error {
     let synonym = SYNONYMS.iter().find(|(other, _)| name.eq_ignore_ascii_case(other));
     let similar = synonym.map(|&(_, name)| name).or_else(|| nearest_name(name, names));
-    let advice = similar.map(|name| format!("; the most similar is {name}")).unwrap_or_default();
-    Error::Usage(format!("“{name}” is {what}{advice}. `bivouac list` has all names."))
+    let advice = similar.map(|name| format!(" Did you mean {name}?")).unwrap_or_default();
+    Error::Usage(format!("“{name}” is {what}.{advice} Run `bivouac list` to see all names."))
 }
 
 /// Prints what the arguments ask for.
@@ -64,7 +64,7 @@ pub(crate) fn print_list(arguments: &ListArguments) -> Result<u8> {
     let Some(name) = arguments.algorithm.as_deref() else { return Ok(print_names()?) };
     let names = || algorithm_titles().into_iter().map(|(name, _)| name);
     if names().all(|known| known != name) {
-        return Err(unknown_name_error(name, "no algorithm", names()));
+        return Err(unknown_name_error(name, "not a known algorithm", names()));
     }
     if arguments.program { print_program(name) } else { Ok(print_keys(name)?) }
 }
@@ -74,7 +74,7 @@ fn print_program(name: &str) -> Result<u8> {
         LIBRARY.iter().find(|program| program.algorithm.name == name).ok_or_else(|| {
             let names: Vec<_> = LIBRARY.iter().map(|program| program.algorithm.name).collect();
             Error::Usage(format!(
-                "{name} is no program of the library. Allowed: {}.",
+                "{name} has no Python source. Choose one of these algorithms: {}.",
                 names.join(", ")
             ))
         })?;
@@ -106,6 +106,6 @@ fn print_names() -> io::Result<u8> {
         style::write_aligned(&rows.collect::<Vec<_>>(), &mut out)?;
         writeln!(out)?;
     }
-    writeln!(out, "For example: bivouac open seven-generals, or bivouac run raft n=5 loss=5%")
+    writeln!(out, "Try `bivouac open seven-generals` or `bivouac run raft n=5 loss=5%`.")
         .map(|()| 0)
 }

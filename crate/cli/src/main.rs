@@ -42,11 +42,15 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// The meaning of the exit codes, for the help.
 const EXIT_CODES: &str = "\
-Exit codes: 0 success, 1 the program or a property has an error, or a file could
-not be read or written, 2 wrong input, 3 the run would have too many messages.
-With several scenarios, the highest code counts.";
+Exit codes:
+  0  Success
+  1  The program or a property raised an error, or a file could not be read or written
+  2  The input is invalid
+  3  The run would send too many messages
 
-/// Simulate how distributed systems agree, and why they fail to.
+With several scenarios, the highest exit code is returned.";
+
+/// Simulate how distributed systems reach agreement, and how they can fail.
 #[derive(Parser)]
 #[command(name = "bivouac", version, after_help = EXIT_CODES)]
 struct CommandLine {
@@ -56,8 +60,7 @@ struct CommandLine {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Open the page in a browser. It shows the first lesson, or the run of the given scenario or
-    /// program.
+    /// Open Bivouac in a browser, showing the given scenario or program, or else the first lesson.
     Open(open::OpenArguments),
     /// List the algorithms and examples, or print the settings or the Python source of one
     /// algorithm.
@@ -66,7 +69,8 @@ enum Command {
     /// standard input as a scenario.
     #[command(after_help = EXIT_CODES)]
     Run(run::RunArguments),
-    /// Search for faults, within a fault model, that make an algorithm violate a property.
+    /// Search for a run in which an algorithm violates a property, using only the faults that its
+    /// fault model allows.
     #[command(after_help = check::EXIT_CODES)]
     Check(check::CheckArguments),
     /// Grade Python programs against the test cases of an assignment.
@@ -74,11 +78,16 @@ enum Command {
     Grade(grade::GradeArguments),
     /// Run scenarios with many seeds each, on all cores, and print a table of the results.
     Sweep(sweep::SweepArguments),
-    /// Print the parameters, the measures and the columns of tables as JSON.
+    /// Print a JSON description of all algorithms, settings, measures and table columns.
     Describe,
     /// Print a script that sets up tab completion for this command in a shell.
-    #[command(after_help = "For example, in ~/.bashrc: source <(bivouac completions bash)")]
-    Completions { shell: Shell },
+    #[command(
+        after_help = "For example, add this line to ~/.bashrc: source <(bivouac completions bash)"
+    )]
+    Completions {
+        /// The shell to print the script for.
+        shell: Shell,
+    },
     /// Convert a graph to settings, for the Python package.
     #[command(hide = true)]
     Networkx { graph: String },
@@ -113,7 +122,8 @@ fn parse(words: Vec<OsString>) -> Result<Command> {
     let key = option.trim_start_matches('-');
     if is_check && ["exhaustive", "timers", "repeats", "memory"].contains(&key) {
         return Err(Error::Usage(format!(
-            "{option} was removed with the exhaustive search. To try more random runs, use --runs."
+            "{option} was removed along with the exhaustive search. To try more random runs, use \
+             --runs."
         )));
     }
     if error.kind() != clap::error::ErrorKind::UnknownArgument
@@ -121,7 +131,7 @@ fn parse(words: Vec<OsString>) -> Result<Command> {
     {
         error.exit();
     }
-    Err(Error::Usage(format!("{option} is no option. Write the setting as {key}=VALUE.")))
+    Err(Error::Usage(format!("{option} is not an option. Write the setting as {key}=VALUE.")))
 }
 
 /// Prints the completion script for `shell`. Bash completes algorithm names and falls back to

@@ -41,11 +41,10 @@ const HEADER_MAX: usize = 60_000;
 pub(crate) struct OpenArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// The port to serve the page on, at 127.0.0.1. By default, the first free port from 8462
-    /// upwards.
+    /// The port to listen on at 127.0.0.1. The default is the first free port from 8462 upwards.
     #[arg(long)]
     port: Option<u16>,
-    /// Print the page's address without opening a browser.
+    /// Print the URL without opening a browser.
     #[arg(long)]
     no_browser: bool,
 }
@@ -59,9 +58,10 @@ pub(crate) fn serve_page(arguments: &OpenArguments) -> Result<u8> {
         scenario = Pairs::of(&scenario).with(Pairs::of(&format!("at={moment}"))).to_string();
     }
     if SITE.read("index.html").is_none() {
-        return Err(
-            io::Error::other("the page is not built. To build it: cargo xtask build").into()
-        );
+        return Err(io::Error::other(
+            "the web interface has not been built. Run `cargo xtask build` first.",
+        )
+        .into());
     }
     let listener = listen(arguments.port)?;
     let path = match scenario.len() {
@@ -72,12 +72,12 @@ pub(crate) fn serve_page(arguments: &OpenArguments) -> Result<u8> {
     let address = format!("http://{}/{path}", listener.local_addr()?);
     let server = Server::from_listener(listener, None).map_err(io::Error::other)?;
     writeln!(io::stdout(), "{address}")?;
-    eprintln!("bivouac: the page is served until you press Ctrl+C.");
+    eprintln!("bivouac: the server is running. Press Ctrl+C to stop it.");
     let scenario = scenario.as_str();
     thread::scope(|scope| {
         scope.spawn(|| {
             if !arguments.no_browser && opener::open_browser(&address).is_err() {
-                eprintln!("bivouac: no browser could be started. Open the address yourself.");
+                eprintln!("bivouac: could not start a browser. Please open the URL manually.");
             }
         });
         // Ignore errors when responding, because a browser may close a connection at any time.
@@ -114,7 +114,7 @@ fn listen(port: Option<u16>) -> io::Result<TcpListener> {
     let ports = port.map_or_else(|| PORTS.collect(), |port| vec![port]);
     let addresses: Vec<_> = ports.iter().map(|&port| (Ipv4Addr::LOCALHOST, port).into()).collect();
     TcpListener::bind(&addresses[..]).map_err(|error| {
-        io::Error::other(format!("port {}: {error}. Choose another one with --port.", ports[0]))
+        io::Error::other(format!("port {}: {error}. Choose another port with --port.", ports[0]))
     })
 }
 

@@ -56,8 +56,8 @@ impl Output {
         };
         if let Some(reason) = reason_to_keep(path, inputs) {
             return Err(Error::Usage(format!(
-                "--out: {} {reason}, so the result is not written to it. Name another file after \
-                 --out, such as results.csv.",
+                "--out: {} {reason}, so it will not be overwritten. Choose a different file, \
+                 such as results.csv.",
                 path.display()
             )));
         }

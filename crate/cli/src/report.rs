@@ -49,17 +49,18 @@ pub(crate) fn print_run(
     if let Some(GeneralsExtension { recursive, flat, .. }) = GeneralsExtension::of(report)
         && recursive.decisions != flat.decisions
     {
-        print_rule_verdicts("by OM(m)", recursive, out)?;
-        print_rule_verdicts("by a flat count", flat, out)?;
+        print_rule_verdicts("with OM(m)", recursive, out)?;
+        print_rule_verdicts("with a flat count", flat, out)?;
     }
     for violation in &report.violations {
-        let head = format!("Violated: {}.", texts::property_title(&violation.property));
+        let head =
+            format!("The property “{}” was violated.", texts::property_title(&violation.property));
         writeln!(out, "{} {}", paint(BAD, head), texts::violation_message(violation))?;
     }
     let conditions = bivouac::conditions(run.scenario(), &run.faults().made_faulty());
     if let Some(broken) = conditions.iter().find(|it| it.name == "f>=faulty" && !it.holds) {
         let sentence =
-            format!("Faulty nodes: {}. That is more than f={}.", broken.right, broken.left);
+            format!("The number of faulty nodes ({}) exceeds f={}.", broken.right, broken.left);
         writeln!(out, "{}", paint(WARNING, sentence))?;
     }
     if let Some(limit) = report.limit {
@@ -230,7 +231,7 @@ fn print_holders(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let row = |(value, count): (&str, u32)| vec![value.into(), count.to_string()];
     let rows: Vec<_> = holders.into_iter().map(row).collect();
     style::write_table(&["value", "correct nodes that hold it"], &rows, out)?;
-    writeln!(out, "\nThe trace of so large a run has only the changes of values, and no messages.")
+    writeln!(out, "\nFor a run this large, the trace records only value changes, not messages.")
 }
 
 /// The final displayed state of each node of a program, such as `role='leader', term=2`. All are
@@ -307,8 +308,12 @@ fn print_payments(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
         .iter()
         .find_map(|it| Some((&it.id, it.decide.get("ben-or")?)));
     let Some((id, scenario)) = contested else { return Ok(()) };
-    writeln!(out, "\nTo decide payment {id} by Ben-Or: bivouac run {}", shell_quote(scenario))?;
-    writeln!(out, "With --format json, `decide` has this for other payments and algorithms.")
+    writeln!(
+        out,
+        "\nTo decide payment {id} with Ben-Or's algorithm: bivouac run {}",
+        shell_quote(scenario)
+    )?;
+    writeln!(out, "For other payments and algorithms, see the `decide` field of --format json.")
 }
 
 /// Formats the non-zero counts by value, as in `a: 3, b: 1`.
@@ -333,13 +338,21 @@ pub(crate) fn print_forecast(preview: &Preview, out: &mut dyn Write) -> io::Resu
         return Ok(());
     };
     writeln!(out, "{}", parsed.scenario)?;
-    writeln!(out, "not run; by the closed form:")?;
-    writeln!(out, "general  attack, retreat heard; flat count; OM(m)")?;
-    for (id, heard) in forecast.heard.iter().enumerate() {
+    writeln!(out, "The run was not simulated. These results were calculated with a formula:")?;
+    let rows = forecast.heard.iter().enumerate().map(|(id, heard)| {
         let flat = order_name(heard.decision);
         let recursive = order_name(forecast.recursive.decisions[id]);
-        writeln!(out, "{id:>7}  {}, {}; {flat}; {recursive}", heard.a, heard.r)?;
-    }
+        vec![
+            id.to_string(),
+            heard.a.to_string(),
+            heard.r.to_string(),
+            flat.into(),
+            recursive.into(),
+        ]
+    });
+    let heading = ["general", "heard attack", "heard retreat", "by flat count", "by OM(m)"];
+    style::write_table(&heading, &rows.collect::<Vec<_>>(), out)?;
+    writeln!(out)?;
     print_rule_verdicts("OM(m)", &forecast.recursive, out)?;
     print_rule_verdicts("flat count", &forecast.flat, out)
 }
@@ -424,7 +437,10 @@ pub(crate) fn write_blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()>
         }
     }
     if omitted > 0 {
-        eprintln!("bivouac: Hashes end at the height {HEIGHT_MAX}. Blocks left out: {omitted}.");
+        eprintln!(
+            "bivouac: hashes are only computed up to height {HEIGHT_MAX}, so the output omits {}.",
+            pluralize(omitted, "block", "blocks")
+        );
     }
     csv.finish()
 }

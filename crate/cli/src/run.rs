@@ -19,8 +19,8 @@ pub(crate) struct RunArguments {
     /// with their hashes as CSV (blocks).
     #[arg(long, value_enum, default_value_t = RunFormat::Text)]
     format: RunFormat,
-    /// Use a new random seed in place of the scenario's own. It is printed to standard error, so
-    /// that the run can be repeated.
+    /// Use a new random seed instead of the scenario's own. The seed is printed to standard error,
+    /// so that the run can be repeated.
     #[arg(long)]
     random_seed: bool,
     /// Write to this file instead of standard output. An input file or a program is never
@@ -50,8 +50,8 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
         && PICTURE_EXTENSIONS.contains(&&*ending.to_lowercase())
     {
         return Err(Error::Usage(format!(
-            "--out: got .{ending}; allowed are text, json and csv. For a picture, use \
-             `bivouac open`, and then Share."
+            "--out: cannot write a .{ending} file, only text, JSON or CSV. To save a figure, run \
+             `bivouac open` and choose Share."
         )));
     }
     let mut out = Output::open(arguments.out.as_deref(), &arguments.input.input_files())?;
@@ -122,7 +122,7 @@ fn run_one(
         && let Some(parsed) = preview.parsed.as_ref().filter(|parsed| parsed.algorithm != "lottery")
     {
         eprintln!(
-            "bivouac: {label}--format blocks needs alg=lottery; got alg={}.",
+            "bivouac: {label}--format blocks requires alg=lottery, but this scenario has alg={}.",
             parsed.algorithm
         );
         return Ok(EXIT_INPUT);

@@ -74,7 +74,7 @@ impl Shard {
         let numbers = text.split_once('/').map(|(part, count)| (part.parse(), count.parse()));
         match numbers {
             Some((Ok(part), Ok(count))) if (1..=count).contains(&part) => Ok(Self { part, count }),
-            _ => Err("allowed: I/N with I from 1 to N, such as 2/8".into()),
+            _ => Err("expected I/N with I from 1 to N, such as 2/8".into()),
         }
     }
 
@@ -119,14 +119,19 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
         for error in &first.errors {
             eprintln!("bivouac: {}", texts::error_message(error));
             if error.code == "E_VALUE" && (error.got.contains("..") || error.got.contains(',')) {
-                eprintln!("bivouac: for several values, write --vary {}={}", error.key, error.got);
+                eprintln!(
+                    "bivouac: to try several values, write --vary {}={}",
+                    error.key, error.got
+                );
             }
         }
         // If the text is no scenario at all, its error is enough.
         if first.parsed.is_none() {
             return Ok(EXIT_INPUT);
         }
-        return Err(Error::Usage("no cell of the sweep is a scenario that runs".into()));
+        return Err(Error::Usage(
+            "none of the combinations of settings in this sweep can be run.".into(),
+        ));
     }
     table.write_cells(&arguments.measures)?;
     Ok(table.finish()?)

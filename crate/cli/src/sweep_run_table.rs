@@ -84,8 +84,8 @@ impl ColumnSource<'_> {
 /// The columns that identify a run. In the table, the columns of the varied settings are inserted
 /// after the second of these.
 pub(crate) fn identity_columns() -> [RunColumn; 4] {
-    let cell = "The number of the cell, from 0; the last key varies fastest.";
-    let run = "The number of the run within its cell, from 0.";
+    let cell = "The index of the cell, counting from 0. The last setting varies fastest.";
+    let run = "The index of the run within its cell, counting from 0.";
     let scenario = "The scenario of the cell. To repeat the run, add &seed= and the run's seed.";
     [
         RunColumn::new("cell", ColumnType::Int, cell),
@@ -98,14 +98,14 @@ pub(crate) fn identity_columns() -> [RunColumn; 4] {
 /// The columns with a run's results, which follow the identity columns. One placeholder column
 /// represents all properties.
 pub(crate) fn result_columns() -> Vec<(RunColumn, ColumnSource<'static>)> {
-    let refused = "Whether the run was not possible: the scenario is not valid, or too large. Then \
-                   the other columns are empty.";
-    let rounds = "How many rounds the run took, or after how many it was stopped.";
-    let error = "Whether the program or a property had an error. Then the numbers are empty.";
-    let limit = "The limit at which the run ended, such as rounds, until or messages. It is empty \
-                 if the run came to its own end.";
-    let property = "A column for each property, with its name. It is empty in a run that does not \
-                    have this property.";
+    let refused = "Whether the run was refused because the scenario is invalid or too large. If \
+                   so, the other columns are empty.";
+    let rounds = "The number of rounds until the run ended or was stopped.";
+    let error = "Whether the program or a property raised an error. If so, the measures are empty.";
+    let limit = "The limit that cut off the run, such as rounds, until or messages. It is empty if \
+                 the run ended normally.";
+    let property = "One column for each property, named after it. It is empty for runs that do \
+                    not have the property.";
     let verdict = ColumnType::Text(&["held", "violated", "vacuous", "open"]);
     let programs = REGISTRY.params.all().iter().filter(|param| param.key == "py");
     let algorithms = programs.flat_map(|param| param.algorithms).copied().collect();

@@ -16,8 +16,8 @@ use std::path::{Path, PathBuf};
 /// Where a table goes, and in which format.
 #[derive(clap::Args)]
 pub(crate) struct Destination {
-    /// The format of the table. By default it is table if cells are printed to a terminal, json if
-    /// the output file ends in .json, and otherwise csv.
+    /// The output format. The default is `table` when printing one row per cell to a terminal,
+    /// `json` if the output file ends in .json, and `csv` otherwise.
     #[arg(long, value_enum)]
     format: Option<TableFormat>,
     /// Write to this file instead of standard output. The file appears only when it is complete. A
@@ -80,7 +80,7 @@ impl<'a> TableWriter<'a> {
             (None, Some("json" | "jsonl")) => TableFormat::Json,
             (None, Some(ending @ ("parquet" | "arrow" | "feather" | "xlsx"))) => {
                 return Err(Error::Usage(format!(
-                    "--out: got .{ending}; allowed are csv and json"
+                    "--out: cannot write a .{ending} file. Use .csv or .json instead."
                 )));
             }
             _ if is_interactive => TableFormat::Table,
@@ -176,9 +176,11 @@ fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
         .errors
         .first()
         .map(texts::error_message);
-    let details: Vec<String> = values.chain(reason).collect();
+    let settings = values.collect::<Vec<_>>().join(", ");
+    let place = if settings.is_empty() { settings } else { format!(", starting at {settings}") };
+    let reason = reason.unwrap_or_default();
     let all = runs + refused;
-    eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", details.join(", "));
+    eprintln!("bivouac: {refused} of {all} runs were refused{place}. {reason}");
 }
 
 /// If some runs had an error, prints how many, and the error of the first one.
@@ -193,5 +195,5 @@ fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let seed = format!("seed={}", grid.seed(cell, run));
     let first = values.chain([seed]).collect::<Vec<_>>().join(", ");
-    eprintln!("bivouac: {errors} of {runs} runs had an error; first: {first}. {reason}");
+    eprintln!("bivouac: {errors} of {runs} runs raised an error, starting at {first}. {reason}");
 }

@@ -1,22 +1,23 @@
 ### A sentence for each code of the core. Its variables are the fields that come with the code.
 ### The command reads the English file, too.
 
-# What is wrong with a scenario. $allowed is one of core-allowed.
+# What is wrong with a scenario. $allowed is one of core-allowed, in the accusative.
 core-errors =
-    .missing = { $key }: Hier fehlt ein Wert. Erlaubt: { $allowed }.
-    .unknown = { $key }: „{ $got }“ ist unbekannt. Bekannt: { $allowed }.
-    .not_allowed = { $key }: „{ $got }“ ist nicht erlaubt. Erlaubt: { $allowed }.
-    .unreadable = { $key }: „{ $got }“ ist nicht lesbar. Erlaubt: { $allowed }.
-    .too_long = { $key }: { $got } Byte sind zu lang. Erlaubt: { $allowed }.
+    .missing = { $key }: Hier fehlt ein Wert. Verwende { $allowed }.
+    .unknown = { $key }: „{ $got }“ ist unbekannt. Verwende { $allowed }.
+    .not_allowed = { $key }: „{ $got }“ ist nicht erlaubt. Verwende { $allowed }.
+    .unreadable = { $key }: „{ $got }“ lässt sich nicht lesen. Verwende { $allowed }.
+    .too_long = { $key }: Der Text ist zu lang ({ $got } Byte). Verwende { $allowed }.
     .older = { $key }: Dieses Szenario hat ein altes Format (v=1), das Bivouac nicht mehr öffnen kann.
         Bitte erstelle den Lauf neu.
-    .newer = { $key }: „{ $got }“ braucht eine neuere Version von Bivouac. Diese Version kennt:
-        { $allowed }.
-    .damaged = { $key }: Dieser Link ist beschädigt. Kopiere den ganzen Link noch einmal. Erlaubt:
-        { $allowed }.
-    .too_many_messages = Dieser Lauf braucht Platz für { $got } Nachrichten. Erlaubt: { $allowed }.
-    .probably_too_many_messages = Dieser Lauf würde meist etwa { $got } Nachrichten senden. Erlaubt:
-        { $allowed }.
+    .newer = { $key }: „{ $got }“ erfordert eine neuere Version von Bivouac. Diese Version kann nur
+        v=2 lesen.
+    .damaged = { $key }: Dieser Link ist beschädigt. Bitte kopiere ihn noch einmal vollständig. Er
+        muss { $allowed } enthalten.
+    .too_many_messages = Dieser Lauf könnte bis zu { $got } Nachrichten senden, aber Bivouac
+        simuliert { $allowed }.
+    .probably_too_many_messages = Dieser Lauf würde voraussichtlich etwa { $got } Nachrichten
+        senden, aber Bivouac simuliert { $allowed }.
     .program_error = { $key ->
             [properties] Eigenschaften
            *[py] Programm
@@ -25,25 +26,26 @@ core-errors =
 # Warnings about a scenario that can run.
 core-notices =
     .UNKNOWN = { $key }: Dieser Schlüssel ist unbekannt.
-    .MISSPELT = { $key }: Dieser Schlüssel ist unbekannt. Am ähnlichsten ist { $nearest }.
+    .MISSPELT = { $key }: Dieser Schlüssel ist unbekannt. Meinst du { $nearest }?
     .DECIMAL_COMMA = { $key }: „{ $got }“ wird als Liste von zwei Zahlen gelesen. Wenn du eine
         Dezimalzahl meinst, schreibe { $meant }.{ $key ->
             [shares] {" "}Jeder Wert braucht eine eigene Zahl, etwa 0.7,0.3.
            *[power] {""}
         }
-    .E_CUT = Dieser Link wurde abgeschnitten oder geändert: Seine Prüfsumme ist falsch.
-    .REPAIRED = Dieser Link wurde repariert: Ein anderes Programm hatte Zeichen eingefügt oder
-        geändert.
+    .E_CUT = Die Prüfsumme dieses Links stimmt nicht. Vermutlich wurde er abgeschnitten oder
+        verändert.
+    .REPAIRED = Ein anderes Programm hatte in diesem Link Zeichen eingefügt oder geändert. Bivouac
+        hat ihn repariert.
     .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } Gruppen ohne Verbindung zueinander
         und einigen sich deshalb vielleicht nicht.{ $key ->
             [edges] {""}
            *[graph] {" "}Wähle einen anderen Graphen oder einen anderen graph_seed.
         }
-    .UNUSED = { $key }: Diese Einstellung ändert hier nichts. Sie braucht eines davon: { $needs }.
-    .OVERRIDDEN = { $key }: Diese Einstellung ändert bei diesem Wert von { $by } nichts.
-    .INEFFECTIVE = { $key }: Diese Einstellung ändert hier nichts, weil { $reason ->
+    .UNUSED = { $key }: Diese Einstellung wirkt nur zusammen mit einer der folgenden: { $needs }.
+    .OVERRIDDEN = { $key }: Diese Einstellung hat beim aktuellen Wert von { $by } keine Wirkung.
+    .INEFFECTIVE = { $key }: Diese Einstellung hat hier keine Wirkung, weil { $reason ->
         [one_round] alle korrekten Knoten dieselben Stimmen zählen und sich in Runde 1 einigen.
-        [one_vote] ein Knoten nur eine Stimme zählt.
+        [one_vote] jeder Knoten nur eine Stimme zählt.
         [no_forgery] niemand eine Zahlung fälscht. Ein fehlerhafter Knoten mit strategy=tamper tut
             das nur, wenn er eine Zahlung an mehrere Knoten zugleich weitergibt, etwa bei
             gossip=push oder gossip=flood.
@@ -51,19 +53,19 @@ core-notices =
         [no_relay] kein Knoten eine Zahlung weitergibt.
        *[no_payment] es keine Zahlung gibt.
     }
-    .NO_PAYMENT = Es gibt keine Zahlung, also haben die Knoten nichts zu verbreiten. Prüfe client und
-        payments.
+    .NO_PAYMENT = Es gibt keine Zahlung, also haben die Knoten nichts zu verbreiten. Prüfe die
+        Einstellungen „client“ und „payments“.
     .ATTACK_OBSTACLE = { $obstacle ->
         [no_power] Der Angreifer hat keine Rechenleistung, deshalb kann sein Angriff nicht gelingen.
-            Prüfe power und leader.
+            Prüfe die Einstellungen „power“ und „leader“.
         [no_honest_power] Kein ehrlicher Miner hat Rechenleistung. Deshalb wird die Zahlung nie
-            bestätigt, und der Angreifer kann das Geld nicht doppelt ausgeben. Prüfe power, t und
-            faulty.
+            bestätigt, und der Angreifer kann das Geld nicht doppelt ausgeben. Prüfe die
+            Einstellungen „power“, „t“ und „faulty“.
         [merchant] Der einzige Angreifer ist der Händler selbst, also kann er niemanden betrügen.
             Mache einen anderen Miner zum Angreifer.
        *[late_fork] Der Angriff beginnt erst nach der letzten Zahlung, und die geheime Kette zweigt
             vom neuesten Block ab, den der Angreifer dann hat. Eine Zahlung, die schon in seiner
-            Kette steht, kann er auch mit viel Rechenleistung nicht ersetzen. Mit t oder faulty
+            Kette steht, kann er auch mit viel Rechenleistung nicht ersetzen. Mit „t“ oder „faulty“
             ist er von Anfang an ein Angreifer.
     }
 
@@ -72,308 +74,343 @@ core-edge-list =
         [one] eine ungerichtete Kante.
        *[other] { $edges } ungerichtete Kanten.
     }
-    .named = Die Knoten wurden ab 0 neu nummeriert und behalten ihre Bezeichnungen als Namen.
-    .unnamed = Die Knoten wurden ab 0 neu nummeriert. Ihre Bezeichnungen passen nicht als Namen.
-    .shortened = Dafür gekürzte Bezeichnungen: { $shortened }.
-    .parts = Unverbundene Teile: { $parts }.
-    .loops = Entfernte Schleifen: { $loops }.
-    .repeats = Entfernte wiederholte oder umgekehrte Kanten: { $repeats }.
+    .named = Die Knoten wurden ab 0 nummeriert, und ihre Bezeichnungen dienen als Namen.
+    .unnamed = Die Knoten wurden ab 0 nummeriert. Ihre Bezeichnungen ließen sich nicht als Namen
+        verwenden.
+    .shortened = { $shortened ->
+            [one] Eine Bezeichnung wurde
+           *[other] { $shortened } Bezeichnungen wurden
+        } gekürzt.
+    .parts = Das Netz besteht aus { $parts } unverbundenen Teilen.
+    .loops = { $loops ->
+            [one] Eine Schleife wurde
+           *[other] { $loops } Schleifen wurden
+        } entfernt.
+    .repeats = { $repeats ->
+            [one] Eine doppelte oder umgekehrte Kante wurde
+           *[other] { $repeats } doppelte oder umgekehrte Kanten wurden
+        } entfernt.
     .header = Die Zeile „{ $header }“ wurde als Kopfzeile übersprungen.
-    .first_columns = Die ersten beiden Spalten wurden als Kanten gelesen.
+    .first_columns = Die Kanten wurden aus den ersten beiden Spalten gelesen.
     .first_edge = Die erste Kante verbindet „{ $source }“ und „{ $target }“.
-    .comments = Als Kommentar übersprungene Zeilen: { $comments }.
-    .columns = Zeilen, deren weitere Spalten entfernt wurden: { $columns }.
-    .zeros = Zeilen mit einer 0 in einer weiteren Spalte: { $zeros }. Sie zählen als Kanten. Lösche
-        sie, wenn 0 „keine Kante“ bedeutet.
+    .comments = { $comments ->
+            [one] Eine Kommentarzeile wurde
+           *[other] { $comments } Kommentarzeilen wurden
+        } übersprungen.
+    .columns = In { $columns ->
+            [one] einer Zeile
+           *[other] { $columns } Zeilen
+        } wurden zusätzliche Spalten ignoriert.
+    .zeros = { $zeros ->
+            [one] Eine Zeile hat
+           *[other] { $zeros } Zeilen haben
+        } eine 0 in einer zusätzlichen Spalte. Solche Zeilen zählen trotzdem als Kanten. Lösche sie,
+        wenn 0 „keine Kante“ bedeutet.
     .no_edges = Es gibt keine Kanten zwischen verschiedenen Knoten.
-    .not_text = Zeile { $line } ist kein Text in UTF-8. Speichere die Datei in dieser Kodierung, oder
-        entpacke sie, wenn sie komprimiert ist.
-    .no_pair = Zeile { $line } lautet „{ $got }“. Lösche sie, wenn sie keine Kante ist. Erlaubt: Zeilen
-        wie a,b, alle mit demselben Trennzeichen: Leerzeichen, Tabulator, Komma, Semikolon oder |.
-    .missing_value = Zeile { $line } lautet „{ $got }“, und ein Knoten scheint zu fehlen. Lösche die
-        Zeile, oder setze ihre Bezeichnungen in doppelte Anführungszeichen, wenn beide Knoten sind.
-    .uneven = Zeile { $line } lautet „{ $got }“. Ihre Spalten passen nicht zu denen der anderen
-        Zeilen. Erlaubt: eine Kante je Zeile, etwa a,b, oder eine Kopfzeile, die jede Spalte benennt.
-        Eine Bezeichnung, die das Trennzeichen enthält, braucht doppelte Anführungszeichen.
-    .open_quote = Zeile { $line } lautet „{ $got }“. Ein Feld, das mit einem Anführungszeichen
-        beginnt, muss auch mit einem enden.
-    .unclear_header = Zeile { $line } lautet „{ $got }“ und kann eine Kopfzeile oder eine Kante sein.
-        Wenn sie eine Kopfzeile ist, lösche sie. Füge sonst eine erste Zeile ein, die die Spalten
-        source und target nennt.
-    .unclear_columns = Zeile { $line } lautet „{ $got }“. Es ist unklar, welche Spalten die Knoten
-        enthalten. Erlaubt: Zeilen wie a,b oder eine Kopfzeile, die jede Spalte benennt, zwei davon
-        source und target.
-    .unclear_comment = Zeile { $line } lautet „{ $got }“ und kann ein Kommentar oder eine Kante sein.
-        Wenn sie ein Kommentar ist, lösche sie. Setze sonst ihre erste Bezeichnung in doppelte
+    .not_text = Zeile { $line } ist kein gültiger UTF-8-Text. Speichere die Datei in dieser
+        Kodierung, oder entpacke sie, wenn sie komprimiert ist.
+    .no_pair = Zeile { $line } („{ $got }“) lässt sich nicht als Kante lesen. Lösche sie oder
+        schreibe sie in der Form a,b. Alle Zeilen müssen dasselbe Trennzeichen verwenden:
+        Leerzeichen, Tabulator, Komma, Semikolon oder |.
+    .missing_value = In Zeile { $line } („{ $got }“) scheint ein Knoten zu fehlen. Lösche die Zeile
+        oder setze beide Bezeichnungen in doppelte Anführungszeichen, wenn sie wirklich Knoten sind.
+    .uneven = Zeile { $line } („{ $got }“) hat andere Spalten als die übrigen Zeilen. Schreibe eine
+        Kante pro Zeile, etwa a,b, oder ergänze eine Kopfzeile, die jede Spalte benennt. Enthält
+        eine Bezeichnung das Trennzeichen, setze sie in doppelte Anführungszeichen.
+    .open_quote = Zeile { $line } („{ $got }“) enthält ein Feld, das mit einem Anführungszeichen
+        beginnt, aber nicht mit einem endet.
+    .unclear_header = Zeile { $line } („{ $got }“) kann eine Kopfzeile oder eine Kante sein. Wenn
+        sie eine Kopfzeile ist, lösche sie. Füge andernfalls eine erste Zeile mit den Spaltennamen
+        „source“ und „target“ ein.
+    .unclear_columns = In Zeile { $line } („{ $got }“) ist unklar, welche Spalten die Knoten
+        enthalten. Schreibe Zeilen wie a,b oder ergänze eine Kopfzeile, die alle Spalten benennt,
+        darunter „source“ und „target“.
+    .unclear_comment = Zeile { $line } („{ $got }“) kann ein Kommentar oder eine Kante sein. Wenn
+        sie ein Kommentar ist, lösche sie. Setze andernfalls ihre erste Bezeichnung in doppelte
         Anführungszeichen.
-    .unclear_separator = Zeile { $line } lautet „{ $got }“ und hat mehrere mögliche Trennzeichen. Setze
+    .unclear_separator = Zeile { $line } („{ $got }“) enthält mehrere mögliche Trennzeichen. Setze
         ihre Bezeichnungen in doppelte Anführungszeichen.
-    .matrix = Zeile { $line } lautet „{ $got }“ und sieht aus wie der Anfang einer Matrix. Erlaubt: eine
-        Kante je Zeile. Wenn es Kanten sind, nenne ihre Spalten in der ersten Zeile source und target.
-    .bipartite = Zeile { $line } lautet „{ $got }“, also steht dieselbe Zahl in den beiden Spalten für
-        verschiedene Knoten. Gib jedem Knoten eine eigene Bezeichnung, und lösche diese Zeile.
-    .other_format = Zeile { $line } gehört zum Format { $format }. Erlaubt: eine Kante je Zeile, wie sie
-        write_edgelist von networkx schreibt.
-    .too_many_lines = Die Datei hat zu viele Zeilen. Erlaubt: höchstens { $max }.
-    .too_many_bytes = Die Datei ist zu groß. Erlaubt: höchstens { $max } Byte.
-    .too_many_nodes = Es gibt zu viele Knoten. Erlaubt: höchstens { $max }.
-    .too_many_edges = { $edges } Kanten passen nicht in ein Szenario. Erlaubt: höchstens { $max }
-        Byte.
+    .matrix = Zeile { $line } („{ $got }“) sieht aus wie der Anfang einer Matrix, aber die Datei
+        muss eine Kante pro Zeile enthalten. Wenn die Zeilen Kanten sind, füge eine erste Zeile mit
+        den Spaltennamen „source“ und „target“ ein.
+    .bipartite = Zeile { $line } („{ $got }“) kennzeichnet den Graphen als bipartit. Dieselbe Zahl
+        steht also in jeder Spalte für einen anderen Knoten. Gib jedem Knoten eine eindeutige
+        Bezeichnung und lösche diese Zeile.
+    .other_format = Zeile { $line } hat das Format { $format }, das nicht unterstützt wird. Verwende
+        eine Datei mit einer Kante pro Zeile, wie sie write_edgelist in networkx erzeugt.
+    .too_many_lines = Die Datei hat zu viele Zeilen. Erlaubt sind höchstens { $max }.
+    .too_many_bytes = Die Datei ist zu groß. Erlaubt sind höchstens { $max } Byte.
+    .too_many_nodes = Es gibt zu viele Knoten. Erlaubt sind höchstens { $max }.
+    .too_many_edges = Die { $edges } Kanten passen nicht in ein Szenario, denn es darf höchstens
+        { $max } Byte groß sein.
 
 # Why an intervention had no effect.
 core-missed =
-    .unreached = { $text } hat nichts geändert, weil der Lauf vorher endet.
-    .no_message = { $text } hat nichts geändert, weil keine solche Nachricht gesendet wird.
-    .no_field = { $text } hat nichts geändert, weil diese Nachricht kein solches Feld hat, das sich
-        ändern lässt.
-    .not_injectable = { $text } hat nichts geändert, weil dieser Algorithmus keine solche Nachricht
-        hat, die sich einschleusen lässt.
-    .no_timer = { $text } hat nichts geändert, weil der Knoten zu diesem Zeitpunkt keinen solchen
-        Timer hat.
-    .no_requests = { $text } hat nichts geändert, weil der Knoten keine Anfragen annimmt.
-    .no_miner = { $text } hat nichts geändert, weil der Knoten kein Miner ist.
-    .no_secret = { $text } hat nichts geändert, weil der Miner keine geheime Kette für eine
+    .unreached = { $text } hatte keine Wirkung, weil der Lauf vorher zu Ende war.
+    .no_message = { $text } hatte keine Wirkung, weil keine solche Nachricht gesendet wurde.
+    .no_field = { $text } hatte keine Wirkung, weil die Nachricht dieses Feld nicht hat oder es sich
+        nicht ändern lässt.
+    .not_injectable = { $text } hatte keine Wirkung, weil sich eine solche Nachricht bei diesem
+        Algorithmus nicht einschleusen lässt.
+    .no_timer = { $text } hatte keine Wirkung, weil der Knoten zu diesem Zeitpunkt keinen solchen
+        Timer hatte.
+    .no_requests = { $text } hatte keine Wirkung, weil der Knoten keine Anfragen annimmt.
+    .no_miner = { $text } hatte keine Wirkung, weil der Knoten kein Miner ist.
+    .no_secret = { $text } hatte keine Wirkung, weil der Miner keine geheime Kette für eine
         Doppelausgabe oder für Selfish Mining hatte.
-    .pool_crashed = { $text } hat nichts geändert, weil der Miner des Pools ausgefallen war.
-    .running = { $text } hat nichts geändert, weil der Knoten nicht ausgefallen war.
-    .no_value = { $text } hat nichts geändert, weil diese Nachricht keinen Wert enthält.
-    .already = { $text } hat nichts geändert, weil es schon so war.
-    .crashed = { $text } hat nichts geändert, weil der Knoten schon ausgefallen war.
+    .pool_crashed = { $text } hatte keine Wirkung, weil der Miner des Pools ausgefallen war.
+    .running = { $text } hatte keine Wirkung, weil der Knoten nicht ausgefallen war.
+    .no_value = { $text } hatte keine Wirkung, weil diese Nachricht keinen Wert enthält.
+    .already = { $text } hatte keine Wirkung, weil dieser Zustand schon bestand.
+    .crashed = { $text } hatte keine Wirkung, weil der Knoten schon ausgefallen war.
 
 # What a value may be, and mistakes in programs.
 core-allowed =
     .int = eine ganze Zahl von { $min } bis { $max }
-    .int_up_to = eine ganze Zahl von { $min } bis { $max }, also { $formula }
-    .signed_depth = eine ganze Zahl von 0 bis { $max }. Ohne Angabe folgt m der Zahl der Verräter
+    .int_up_to = eine ganze Zahl von { $min } bis { $max } (das Maximum ist { $formula })
+    .signed_depth = eine ganze Zahl von 0 bis { $max }. Ohne Angabe richtet sich m nach der Zahl der
+        Verräter
     .time = eine Zeit von { $min } bis { $max } in Schritten von 1us, mit der Einheit us, ms, s oder min
-    .share = ein Anteil von 0 bis { $max } in Schritten von { $step }, etwa 0.05 oder 5%
-    .count = eine ganze Zahl von 0 bis { $max }, ein Anteil wie 0.2 oder 20% in Schritten von
-        0.000001, oder random
+    .share = einen Anteil von 0 bis { $max } in Schritten von { $step }, etwa 0.05 oder 5%
+    .count = eine ganze Zahl von 0 bis { $max }, einen Anteil wie 0.2 oder 20% (in Schritten von
+        0.000001) oder „random“
     .even_up_to = eine gerade Zahl von 0 bis { $max }
-    .choice = { $values }
-    .one_of = { $values }
-    .nearest = { $values }; am ähnlichsten ist { $nearest }
-    .ids = Nummern mit Kommas dazwischen, jede nur einmal, etwa 5,6
-    .ids_or_random = Nummern mit Kommas dazwischen, jede nur einmal, etwa 5,6; oder random,
-        zusammen mit t
-    .ids_up_to = Ids von 0 bis { $max }
-    .two_ids = zwei verschiedene Ids von 0 bis { $max }
-    .not_all_ids = Ids von 0 bis { $max }, aber nicht alle
-    .paths_up_to = ein Pfad aus höchstens { $hops } verschiedenen Nummern bis { $max }, der mit
+    .choice = einen dieser Werte: { $values }
+    .one_of = einen dieser Werte: { $values }
+    .nearest = einen dieser Werte: { $values }. Am ähnlichsten ist { $nearest }
+    .ids = eine kommagetrennte Liste verschiedener IDs, etwa 5,6
+    .ids_or_random = eine kommagetrennte Liste verschiedener IDs, etwa 5,6, oder „random“ zusammen
+        mit t
+    .ids_up_to = IDs von 0 bis { $max }
+    .two_ids = zwei verschiedene IDs von 0 bis { $max }
+    .not_all_ids = IDs von 0 bis { $max }, aber nicht alle
+    .paths_up_to = einen Pfad aus höchstens { $hops } verschiedenen IDs von 0 bis { $max }, der mit
         0 beginnt, mit dem Absender endet und den Empfänger nicht enthält
-    .schedule = Einträge mit Kommas dazwischen, etwa crash-2-at-5ms,drop-0-to-1-msg-3
-    .form = Einträge wie { $form }; jede Zeit hat eine Einheit und Schritte von 1us, Nachrichten
-        und Runden zählen ab 1, und in Klammern stehen nur Literale von Python
-    .disks = ein Dictionary von Nummern zwischen 0 und { $max } auf Literale von Python
-    .constants = Paare aus Name und Zahl mit Kommas dazwischen, etwa TIMEOUT:200. Das Programm hat
-        diese Konstanten: { $names }
-    .no_constants = dieser Schlüssel nur für ein Programm mit einer Zeile wie TIMEOUT = 200 auf der
-        obersten Ebene
+    .schedule = eine kommagetrennte Liste von Einträgen, etwa crash-2-at-5ms,drop-0-to-1-msg-3
+    .form = Einträge wie { $form }. Zeiten brauchen eine Einheit und müssen Vielfache von 1us sein,
+        Nachrichten und Runden werden ab 1 gezählt, und in Klammern dürfen nur Python-Literale
+        stehen
+    .disks = ein Dictionary, das IDs von 0 bis { $max } auf Python-Literale abbildet
+    .constants = eine kommagetrennte Liste von Paaren der Form NAME:Zahl, etwa TIMEOUT:200. Das
+        Programm hat diese Konstanten: { $names }
+    .no_constants = diesen Schlüssel nur, wenn das Programm auf oberster Ebene eine Konstante
+        definiert, etwa TIMEOUT = 200
     .operation_function = Clients bei problem=custom nur, wenn neben den Eigenschaften eine Funktion
-        operation(client, number) steht
-    .edges = Paare verschiedener Nummern mit Kommas dazwischen, etwa 0-1,1-2
-    .times = Zeiten von 1us bis 1000s in Schritten von 1us, mit Kommas dazwischen,
-        etwa 2ms,90ms,90ms,2ms
-    .square = eine Zeit von jeder Region zu jeder, Zeile für Zeile: 1, 4, 9 oder mehr Zeiten,
-        für höchstens { $max } Regionen
-    .weights = Zahlen von 0 bis 1000000 mit bis zu sechs Nachkommastellen
-        mit Kommas dazwischen, etwa 35,35,30 oder 0.7,0.3
-    .values = Werte von a bis h mit Kommas dazwischen, etwa a,b,a
-    .literals = Buchstaben wie a,b,a, ganze Zahlen wie 3,7,5, eine Liste in Python mit Zahlen,
-        Texten und Tupeln wie [(1, 'x'), (2, 'y')], oder shuffled; höchstens 250 verschiedene Werte
-        mit je 200 Zeichen
-    .count_or_literals = eine Anzahl Buchstaben von 2 bis 8, oder die Werte selbst, etwa 3,7,5
-        oder eine Liste in Python
-    .one_value_each = { $count } Werte, einer für jeden Knoten
+        operation(client, number) definiert ist
+    .edges = eine kommagetrennte Liste von Kanten zwischen je zwei verschiedenen IDs, etwa 0-1,1-2
+    .times = eine kommagetrennte Liste von Zeiten von 1us bis 1000s in Schritten von 1us, etwa
+        2ms,90ms,90ms,2ms
+    .square = eine quadratische Matrix der Laufzeiten zwischen höchstens { $max } Regionen, Zeile
+        für Zeile (1, 4, 9, … Werte)
+    .weights = eine kommagetrennte Liste von Zahlen von 0 bis 1000000 mit bis zu sechs
+        Nachkommastellen, etwa 35,35,30 oder 0.7,0.3
+    .values = eine kommagetrennte Liste von Buchstaben von a bis h, etwa a,b,a
+    .literals = Buchstaben wie a,b,a, ganze Zahlen wie 3,7,5, eine Python-Liste mit Zahlen, Strings
+        und Tupeln wie [(1, 'x'), (2, 'y')] oder „shuffled“. Möglich sind höchstens 250 verschiedene
+        Werte mit je bis zu 200 Zeichen
+    .count_or_literals = die Anzahl der Buchstaben (2 bis 8) oder die Werte selbst, etwa 3,7,5 oder
+        eine Python-Liste
+    .one_value_each = { $count } Werte, einen für jeden Knoten
     .values_up_to = Werte von a bis { $last }
-    .numbers = Zahlen von 0 bis { $max } mit Kommas dazwischen
-    .one_each = { $count } Einträge von { $first } bis { $last }, einer für jeden Knoten
-    .points = ein x und ein y für jeden der { $count } Knoten, in einem Netz mit höchstens { $max } Knoten
-    .shares = { $count } Zahlen, nicht alle 0
-    .text = höchstens { $max } Zeichen, alle sichtbar
-    .labels = Namen mit Kommas dazwischen, jeder mit höchstens { $max } Zeichen, alle sichtbar
-    .checksum = 4 Zeichen von 0 bis 9 und a bis f
-    .digest = 8 bis 16 Zeichen von 0 bis 9 und a bis f
-    .pair = ein Schlüssel aus Kleinbuchstaben, Ziffern und _, dann = und ein Wert, zum Beispiel n=4
-    .first = v=2 am Anfang
-    .once = jeder Eintrag nur einmal
-    .either = entweder { $one } oder { $other }
-    .only_with = dieser Schlüssel nur zusammen mit { $needs }
-    .all_links = nur graph=complete, weil in diesem Algorithmus jeder Knoten an alle anderen
-        sendet
-    .utf8 = Text in UTF-8, mit %25 für jedes Prozentzeichen
+    .numbers = eine kommagetrennte Liste von Zahlen von 0 bis { $max }
+    .one_each = { $count } Einträge von { $first } bis { $last }, einen für jeden Knoten
+    .points = eine x- und eine y-Koordinate für jeden der { $count } Knoten, in einem Netz mit
+        höchstens { $max } Knoten
+    .shares = { $count } Zahlen, von denen mindestens eine nicht 0 ist
+    .text = höchstens { $max } druckbare Zeichen
+    .labels = eine kommagetrennte Liste von Namen mit je höchstens { $max } druckbaren Zeichen
+    .checksum = 4 Hexadezimalziffern (0 bis 9 und a bis f)
+    .digest = 8 bis 16 Hexadezimalziffern (0 bis 9 und a bis f)
+    .pair = die Form Schlüssel=Wert, etwa n=4. Ein Schlüssel besteht aus Kleinbuchstaben, Ziffern
+        und Unterstrichen
+    .first = v=2 als erste Einstellung
+    .once = jeden Eintrag nur einmal
+    .either = entweder { $one } oder { $other }, aber nicht beides
+    .only_with = diesen Schlüssel nur zusammen mit { $needs }
+    .all_links = graph=complete, weil in diesem Algorithmus jeder Knoten an alle anderen sendet
+    .utf8 = UTF-8-Text mit %25 für jedes Prozentzeichen
     .entries = höchstens { $max } Einträge
     .bytes = höchstens { $max } Byte
-    .whole_link = der ganze gepackte Teil eines Links
-    .unpacked_keys = v und c außerhalb von z, alle anderen Schlüssel darin
+    .whole_link = die gesamten komprimierten Daten
+    .unpacked_keys = v und c außerhalb des komprimierten Teils z und alle anderen Schlüssel
+        innerhalb davon
     .messages = höchstens { $max } Nachrichten
-    .messages_or = höchstens { $max } Nachrichten; diese Änderungen würden helfen: { $nearest }
-    .model = ein Fehlermodell mit faults, timing und problem. Es kann in der ersten Zeile des
-        Programms stehen, zum Beispiel „# bivouac: n=3 f=1 faults=crash timing=async
+    .messages_or = höchstens { $max } Nachrichten. Versuche es mit einer dieser Einstellungen:
+        { $nearest }
+    .model = ein Fehlermodell mit Angaben zu faults, timing und problem. Es kann in der ersten Zeile
+        des Programms stehen, zum Beispiel „# bivouac: n=3 f=1 faults=crash timing=async
         problem=consensus“
-    .synchronous = sync, denn dieser Algorithmus wartet auf das Ende von Runden (end_round) und
-        würde so Ausfälle erkennen
+    .synchronous = timing=sync, denn dieser Algorithmus arbeitet in Runden (end_round) und könnte
+        dadurch Ausfälle erkennen
     .unchosen = ein Szenario ohne diesen Schlüssel, denn die Prüfung wählt die Fehler selbst
-    .needs_model = das Fehlermodell erlaubt { $feature } nur mit { $needs }
+    .needs_model = Das Fehlermodell erlaubt { $feature } nur mit { $needs }
     .nothing = ein Szenario ohne diesen Schlüssel
-    .properties = Funktionen, deren Namen mit invariant_ oder eventually_ beginnen, und solche, die
-        von ihnen aufgerufen werden
+    .properties = nur Funktionen, deren Namen mit invariant_ oder eventually_ beginnen, und
+        Funktionen, die von diesen aufgerufen werden
     .toml = gültiges TOML ({ $problem })
-    .toml_string = ein String in Anführungszeichen, der nicht leer ist
+    .toml_string = einen nicht leeren String in Anführungszeichen
     .cases = 1 bis { $max } Tabellen, jede unter der Überschrift [[case]]
-    .axis = n=4..16, n=4,7,10, Listen in Klammern wie in faulty=[0,1],[5,6], oder n-t=9-3,4-2
-        für Schlüssel, die sich zusammen ändern
+    .axis = einen Bereich (n=4..16), eine Liste (n=4,7,10), Listen in Klammern (faulty=[0,1],[5,6])
+        oder n-t=9-3,4-2 für Einstellungen, die gemeinsam variieren
     .program = ein Programm mit höchstens { $max } Zeichen, ohne Steuerzeichen
     .program_error = Zeile { $line }, Spalte { $column }: { $problem }
     .expected = SyntaxError: Hier muss „{ $wanted }“ stehen, nicht „{ $found }“
     .needs_name = SyntaxError: Hier muss ein Name stehen, nicht „{ $found }“
     .needs_value = SyntaxError: Hier muss ein Wert stehen, nicht „{ $found }“
-    .unexpected = SyntaxError: „{ $found }“ gehört nicht hierher
+    .unexpected = SyntaxError: „{ $found }“ ist an dieser Stelle nicht erlaubt
     .indentation = IndentationError: Diese Zeile muss in derselben Spalte beginnen wie die Zeilen
         darüber
     .no_block = IndentationError: Nach einer Zeile, die mit „:“ endet, muss die nächste Zeile
         eingerückt sein
-    .tab = TabError: Die Einrückung mischt Tabulatoren und Leerzeichen. Nimm nur eins von beiden
+    .tab = TabError: Die Einrückung mischt Tabulatoren und Leerzeichen. Verwende nur eines von
+        beiden
     .lookalike = SyntaxError: Das Zeichen { $code } ist { $like ->
-            [space] ein besonderes Leerzeichen. Schreibe ein gewöhnliches Leerzeichen
+            [space] ein besonderes Leerzeichen. Ersetze es durch ein gewöhnliches
             [invisible] unsichtbar. Lösche es
-            [quote] ein typografisches Anführungszeichen. Schreibe ' oder "
-           *[minus] ein Gedankenstrich. Schreibe das Minuszeichen -
+            [quote] ein typografisches Anführungszeichen. Ersetze es durch ' oder "
+           *[minus] ein Gedankenstrich. Ersetze ihn durch ein Minuszeichen (-)
         }
-    .open_text = SyntaxError: Diesem Text fehlt das schließende Anführungszeichen
+    .open_text = SyntaxError: Diesem String fehlt das schließende Anführungszeichen
     .unsupported =
-        Bivouac unterstützt „{ $feature }“ hier nicht, anders als Python. { $feature ->
+        Anders als Python unterstützt Bivouac „{ $feature }“ hier nicht. { $feature ->
             [yield] Schreibe „y = yield x“ als eigene Anweisung davor
             [GeneratorExit] Ein Generator pausiert in dieser Anweisung und wird nicht mehr benutzt. Rufe vorher die Methode close auf
-            [next] Ein anderer Generator pausiert in „yield from“ auf diesem. Setze jenen fort, oder ersetze „yield from“ durch eine Schleife
-            [sleep] Nimm stattdessen me.wake_in
-            [async] Nimm stattdessen receive und me.wake_in, oder einen Generator
-            [await] Nimm stattdessen receive und me.wake_in, oder einen Generator
-            [metaclass] Nimm __init_subclass__ oder einen Dekorator, oder erbe von abc.ABC
+            [next] Ein anderer Generator wartet in „yield from“ auf diesen. Setze den anderen fort oder ersetze „yield from“ durch eine Schleife
+            [sleep] Verwende stattdessen me.wake_in
+            [async] Verwende stattdessen receive und me.wake_in, oder einen Generator
+            [await] Verwende stattdessen receive und me.wake_in, oder einen Generator
+            [metaclass] Verwende __init_subclass__ oder einen Dekorator, oder erbe von abc.ABC
             [register] Nenne stattdessen die Klasse, wie in @handle.register(Prepare)
-            [globals] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
-            [locals] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
-            [eval] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
-            [exec] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
-            [dir] Nimm stattdessen vars oder hasattr
-            [id] Nimm stattdessen „is“ oder einen Zähler. Die Nummer eines Knotens ist me.id
-            [open] Nimm stattdessen me.disk
-            [input] Nimm stattdessen me.input
-            [exit] Nimm stattdessen return
-            [breakpoint] Nimm stattdessen print
-            [ascii] Nimm stattdessen repr
-           *[other] Die Anleitung „Programs“ nennt, was du verwenden kannst
+            [globals] Verwende stattdessen ein Dictionary deiner Funktionen oder Variablen
+            [locals] Verwende stattdessen ein Dictionary deiner Funktionen oder Variablen
+            [eval] Verwende stattdessen ein Dictionary deiner Funktionen oder Variablen
+            [exec] Verwende stattdessen ein Dictionary deiner Funktionen oder Variablen
+            [dir] Verwende stattdessen vars oder hasattr
+            [id] Verwende stattdessen „is“ oder einen Zähler. Die ID eines Knotens ist me.id
+            [open] Verwende stattdessen me.disk
+            [input] Verwende stattdessen me.input
+            [exit] Verwende stattdessen return
+            [breakpoint] Verwende stattdessen print
+            [ascii] Verwende stattdessen repr
+           *[other] Die Anleitung „Programs“ listet auf, was du verwenden kannst
         }
-    .unknown_module = Bivouac hat das Modul „{ $name }“ nicht. { $name ->
-            [asyncio] Nimm stattdessen receive und me.wake_in
-            [threading] Nimm stattdessen receive und me.wake_in
-            [pickle] Sende und speichere Objekte, wie sie sind, oder nimm copy.deepcopy
-           *[other] Diese kannst du importieren: { $known }
+    .unknown_module = Das Modul „{ $name }“ ist in Bivouac nicht verfügbar. { $name ->
+            [asyncio] Verwende stattdessen receive und me.wake_in
+            [threading] Verwende stattdessen receive und me.wake_in
+            [pickle] Sende und speichere Objekte, wie sie sind, oder verwende copy.deepcopy
+           *[other] Diese Module kannst du importieren: { $known }
         }
-    .unknown_export = Bivouac hat „{ $module }.{ $name }“ nicht. Sein Modul { $module } hat
-        { $known }
+    .unknown_export = „{ $module }.{ $name }“ ist in Bivouac nicht verfügbar. Das Modul { $module }
+        enthält { $known }
     .exception = { $name }: { $message }
-    .irrefutable_pattern = SyntaxError: Dieses Muster passt auf alles und muss deshalb das letzte
-        sein. Um mit einer Konstante zu vergleichen, schreibe ihren Wert oder einen Namen mit Punkt
-        wie Kind.VOTE
-    .not_assignable = SyntaxError: Hier kann nichts einen Wert bekommen. Schreibe ==, um zu
-        vergleichen
-    .outside_loop = SyntaxError: „{ $word }“ ist nur in einer Schleife möglich
-    .outside_function = SyntaxError: „{ $word }“ ist nur in einer Funktion möglich
-    .too_deep = RecursionError: Das ist zu tief verschachtelt, oder eine Funktion ruft sich zu oft
-        selbst auf
+    .irrefutable_pattern = SyntaxError: Dieses Muster passt auf alles und muss deshalb am Ende
+        stehen. Um mit einer Konstante zu vergleichen, schreibe ihren Wert oder einen Namen mit
+        Punkt wie Kind.VOTE
+    .not_assignable = SyntaxError: Diesem Ausdruck kann nichts zugewiesen werden. Schreibe ==, um
+        Werte zu vergleichen
+    .outside_loop = SyntaxError: „{ $word }“ ist nur in einer Schleife erlaubt
+    .outside_function = SyntaxError: „{ $word }“ ist nur in einer Funktion erlaubt
+    .too_deep = RecursionError: Code oder Daten sind zu tief verschachtelt, oder eine Funktion ruft
+        sich zu oft selbst auf
     .unknown_name = NameError: Der Name „{ $name }“ ist nicht definiert
     .similar_name = NameError: Der Name „{ $name }“ ist nicht definiert. Vielleicht meinst du
         „{ $nearest }“
-    .no_value = UnboundLocalError: „{ $name }“ hat noch keinen Wert
-    .operation = TypeError: „{ $sign }“ geht nicht mit { $left } und { $right }
-    .type = TypeError: „{ $function }“ geht nicht mit { $found }
+    .no_value = UnboundLocalError: „{ $name }“ wird verwendet, bevor ein Wert zugewiesen wurde
+    .operation = TypeError: „{ $sign }“ lässt sich nicht auf { $left } und { $right } anwenden
+    .type = TypeError: „{ $function }“ lässt sich nicht auf { $found } anwenden
     .not_callable = TypeError: { $found } kann man nicht wie eine Funktion aufrufen
     .no_attribute = AttributeError: { $of } hat kein Attribut „{ $name }“
-    .not_a_key = TypeError: { $found } kann kein Schlüssel und kein Element einer Menge sein, weil
-        es sich ändern kann
+    .not_a_key = TypeError: { $found } ist nicht hashbar und kann deshalb weder Schlüssel noch
+        Element einer Menge sein
     .no_key = KeyError: Es gibt keinen Schlüssel { $key }
-    .no_index = IndexError: Es gibt keinen Index { $index }: Die Länge ist { $length }
-    .not_found = ValueError: { $value } ist nicht darin
-    .missing_argument = TypeError: „{ $function }“ braucht noch ein Argument: { $name }
-    .many_arguments = TypeError: „{ $function }“ nimmt höchstens { $most } Argumente
-    .wrong_argument = TypeError: „{ $function }“ kann das Argument { $name } nicht verwenden
-    .unpack = ValueError: Für { $names } Namen gibt es { $values } Werte
-    .division = ZeroDivisionError: Division durch 0
+    .no_index = IndexError: Der Index { $index } liegt außerhalb des gültigen Bereichs (die Länge
+        ist { $length })
+    .not_found = ValueError: { $value } wurde nicht gefunden
+    .missing_argument = TypeError: Beim Aufruf von „{ $function }“ fehlt ein Argument: { $name }
+    .many_arguments = TypeError: „{ $function }“ akzeptiert höchstens { $most } Argumente
+    .wrong_argument = TypeError: „{ $function }“ akzeptiert das Argument { $name } nicht
+    .unpack = ValueError: { $values } Werte lassen sich nicht auf { $names } Variablen verteilen
+    .division = ZeroDivisionError: Division durch null
     .not_a_number = ValueError: „{ $text }“ ist keine Zahl
-    .empty = ValueError: „{ $function }“ hat nichts gefunden, was es zurückgeben könnte
-    .too_large = Diese Zahl oder dieser Text ist zu groß
-    .too_many_steps = Dieser Aufruf erreicht die Grenze von { $most } Schritten für einen Aufruf.
-        Nimm weniger Knoten, oder lass den Aufruf weniger tun
-    .too_much_memory = Dieser Knoten merkt sich mehr als { $megabytes } MB
-    .too_many_attributes = Ein Objekt darf höchstens { $most } Attribute haben. Nimm ein Dictionary
-    .identity = „is“ vergleicht keine Zahlen und Texte. Schreibe ==
-    .changed = RuntimeError: Das hat sich geändert, während eine Schleife es durchging
+    .empty = ValueError: „{ $function }“ hat kein Element gefunden, das es zurückgeben könnte
+    .too_large = Diese Zahl oder dieser String ist zu groß
+    .too_many_steps = Dieser Aufruf hat die Grenze von { $most } Schritten erreicht. Verwende
+        weniger Knoten oder erledige pro Aufruf weniger Arbeit
+    .too_much_memory = Dieser Knoten belegt mehr als { $megabytes } MB Speicher
+    .too_many_attributes = Ein Objekt darf höchstens { $most } Attribute haben. Verwende stattdessen
+        ein Dictionary
+    .identity = Mit „is“ lassen sich Zahlen und Strings nicht vergleichen. Verwende stattdessen ==
+    .changed = RuntimeError: Die Datenstruktur wurde verändert, während eine Schleife sie durchlief
     .assertion = AssertionError: { $form ->
-            [bare] Das ist nicht wahr
+            [bare] Die Bedingung ist nicht erfüllt
            *[message] { $message }
         }
     .show_acts = show(me) darf nur Variablen lesen. Es kann me.{ $name } nicht aufrufen
     .show_result = show(me) muss ein Dictionary zurückgeben, gibt aber { $found } zurück
-    .no_node_attribute = AttributeError: „me.{ $name }“ gibt es nicht. Gib ihm zuerst einen Wert,
-        oder nimm eine dieser Methoden: { $known }
+    .no_node_attribute = AttributeError: „me.{ $name }“ gibt es nicht. Weise zuerst einen Wert zu
+        oder verwende eine dieser Methoden: { $known }
     .similar_attribute = AttributeError: { $of } hat kein Attribut „{ $name }“. Vielleicht meinst du
         „{ $nearest }“
-    .read_only = „me.{ $name }“ kann man nicht ändern. Nimm für eigene Daten einen anderen Namen
-        oder eine Kopie
+    .read_only = „me.{ $name }“ lässt sich nicht ändern. Speichere eigene Daten unter einem anderen
+        Namen oder arbeite mit einer Kopie
     .not_called = „{ $name }“ ist eine Funktion. Schreibe { $name }(…), um sie aufzurufen
     .unused_comparison = Dieser Vergleich bewirkt nichts. Schreibe = statt ==, um einen Wert
         zuzuweisen
-    .handler_place = Knoten rufen die Funktion mit diesem Namen auf. Definiere sie nur einmal und
-        ohne Einrückung, mit „def { $wanted }:“
+    .handler_place = Dieser Name ist für einen Handler reserviert, den die Knoten aufrufen.
+        Definiere ihn nur einmal und ohne Einrückung als „def { $wanted }:“
     .handler_parameters = Diese Funktion hat die falsche Zahl von Parametern. Schreibe „def
         { $wanted }:“
-    .handler_yields = „{ $wanted }“ kann nicht mit yield anhalten. Kehre zurück und
-        mache in receive weiter, oder nach me.wake_in in wake
-    .similar_handler = Niemand ruft „{ $name }“ auf. Vielleicht meinst du „{ $nearest }“
-    .unknown_handler = Niemand ruft „{ $name }“ auf. Rufe die Funktion auf, benenne sie um oder
-        entferne sie. Knoten rufen nur diese auf: { $known }
+    .handler_yields = „{ $wanted }“ kann nicht mit yield pausieren. Beende die Funktion mit return
+        und mache in „receive“ weiter oder, nach einem Aufruf von me.wake_in, in „wake“
+    .similar_handler = „{ $name }“ wird nie aufgerufen. Vielleicht meinst du „{ $nearest }“
+    .unknown_handler = „{ $name }“ wird nie aufgerufen. Rufe die Funktion auf, benenne sie um oder
+        entferne sie. Automatisch rufen die Knoten nur diese Funktionen auf: { $known }
     .property_place = „{ $name }“ ist der Name einer Eigenschaft. Definiere sie nur einmal und ohne
-        Einrückung, mit „def { $name }(nodes):“
-    .property_parameters = Eine Eigenschaft hat einen Parameter. Schreibe „def { $name }(nodes):“
-    .similar_property = Niemand prüft „{ $name }“. Vielleicht meinst du „{ $nearest }“
+        Einrückung als „def { $name }(nodes):“
+    .property_parameters = Eine Eigenschaft hat genau einen Parameter. Schreibe „def
+        { $name }(nodes):“
+    .similar_property = „{ $name }“ wird nie als Eigenschaft geprüft. Vielleicht meinst du
+        „{ $nearest }“
     .property_result = „{ $name }“ muss True oder False zurückgeben, gibt aber { $found } zurück
     .not_copyable = Eine Eigenschaft liest „me.{ $name }“, das sich nicht kopieren lässt: Es ist zu
         groß oder enthält sich selbst, eine Funktion, einen Iterator oder eine Klasse, die nicht auf
         der obersten Ebene definiert ist
-    .changed_by_handler = Eine Eigenschaft kann „{ $name }“ nicht lesen, weil die Knoten eigene Werte
-        dafür haben. Speichere es in einem Feld von me
-    .copy_identity = Eine Eigenschaft bekommt Kopien und kann deshalb nicht erkennen, ob zwei Werte vom
-        Typ { $found } dasselbe Objekt sind. Vergleiche ihre Felder, oder nimm einen String, ein Enum
-        oder eine Dataclass
+    .changed_by_handler = Eine Eigenschaft kann „{ $name }“ nicht lesen, weil jeder Knoten eine
+        eigene Kopie davon hat. Speichere den Wert stattdessen in einem Feld von „me“
+    .copy_identity = Eine Eigenschaft sieht nur Kopien und kann deshalb nicht erkennen, ob zwei
+        Werte vom Typ { $found } dasselbe Objekt sind. Vergleiche ihre Felder oder verwende einen
+        String, ein Enum oder eine Dataclass
     .not_storable = „me.{ $name }“ lässt sich nicht speichern: Es ist zu groß oder enthält eine
         Funktion oder sich selbst
-    .no_timer_handler = „wake_in“ braucht eine Funktion „wake(me, name)“, und das Programm hat keine
+    .no_timer_handler = „wake_in“ setzt eine Funktion „wake(me, name)“ voraus, aber das Programm
+        definiert keine
     .run_steps = Der Lauf braucht mehr als { $millions } Millionen Schritte. Vielleicht hören die
         Knoten nie auf, Nachrichten zu senden oder Timer zu stellen
     .run_memory = Der Lauf braucht mehr als { $megabytes } MB für Nachrichten, Variablen und
         Ausgaben. Vielleicht hören die Knoten nie auf zu senden, oder es sind zu viele Knoten
-    .not_a_node = { $found } ist kein Nachbar. Die Ids gehen von 0 bis { $most }. Schreibe
-        me.send(to, value), oder me.broadcast(value), um an alle zu senden
-    .not_a_command = me.reply braucht einen Befehl, den ein Client gesendet hat, bekommt aber
-        { $found }. Übergib den Befehl so, wie request(me, command) ihn in einem Lauf mit Clients
-        bekommen hat
+    .not_a_node = { $found } ist kein Nachbar dieses Knotens. Die IDs reichen von 0 bis { $most }.
+        Schreibe me.send(to, value) oder, um an alle zu senden, me.broadcast(value)
+    .not_a_command = me.reply erwartet einen Befehl, den ein Client gesendet hat, hat aber
+        { $found } erhalten. Übergib in einem Lauf mit Clients den Befehl genau so, wie request(me,
+        command) ihn erhalten hat
     .apply_result = „apply“ muss den nächsten Zustand und ein Ergebnis zurückgeben, gibt aber
         { $found } zurück
-    .measure_result = „{ $name }“ muss eine ganze Zahl ab 0 oder None zurückgeben, gibt aber
-        { $found } zurück. Wähle eine kleine Einheit und nutze round
-    .not_signed = die Knoten { $signers } haben { $value } nicht signiert. Niemand kann eine Signatur
-        erfinden oder ändern
-    .value_type = Ein Knoten kann { $found } nicht halten, entscheiden oder signieren. Ein solcher
-        Wert hat höchstens { $most } Zeichen und enthält keine Nachricht, keine Signatur und kein
-        NaN. Nimm statt langer Daten einen Hash
-    .too_many_values = Die Knoten können in einem Lauf höchstens { $most } verschiedene Werte halten,
-        entscheiden und signieren. Speichere andere Daten in einer anderen Variablen als me.value
+    .measure_result = „{ $name }“ muss eine nicht negative ganze Zahl oder None zurückgeben, gibt
+        aber { $found } zurück. Wähle eine ausreichend kleine Einheit und verwende round()
+    .not_signed = Die Knoten { $signers } haben { $value } nicht signiert. Signaturen lassen sich
+        weder fälschen noch ändern
+    .value_type = Ein Knoten kann { $found } nicht als Wert annehmen, entscheiden oder signieren.
+        Ein Wert darf höchstens { $most } Zeichen lang sein und weder Nachrichten noch Signaturen
+        oder NaN enthalten. Verwende für lange Daten einen Hash
+    .too_many_values = Die Knoten können in einem Lauf höchstens { $most } verschiedene Werte
+        annehmen, entscheiden und signieren. Speichere sonstige Daten nicht in me.value, sondern in
+        einer anderen Variablen
     .decided = Dieser Knoten hat sich schon für „{ $before }“ entschieden und kann sich nicht für
         „{ $now }“ entscheiden
-    .range = „{ $name }“ braucht eine Zahl von { $least } bis { $most }
-    .no_path = eine Nachricht ohne „via“. Die Nachrichten dieses Algorithmus haben keinen Pfad
-    .within_model = nur Fehler, die das Modell erlaubt. Ein Schnitt braucht channels=lossy und muss heilen
+    .range = „{ $name }“ erwartet eine Zahl von { $least } bis { $most }
+    .no_path = eine Nachricht ohne „via“, denn die Nachrichten dieses Algorithmus haben keinen Pfad
+    .within_model = nur Fehler, die das Modell erlaubt. Eine Verbindung darf nur mit channels=lossy
+        getrennt werden und muss später wiederhergestellt werden
 
 core-traceback =
     .calls = Traceback (letzter Aufruf zuletzt): { $calls }.
@@ -392,114 +429,126 @@ core-algorithms =
 
 # What each key means. An algorithm can have its own sentence for a key, such as om-n.
 core-help =
-    .v = Die Version dieses Textformats. Sie steht am Anfang.
-    .c = Eine Prüfsumme der anderen Einstellungen. Sie zeigt, ob ein Link abgeschnitten wurde.
-    .alg = Der Algorithmus, der entscheidet.
-    .n = Wie viele Knoten es gibt, mit den fehlerhaften.
-    .faulty = Die Ids der fehlerhaften Knoten. Mit random sind t zufällige Knoten fehlerhaft.
-    .t = Wie viele Knoten fehlerhaft sind: eine Zahl, ein Anteil wie 0.25 oder random. Ohne weitere
-        Angabe sind es die letzten.
+    .v = Die Version des Szenarioformats. Sie muss am Anfang stehen.
+    .c = Eine Prüfsumme der anderen Einstellungen. An ihr lässt sich erkennen, ob ein Link
+        abgeschnitten wurde.
+    .alg = Der Algorithmus, der ausgeführt wird.
+    .n = Die Anzahl der Knoten, einschließlich der fehlerhaften.
+    .faulty = Die IDs der fehlerhaften Knoten. Mit „random“ werden t Knoten zufällig ausgewählt.
+    .t = Wie viele Knoten fehlerhaft sind: eine Zahl, ein Anteil wie 0.25 oder „random“.
+        Standardmäßig sind es die Knoten mit den höchsten IDs.
     .values = Wie viele Werte zur Wahl stehen: a, b, c und so weiter.
-    .inputs = Der Wert jedes Knotens am Anfang, in der Reihenfolge der Ids. Ohne Angabe sind die Werte
+    .inputs = Der Anfangswert jedes Knotens, nach IDs geordnet. Standardmäßig sind die Anfangswerte
         zufällig.
-    .shares = Wie wahrscheinlich jeder Wert am Anfang ist, a zuerst, etwa 70,30. Ohne Angabe sind
-        alle gleich wahrscheinlich.
-    .f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertigwerden soll. Jeder Knoten wartet auf
-        n - f Nachrichten.
-    .rule = Wie viele Stimmen ein Wert zum Sieg braucht: mehr als die Hälfte, mehr als jeder andere
-        Wert oder zwei Drittel.
-    .tie = Welcher Wert bei Gleichstand gewinnt: der des Nachbarn mit der kleinsten Nummer (first),
-        der eigene, ein zufälliger oder der früheste Buchstabe (lowest).
-    .stop = Wer die Abstimmung beendet: ein Beobachter, der sieht, dass alle Knoten einig sind
-        (agreed), oder jeder Knoten für sich (decided).
-    .stable = Mit stop=decided: wie viele Runden der Wert eines Knotens gleich bleiben muss, bevor
-        er aufhört. Mit stop=agreed: wie viele Runden der Lauf weitergeht, nachdem alle korrekten
-        Knoten einig sind.
-    .rounds = Nach dieser Runde endet der Lauf, auch ohne Entscheidung.
+    .shares = Die relative Wahrscheinlichkeit jedes Anfangswerts, beginnend mit a. Zum Beispiel
+        bedeutet 70,30: 70 % a und 30 % b. Standardmäßig sind alle Werte gleich wahrscheinlich.
+    .f = Wie viele fehlerhafte Knoten der Algorithmus tolerieren soll. Jeder Knoten wartet auf n - f
+        Nachrichten.
+    .rule = Wie viele Stimmen ein Wert braucht, um zu gewinnen: mehr als die Hälfte, mehr als jeder
+        andere Wert oder zwei Drittel.
+    .tie = Welcher Wert bei Gleichstand gewinnt: der Wert des Nachbarn mit der kleinsten ID (first),
+        der eigene (own), ein zufälliger (random) oder der alphabetisch erste (lowest).
+    .stop = Wann die Abstimmung endet: wenn ein Beobachter von außen sieht, dass alle Knoten einig
+        sind (agreed), oder wenn jeder Knoten selbst entschieden hat aufzuhören (decided).
+    .stable = Mit stop=decided hört ein Knoten auf, sobald sein Wert so viele Runden gleich
+        geblieben ist. Mit stop=agreed geht der Lauf noch so viele Runden weiter, nachdem alle
+        korrekten Knoten einig sind.
+    .rounds = Die maximale Anzahl der Runden. Danach endet der Lauf, auch wenn sich die Knoten nicht
+        entschieden haben.
     .strategy = Was fehlerhafte Knoten den anderen sagen.
-    .graph = Wer eine Verbindung zu wem hat.
-    .p = Wie wahrscheinlich je zwei Knoten eine Verbindung haben.
+    .graph = Die Topologie des Netzes. Sie legt fest, welche Knoten verbunden sind.
+    .p = Die Wahrscheinlichkeit, dass zwei beliebige Knoten verbunden sind.
     .degree = Wie viele Nachbarn jeder Knoten hat.
-    .edges = Die Paare von Knoten, die eine Verbindung haben, etwa 0-1,1-2. Sie ersetzen graph.
-    .graph_seed = Der Seed der zufälligen Verbindungen.
-    .messengers = Ob jeder General einen Boten hat, der erst zurückkommen muss, oder für jede
-        Nachricht einen neuen. Mit lockstep brechen alle Boten einer Runde zugleich auf, und alle
-        Runden sind gleich lang.
-    .delay = Wie lange eine Nachricht braucht.
-    .jitter = Um welchen Anteil eine einzelne Nachricht schneller oder langsamer sein kann.
-    .loss = Wie wahrscheinlich eine Nachricht verloren geht, etwa 0.05 oder 5%.
-    .gossip = Wie Knoten Neues verbreiten. Mit push geben sie jede Kopie weiter. Mit pull und ranged
-        vergleichen zwei Knoten Listen und senden, was dem anderen fehlt. push_pull ist push und pull. Mit
-        flood sagen sie es allen Nachbarn, mit direct tut das nur der erste Sender. Mit uniform_push,
-        uniform_pull und uniform_push_pull sagt in jeder Runde jeder Knoten einem zufälligen Knoten,
-        was er hat, fragt ihn oder tut beides.
-    .fanout = An wie viele Knoten eine Zahlung weitergegeben wird, oder wie viele Knoten auf einmal
-        gefragt werden.
+    .edges = Die Paare von Knoten, die verbunden sind, etwa 0-1,1-2. Diese Angabe ersetzt „graph“.
+    .graph_seed = Der Seed, mit dem ein zufälliger Graph erzeugt wird.
+    .messengers = Ob jeder General nur einen Boten hat, der vor der nächsten Nachricht zurückkommen
+        muss, oder für jede Nachricht einen neuen. Mit „lockstep“ brechen alle Boten einer Runde
+        zugleich auf, und alle Runden sind gleich lang.
+    .delay = Wie lange eine Nachricht unterwegs ist.
+    .jitter = Die zufällige Schwankung der Nachrichtenlaufzeit: 0.2 bedeutet ±20 %.
+    .loss = Die Wahrscheinlichkeit, dass eine Nachricht verloren geht, etwa 0.05 oder 5%.
+    .gossip = Wie Knoten Informationen verbreiten. Mit „push“ leiten sie jede empfangene Kopie
+        weiter. Mit „pull“ und „ranged“ vergleichen zwei Knoten ihre Listen und senden einander, was
+        fehlt. „push_pull“ kombiniert push und pull. Mit „flood“ informiert jeder Knoten alle seine
+        Nachbarn, mit „direct“ nur der ursprüngliche Absender. Mit „uniform_push“, „uniform_pull“
+        und „uniform_push_pull“ kontaktiert jeder Knoten pro Runde einen zufälligen Knoten, um
+        Informationen zu senden, abzufragen oder beides zu tun.
+    .fanout = An wie viele Knoten ein Knoten eine Zahlung weiterleitet oder wie viele er auf einmal
+        abfragt.
     .ttl = Wie oft eine Zahlung nach dem ersten Hop weitergegeben wird.
-    .interval = Wie oft ein Knoten nach dem fragt, was er nicht hat. Bei den Diensten des Lehrbuchs:
-        wie lange eine Runde dauert.
-    .client = Ob ein Client zahlt, und ob er ehrlich ist oder jeder Zahlung zwei Versionen gibt
-        (conflicting). Er hat die Id n.
-    .payments = Wie oft der Client höchstens zahlt: alle 200 ms einmal.
-    .network = ideal hat überall dieselbe Laufzeit. p2psimpy hat gemessene Laufzeiten zwischen Ohio,
-        Irland und Tokio. Damit grüßen die Knoten von Gossip und Blockchain einander auch, pingen
-        und brauchen Zeit, um Zahlungen zu prüfen.
-    .latency = Wie lange eine Nachricht von jeder Region in jede Region braucht, Zeile für Zeile.
-        Für zwei Regionen: 5ms,80ms,80ms,5ms.
-    .regions = Die Region jedes Knotens, in der Reihenfolge der Ids, etwa 0,0,1. Ohne Angabe sind
-        die Regionen zufällig.
-    .churn = Der Anteil der Zeit, in dem ein Knoten offline ist, zu zufälligen Zeitpunkten.
-    .seed = Der Seed aller Zufallszahlen. Derselbe Seed ergibt denselben Lauf.
-    .disk = Was am Anfang in me.disk steht: ein Dictionary von Python, nach Nummern. Diese Knoten
-        beginnen mit recover.
-    .schedule = Der Fehlerplan. crash-2-at-5ms lässt Knoten 2 nach 5 ms ausfallen. drop-0-to-1-msg-3
-        verliert die dritte Nachricht von Knoten 0 an Knoten 1.
-    .at = Der Zeitpunkt, den die Seite zuerst zeigt. Links können ihn benennen: at=last-decision.
+    .interval = Wie oft ein Knoten andere nach Daten fragt, die ihm fehlen. Bei den
+        uniform-Varianten von Gossip ist das die Dauer einer Runde.
+    .client = Ob ein Client Zahlungen sendet und ob er ehrlich ist oder von jeder Zahlung zwei
+        Versionen verschickt (conflicting). Der Client hat die ID n.
+    .payments = Die maximale Anzahl der Zahlungen. Der Client sendet alle 200 ms eine.
+    .network = Das Netzmodell. Bei „ideal“ ist die Laufzeit überall gleich. „p2psimpy“ verwendet
+        Laufzeiten, die zwischen Ohio, Irland und Tokio gemessen wurden; in diesem Modell tauschen
+        Gossip- und Blockchain-Knoten außerdem Begrüßungen und Pings aus und brauchen Zeit, um
+        Zahlungen zu prüfen.
+    .latency = Die Laufzeiten zwischen den Regionen als Matrix, Zeile für Zeile. Ein Beispiel für
+        zwei Regionen ist 5ms,80ms,80ms,5ms.
+    .regions = Die Region jedes Knotens, nach IDs geordnet, etwa 0,0,1. Standardmäßig werden die
+        Regionen zufällig zugewiesen.
+    .churn = Der Anteil der Zeit, den ein Knoten offline ist. Die Knoten gehen zu zufälligen
+        Zeitpunkten offline.
+    .seed = Der Seed für alle Zufallsentscheidungen. Derselbe Seed ergibt immer denselben Lauf.
+    .disk = Der anfängliche Inhalt von me.disk als Python-Dictionary mit den IDs der Knoten als
+        Schlüsseln. Die genannten Knoten rufen beim Start „recover“ auf.
+    .schedule = Der Fehlerplan. Zum Beispiel lässt crash-2-at-5ms Knoten 2 nach 5 ms ausfallen, und
+        drop-0-to-1-msg-3 verwirft die dritte Nachricht von Knoten 0 an Knoten 1.
+    .at = Der Zeitpunkt des Laufs, der zuerst angezeigt wird. Ein Link kann ihn auch mit einem Namen
+        angeben, etwa at=last-decision.
     .title = Der Titel dieses Szenarios.
-    .names = Die Namen der Knoten und Clients, in der Reihenfolge der Ids.
-    .d = Der Digest, den der Lauf haben soll.
-    .py = Das Programm in Python, das jeder Knoten ausführt.
-    .faults = Wie Knoten bei einer Prüfung ausfallen dürfen: Sie stürzen ab, sie stürzen ab und
-        starten vielleicht neu, oder sie sind byzantinisch.
-    .t_max = Die Höchstzahl fehlerhafter Knoten bei einer Prüfung. Ohne Angabe gilt t, sonst f.
+    .names = Die Namen der Knoten und Clients, nach IDs geordnet.
+    .d = Der erwartete Digest (Fingerabdruck) des Laufs.
+    .py = Das Python-Programm, das jeder Knoten ausführt.
+    .faults = Welche Fehler bei einer Prüfung erlaubt sind: Abstürze, Abstürze mit möglichem
+        Neustart oder byzantinisches Verhalten.
+    .t_max = Die maximale Anzahl fehlerhafter Knoten bei einer Prüfung. Standardmäßig gilt t oder,
+        wenn t nicht gesetzt ist, f.
     .trusted = Die Knoten, die bei einer Prüfung nie fehlerhaft sind.
-    .timing = Ob bei einer Prüfung jede Nachricht rechtzeitig ankommt (sync) oder beliebig lange
-        brauchen darf, bis das Netz stabil ist (async).
-    .channels = Ob bei einer Prüfung Nachrichten verloren gehen und doppelt ankommen dürfen, bis das
-        Netz stabil ist (lossy). Mit fifo sind sie zuverlässig und bleiben in ihrer Reihenfolge,
-        auch in einem Lauf.
-    .signatures = Ob das Programm me.sign und Nachrichten in Nachrichten nutzen darf. Ohne Angabe
-        ist das in einem Lauf erlaubt, bei einer Prüfung nicht.
-    .problem = Das Problem, das das Programm lösen muss. Es bestimmt die Eigenschaften eines Laufs.
-        Ohne Angabe gilt das aus der ersten Zeile des Programms, sonst consensus.
-    .requests = Ob ein Client Befehle anfragt und es wiederholt, bis sie festgeschrieben sind.
-    .clients = Wie viele Clients Befehle senden. Ohne Angabe hat ein Speicher 3, und problem=custom
-        keine.
+    .timing = Das Zeitmodell für eine Prüfung: Entweder kommt jede Nachricht rechtzeitig an (sync),
+        oder Nachrichten dürfen sich beliebig verspäten, bis das Netz stabil ist (async).
+    .channels = Das Kanalmodell für eine Prüfung. Mit „lossy“ dürfen Nachrichten verloren gehen oder
+        doppelt ankommen, bis das Netz stabil ist. Mit „fifo“ kommen sie zuverlässig und in der
+        richtigen Reihenfolge an, auch in gewöhnlichen Läufen.
+    .signatures = Ob das Programm me.sign verwenden und Nachrichten in andere Nachrichten einbetten
+        darf. Standardmäßig ist das in einem Lauf erlaubt, bei einer Prüfung aber nicht.
+    .problem = Das Problem, das das Programm lösen muss. Es bestimmt, welche Eigenschaften geprüft
+        werden. Standardmäßig gilt das Problem aus der ersten Zeile des Programms, andernfalls
+        consensus.
+    .requests = Ob ein Client Befehle sendet und sie so lange wiederholt, bis sie festgeschrieben
+        sind.
+    .clients = Wie viele Clients Befehle senden. Standardmäßig sind es 3 bei einem
+        Key-Value-Speicher und 0 bei problem=custom.
     .commands = Wie viele Befehle jeder Client nacheinander sendet.
-    .operations = Welche von get, put und append die Clients eines Speichers nutzen.
-    .retry = Ob ein Client einen unbeantworteten Befehl bei einem anderen Knoten wiederholt. Wenn
-        nicht, bleibt der Befehl offen, und der Client macht weiter.
-    .constants = Andere Zahlen für Konstanten des Programms, etwa TIMEOUT:200. Eine Konstante ist
-        eine Zeile NAME = Zahl auf seiner obersten Ebene.
-    .deadline = Die Zeit, nach der alles gelten muss, was irgendwann gelten muss. Die vierfache
-        Stabilisierungszeit kommt hinzu. Eine Prüfung misst das Programm und wählt sie.
-    .steps_max = Die meisten Schritte eines Laufs, in Millionen. Ohne Angabe 50.
-    .properties = Funktionen invariant_NAME und eventually_NAME in Python. Sie gelten anstelle derer
-        des Programms, und seine erste Zeile wird ignoriert.
-    .assignment = Die Aufgabe, die die Seite neben dem Programm zeigt. Sie ändert den Lauf nicht.
-    .until = Zu dieser Zeit endet der Lauf spätestens. Eine Eigenschaft, die irgendwann gelten muss
-        und noch nicht gilt, bleibt offen.
+    .operations = Die Operationen, die die Clients eines Key-Value-Speichers verwenden. Zur Wahl
+        stehen get, put und append.
+    .retry = Ob ein Client einen unbeantworteten Befehl erneut an einen anderen Knoten sendet.
+        Andernfalls bleibt der Befehl offen, und der Client macht weiter.
+    .constants = Neue Werte für die Konstanten des Programms, etwa TIMEOUT:200. Eine Konstante ist
+        eine Zeile der Form NAME = Zahl auf oberster Ebene.
+    .deadline = Die Frist, bis zu der Lebendigkeitseigenschaften wie die Terminierung erfüllt sein
+        müssen. Sie verlängert sich um die vierfache Stabilisierungszeit des Netzes. Eine Prüfung
+        wählt die Frist anhand der gemessenen Laufzeit des Programms.
+    .steps_max = Die maximale Anzahl der Schritte eines Laufs, in Millionen. Der Standardwert ist
+        50.
+    .properties = Python-Funktionen mit Namen der Form invariant_NAME oder eventually_NAME. Sie
+        ersetzen die Eigenschaften des Programms, dessen erste Zeile dann ignoriert wird.
+    .assignment = Die Aufgabe, die neben dem Programm angezeigt wird. Sie hat keinen Einfluss auf
+        den Lauf.
+    .until = Das Zeitlimit des Laufs. Ist eine Lebendigkeitseigenschaft wie die Terminierung bis
+        dahin nicht erfüllt, bleibt ihr Ergebnis offen.
 
 program-help =
-    .values = Wie viele Buchstaben es als Werte gibt, oder eine Liste von Werten wie 0,1
-        oder ['ja', 'nein']. Zufällige Eingaben, Münzen und byzantinische Knoten wählen unter ihnen.
-    .stop = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn
-        nichts mehr zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben me.value
-        halten.
-    .messengers = Ob Boten die Nachrichten tragen wie bei den Generälen: Dann dauert der Weg
-        zu fernen Knoten länger. Der einzige Bote eines Knotens muss erst zurückkommen.
-    .f = Mit wie vielen fehlerhaften Knoten das Programm fertigwerden soll. Es liest die Zahl
-        als me.f.
+    .values = Die möglichen Werte: entweder eine Anzahl von Buchstaben oder eine Liste wie 0,1 oder ['ja',
+        'nein']. Zufällige Eingaben, Münzwürfe und byzantinische Knoten verwenden diese Werte.
+    .stop = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn nichts mehr
+        zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben Wert in me.value
+        haben.
+    .messengers = Ob Boten die Nachrichten überbringen. Zu entfernten Knoten brauchen sie länger.
+        Hat ein Knoten nur einen Boten, kann er erst nach dessen Rückkehr wieder senden.
+    .f = Wie viele fehlerhafte Knoten das Programm tolerieren soll. Es kann die Zahl als me.f lesen.
 
 core-units =
     .generals = Generäle
@@ -522,84 +571,99 @@ core-units =
     .entries = Einträge
 
 core-measures =
-    .heard_attack = Wie viele Nachrichten mit Angriff ankamen, bei allen Generälen zusammen.
-    .heard_retreat = Wie viele Nachrichten mit Rückzug ankamen, bei allen Generälen zusammen.
-    .winner = Der Wert, den am Ende die meisten korrekten Knoten haben. Es gibt keinen, wenn mehrere
-        gleich häufig sind oder eine Abstimmung mit „sample“ nicht fertig wird.
+    .heard_attack = Die Gesamtzahl der Nachrichten mit „Angriff“, die die Generäle erhalten haben.
+    .heard_retreat = Die Gesamtzahl der Nachrichten mit „Rückzug“, die die Generäle erhalten haben.
+    .winner = Der häufigste Wert unter den korrekten Knoten am Ende. Bei Gleichstand gibt es keinen,
+        ebenso wenig bei einer unvollendeten Abstimmung mit „sample“.
     .winner_pm = Der Anteil der korrekten Knoten, die am Ende den häufigsten Wert haben.
-    .lost_rounds = Nachdem alle korrekten Knoten denselben Wert hatten: in wie vielen späteren Runden
-        nicht.
-    .stuck_period = Wenn die Knoten sich nie einigen: nach wie vielen Runden dieselben Werte
-        wiederkehren. 1 heißt, dass sich kein Wert mehr ändert.
-    .stuck_since = Die Runde, nach der diese Werte zum ersten Mal vorkamen. 0 heißt, dass es die
-        Werte am Start sind.
-    .wrong_stops = Wie viele korrekte Knoten mit einem anderen Wert aufhörten, als die meisten
-        korrekten Knoten am Ende hatten.
-    .tosses = Wie viele Münzen korrekte Knoten warfen.
-    .received = Wie viele Nachrichten korrekte Knoten bekamen.
-    .bytes = Wie viele Byte diese Nachrichten hatten.
-    .payments = Wie viele Zahlungen Clients machten.
-    .overdraft = Wie viel Geld ein Client höchstens ausgab, das er nicht hatte.
-    .true_pm = Welchen Teil aller Zahlungen die korrekten Knoten in der Version haben, die der Client
-        notiert hat.
-    .false_pm = Welchen Teil aller Zahlungen die korrekten Knoten in einer anderen Version haben.
-    .none_pm = Welchen Teil aller Zahlungen die korrekten Knoten nicht haben.
-    .coverage_pm = Von den Zahlungen bis zwei Sekunden vor dem Ende: welchen Teil die korrekten
-        Knoten haben.
-    .full_pm = Wie viele dieser Zahlungen jeder korrekte Knoten hat.
-    .unanimous_pm = Bei wie vielen dieser Zahlungen alle Knoten, die sie haben, dieselbe Version
-        haben.
-    .holders_true_pm = Von den korrekten Knoten, die eine solche Zahlung haben: wie viele die Version
-        haben, die der Client notiert hat.
-    .tampered_pm = Von den Kopien aller Zahlungen bei korrekten Knoten: wie viele gefälscht sind.
-    .seen_pm = Wie viele Kopien einer Zahlung ein Knoten bekommt, im Durchschnitt.
-    .duration_ms = Wann das letzte Ereignis des Laufs geschah, gerundet. Bei om, majority und
-        neighbours nur, wenn --measures es nennt.
-    .delay_ms = Wie lange eine Zahlung zu einem Knoten braucht, im Durchschnitt.
-    .delay_p95_ms = In 95 von 100 Fällen braucht eine Zahlung höchstens so lange zu einem Knoten.
-    .contested = Von wie vielen Zahlungen korrekte Knoten zuerst verschiedene Versionen bekamen.
+    .lost_rounds = Die Anzahl der Runden nach der ersten Einigung, in denen nicht alle korrekten
+        Knoten den gemeinsamen Wert hatten.
+    .stuck_period = Die Anzahl der Runden, nach der sich die Werte wiederholen, falls sich die
+        Knoten nie einigen. 1 bedeutet, dass sich die Werte nicht mehr ändern.
+    .stuck_since = Die Runde, nach der die wiederkehrenden Werte erstmals auftraten. 0 bedeutet,
+        dass es die Anfangswerte sind.
+    .wrong_stops = Wie viele korrekte Knoten mit einem anderen Wert aufgehört haben als dem, den die
+        meisten korrekten Knoten am Ende hatten.
+    .tosses = Die Anzahl der Münzwürfe korrekter Knoten.
+    .received = Die Anzahl der Nachrichten, die korrekte Knoten empfangen haben.
+    .bytes = Die Gesamtgröße der Nachrichten, die korrekte Knoten empfangen haben, in Byte.
+    .payments = Die Anzahl der Zahlungen, die Clients gesendet haben.
+    .overdraft = Der größte Betrag, um den ein Client sein Guthaben überzogen hat.
+    .true_pm = Der Anteil aller Zahlungen, die den korrekten Knoten in der Version vorliegen, die
+        der Client verbucht hat.
+    .false_pm = Der Anteil aller Zahlungen, die den korrekten Knoten in einer anderen Version
+        vorliegen als dem Client.
+    .none_pm = Der Anteil aller Zahlungen, die den korrekten Knoten fehlen.
+    .coverage_pm = Der Anteil der Zahlungen, die die korrekten Knoten erreicht haben. Es zählen nur
+        Zahlungen, die mindestens zwei Sekunden vor dem Ende gesendet wurden.
+    .full_pm = Der Anteil der in coverage_pm gezählten Zahlungen, die jeden korrekten Knoten
+        erreicht haben.
+    .unanimous_pm = Der Anteil der in coverage_pm gezählten Zahlungen, bei denen alle Empfänger
+        dieselbe Version haben.
+    .holders_true_pm = Der Anteil der korrekten Empfänger einer in coverage_pm gezählten Zahlung,
+        die die vom Client verbuchte Version haben.
+    .tampered_pm = Der Anteil gefälschter Kopien an allen Kopien von Zahlungen bei korrekten Knoten.
+    .seen_pm = Wie viele Kopien einer Zahlung ein Knoten im Durchschnitt erhält.
+    .duration_ms = Der gerundete Zeitpunkt des letzten Ereignisses im Lauf. Bei om, majority und
+        neighbours wird er nur ausgegeben, wenn er in --measures steht.
+    .delay_ms = Die durchschnittliche Zeit, bis eine Zahlung einen Knoten erreicht.
+    .delay_p95_ms = Das 95. Perzentil der Zeit, bis eine Zahlung einen Knoten erreicht.
+    .contested = Die Anzahl der Zahlungen, bei denen nicht alle korrekten Knoten zuerst dieselbe
+        Version erhalten haben.
     .blocks = Wie viele Blöcke geschürft wurden.
-    .height = Wie viele Blöcke die längste Kette hat.
-    .forks = Auf wie vielen Höhen es zwei oder mehr Blöcke gibt, ohne die letzte Höhe.
-    .stale = Wie viele Blöcke nicht zur längsten Kette gehören, ohne die letzte Höhe.
-    .heads = In wie vielen verschiedenen Blöcken die Ketten der korrekten Knoten enden.
-    .faulty_blocks = Wie viele Blöcke der längsten Kette fehlerhafte Knoten schürften. Liegt ein
-        eigennütziger Miner am Ende vorn, zählt seine Kette, bis zur Höhe der öffentlichen.
-    .shipped = Für wie viele Zahlungen der Händler die Ware lieferte.
-    .shipped_lost = Wie viele dieser Zahlungen am Ende nicht in der Kette des Händlers stehen.
-    .settled = Bei wie vielen Zahlungen alle korrekten Knoten am Ende dieselbe Version haben.
-    .missed_entries = Wie viele Einträge des Fehlerplans nichts änderten.
-    .last_heard_ms = Wie lange eine Zahlung bis zum letzten korrekten Knoten braucht. Es zählen nur
-        Zahlungen, die alle erreichen, und davon die langsamste.
-    .settled_blocks = Wie viele Blöcke nach einer Zahlung geschürft wurden, bis alle korrekten
-        Miner eine Version behielten. Es zählen nur Zahlungen, die alle bestätigt haben, und davon die
-        langsamste.
+    .height = Die Anzahl der Blöcke in der längsten Kette.
+    .forks = Die Anzahl der Höhen mit zwei oder mehr Blöcken, ohne die letzte Höhe.
+    .stale = Die Anzahl der verwaisten Blöcke (außerhalb der längsten Kette), ohne die letzte Höhe.
+    .heads = Die Anzahl verschiedener Blöcke an den Spitzen der Ketten korrekter Knoten.
+    .faulty_blocks = Die Anzahl der Blöcke in der längsten Kette, die von fehlerhaften Knoten
+        stammen. Liegt ein eigennütziger Miner am Ende vorn, zählt seine Kette bis zur Höhe der
+        öffentlichen Kette.
+    .shipped = Die Anzahl der Zahlungen, für die der Händler die Ware geliefert hat.
+    .shipped_lost = Die Anzahl der Zahlungen, für die der Händler geliefert hat, die aber am Ende in
+        seiner Kette fehlen.
+    .settled = Die Anzahl der Zahlungen, bei denen alle korrekten Knoten am Ende dieselbe Version
+        haben.
+    .missed_entries = Die Anzahl der Einträge im Fehlerplan, die keine Wirkung hatten.
+    .last_heard_ms = Die längste Zeit, die eine Zahlung bis zum letzten korrekten Knoten gebraucht
+        hat. Es zählen nur Zahlungen, die alle korrekten Knoten erreicht haben.
+    .settled_blocks = Die größte Anzahl von Blöcken, die nach einer Zahlung geschürft wurden, bis
+        alle korrekten Miner bei derselben Version blieben. Es zählen nur Zahlungen, die alle
+        bestätigt haben.
 
 # Only the command says these.
 core-sweep =
-    .at_limit = at_limit: wie viele Läufe an jeder Grenze endeten, und nicht von selbst.
-    .shares = Urteile: der Anteil an den Läufen, in denen die Eigenschaft etwas verlangt, und in
-        Klammern der Bereich des wahren Anteils mit 95 % Sicherheit.
-    .spreads = Zahlen: der Durchschnitt, und in Klammern die Zahl, die 90 % der Läufe nicht
-        überschreiten.
-    .more = --measures wählt andere Spalten. --format csv gibt alle aus.
+    .at_limit = Die Spalte at_limit zeigt, wie viele Läufe durch welche Grenze abgebrochen wurden.
+    .shares = Die Prozentwerte zählen nur Läufe, in denen die Eigenschaft anwendbar ist. In Klammern
+        steht das 95-%-Konfidenzintervall.
+    .spreads = Messwerte werden als Mittelwert angegeben, mit dem 90. Perzentil in Klammern.
+    .more = Mit --measures wählst du andere Spalten, mit --format csv werden alle ausgegeben.
     .judged = von { $count }
-    .unknown_measure = --measures: „{ $got }“ ist unbekannt. Erlaubt sind rounds, messages, die
-        Messwerte, die „bivouac describe“ nennt, und diese Urteile: { $shares }.
-    .measures_of_runs = --measures wählt Spalten von Zellen. Eine Tabelle von Läufen hat alle
-        Spalten; nur duration_ms darf genannt werden.
-    .table_of_runs = Eine Tabelle zum Lesen hat eine Zeile für jede Zelle. Für Läufe gibt es csv
-        und json.
-    .shard_of_cells = Ein Teil (--shard) hat eine Zeile für jeden Lauf. --each cell passt nicht dazu.
+    .unknown_measure = --measures: „{ $got }“ ist unbekannt. Verwende rounds, messages, einen
+        Messwert aus „bivouac describe“ oder eines dieser Ergebnisse: { $shares }.
+    .measures_of_runs = Mit --each run enthält die Tabelle bereits alle Spalten. --measures kann
+        deshalb nur duration_ms ergänzen.
+    .table_of_runs = --format table kann keine einzelnen Läufe anzeigen. Verwende mit --each run das
+        Format csv oder json.
+    .shard_of_cells = --shard schreibt immer eine Zeile pro Lauf und lässt sich deshalb nicht mit
+        --each cell kombinieren.
 
 core-check =
-    .not_found = { $judged ->
-            [0] Kein Lauf wurde beurteilt. Läufe: { $runs }. Das ist kein Beweis.
-           *[other] Keine Verletzung gefunden. Läufe: { $runs }. Das ist kein Beweis.
+    .runs = { $runs ->
+            [1] 1 Lauf
+           *[other] { $runs } Läufen
         }
-    .violated = Verletzt: { $property }. Läufe: { $runs }.
-    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler. Läufe: { $runs }.
-    .model = Modell: Bis zu { $t } von { $n } Knoten dürfen { $faults ->
+    .not_found = { $judged ->
+            [0] Kein Lauf konnte beurteilt werden ({ $runs } versucht).
+           *[other] In { core-check.runs } wurde keine Verletzung gefunden.
+        } Das ist kein Beweis für die Korrektheit.
+    .violated = Nach { core-check.runs } wurde eine Verletzung von „{ $property }“ gefunden.
+    .property_error = Die Eigenschaft „{ $property }“ hat nach { core-check.runs } einen Fehler
+        ausgelöst.
+    .model = In diesem Modell { $t ->
+            [0] darf keiner der { $n } Knoten
+            [1] darf höchstens einer der { $n } Knoten
+           *[other] dürfen bis zu { $t } von { $n } Knoten
+        } { $faults ->
             [crash] abstürzen
             [restart] abstürzen und neu starten
            *[byzantine] byzantinisch sein
@@ -612,39 +676,46 @@ core-check =
            *[reliable] zuverlässig
         }.
     .stopped = Die Suche wurde angehalten.
-    .work = Die Läufe dauern lange, daher hat die Arbeit einer Prüfung nur für diese gereicht.
-    .folded = Erzählt werden nur einige der Schritte, die zur Verletzung geführt haben.
-    .trusted = Knoten, die nie fehlerhaft sind: { $trusted }.
-    .inputs = Die Eingaben aller Läufe sind { $inputs }.
-    .problem = Problem: { $problem }. Signaturen: { $signatures }.
-    .properties = Eigenschaften: { $properties }.
-    .deadline = Frist: { $deadline } ms plus die vierfache Stabilisierungszeit. Nach der
-        Terminierung geht ein Lauf { $grace } ms weiter.
-    .rounds = Ein Lauf hat höchstens { $rounds } Runden.
-    .chance = Der Algorithmus nutzt Zufall. Die Frist ist daher nur eine Schranke: Er könnte später
-        terminieren.
-    .no_faulty = In keinem Lauf war ein Knoten fehlerhaft. Setze f, um Fehler zu probieren.
-    .unjudged = Nicht beurteilte Läufe: { $unjudged }. Sie erreichten eine Grenze oder lagen
-        außerhalb des Modells.
+    .work = Die Prüfung wurde vorzeitig beendet, weil die Simulation dieser Läufe lange dauert.
+    .folded = Es werden nur einige der Schritte angezeigt, die zur Verletzung geführt haben.
+    .trusted = Diese Knoten sind nie fehlerhaft: { $trusted }.
+    .inputs = Alle Läufe verwenden die Eingaben { $inputs }.
+    .problem = Das Problem ist „{ $problem }“, und Signaturen sind { $signatures }.
+    .properties = Geprüft werden diese Eigenschaften: { $properties }.
+    .deadline = Die Frist beträgt { $deadline } ms plus die vierfache Stabilisierungszeit. Nach der
+        Terminierung geht jeder Lauf noch { $grace } ms weiter.
+    .rounds = Jeder Lauf ist auf { $rounds } Runden begrenzt.
+    .chance = Der Algorithmus ist randomisiert. Ein Lauf, der die Frist überschreitet, könnte also
+        später noch terminieren.
+    .no_faulty = In keinem Lauf war ein Knoten fehlerhaft. Setze f, um mit fehlerhaften Knoten zu
+        testen.
+    .unjudged = { $unjudged ->
+            [one] Ein Lauf wurde nicht beurteilt, weil er eine Grenze erreichte oder außerhalb des
+                Modells lag.
+           *[other] { $unjudged } Läufe wurden nicht beurteilt, weil sie eine Grenze erreichten oder
+                außerhalb des Modells lagen.
+        }
 
 core-grade =
-    .passed = Bestanden. Läufe: { $runs }.{ $unjudged ->
+    .passed = Nach { core-check.runs } bestanden.{ $unjudged ->
             [0] {""}
-           *[other] {" "}Nicht beurteilt: { $unjudged }.
+            [one] {" "}Einer davon konnte nicht beurteilt werden.
+           *[other] {" "}{ $unjudged } davon konnten nicht beurteilt werden.
         }
-    .violated = Verletzt: { $property }.
-    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler. Er kann an ihr oder am
-        Programm liegen. Die Lehrperson sollte sich diesen Testfall ansehen.
-    .too_slow = Das Programm hat die { $budget } Millionen Schritte dieses Testfalls verbraucht.
-        Läufe: { $runs }.
-    .properties_too_slow = Die Eigenschaften haben ihre { $budget } Millionen Schritte verbraucht.
-        Läufe: { $runs }. Das kann an den Eigenschaften oder am Programm liegen, deshalb sollte die
-        Lehrperson diesen Testfall ansehen.
+    .violated = Die Eigenschaft „{ $property }“ wurde verletzt.
+    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler ausgelöst. Die Ursache kann
+        in der Eigenschaft oder im Programm liegen, deshalb sollte sich die Lehrperson diesen
+        Testfall ansehen.
+    .too_slow = Das Programm hat die { $budget } Millionen Schritte dieses Testfalls nach
+        { core-check.runs } aufgebraucht.
+    .properties_too_slow = Die Eigenschaften haben ihre { $budget } Millionen Schritte nach
+        { core-check.runs } aufgebraucht. Die Ursache kann in den Eigenschaften oder im Programm
+        liegen, deshalb sollte sich die Lehrperson diesen Testfall ansehen.
     .refused = Das Programm konnte nicht geprüft werden.
     .no_rounds = Dieser Testfall begrenzt die Zahl der Runden, deshalb muss das Programm end_round
         definieren.
     .unjudged = Die meisten Läufe erreichten eine Grenze, bevor sie beurteilt werden konnten. Das
-        Programm braucht zu lange oder sendet zu viel.
+        Programm braucht zu lange oder sendet zu viele Nachrichten.
 
 core-property =
     .agreement = Übereinstimmung
@@ -663,15 +734,15 @@ core-property =
 core-story =
     .input = Knoten { $node } beginnt mit { $value }.
     .inputs = Die Knoten beginnen mit { $value }.
-    .no_faults = Es braucht keinen Fehler.
+    .no_faults = Die Verletzung tritt ganz ohne Fehler auf.
     .byzantine = Knoten { $node } ist byzantinisch.
     .byzantines = Die Knoten { $value } sind byzantinisch.
     .strategy = Die byzantinische Strategie ist { $value }.
     .crash = Knoten { $node } stürzt ab.
     .crash_before = Knoten { $node } stürzt ab, kurz bevor er an { core-story.peer }
         sendet.{ core-story.crash_model }
-    .crash_within = Knoten { $node } stürzt beim Senden ab. Seine übrigen Nachrichten gehen nur an:
-        { $value }.{ core-story.crash_model }
+    .crash_within = Knoten { $node } stürzt beim Senden ab. Seine übrigen Nachrichten erreichen nur
+        diese Knoten: { $value }.{ core-story.crash_model }
     .inject = Knoten { $node } sendet zusätzlich { $message } an { core-story.peer }.
     .alter = Knoten { $node } belügt { core-story.peer }: Er sendet { $message }.
     .duplicate = Die Nachricht { $message } von { core-story.sender } an { core-story.peer }
@@ -685,7 +756,7 @@ core-story =
     .restart = Knoten { $node } startet nach einem Absturz neu{ core-story.ending }
     .wake = Der Timer { $value } von { core-story.sender } läuft ab{ core-story.ending }
     .fire = Der Timer { $value } von { core-story.sender } läuft vorzeitig ab{ core-story.ending }
-    .request = Ein Client fordert { $value } bei Knoten { $node } an{ core-story.ending }
+    .request = Ein Client sendet die Anfrage { $value } an Knoten { $node }{ core-story.ending }
     .end_round = Knoten { $node } beendet Runde { $value }{ core-story.ending }
     .receive = Knoten { $node } empfängt { $fault ->
             [delay] die verzögerte Nachricht { $message }
@@ -709,51 +780,56 @@ core-story =
             [changes] : { $changes }.
             [line] : { $changes } (Zeile { $lines }).
             [lines] : { $changes } (Zeilen { $lines }).
-            [ignored] {" "}und tut nichts.
+            [ignored] , aber nichts passiert.
            *[none] {"."}
         }
     .decide = Knoten { $node } entscheidet sich für { $value }.
-    .waits = Knoten { $node } wartet. Zuletzt hat er { $message } von { core-story.peer } empfangen.
-    .waits_unheard = Knoten { $node } wartet. Er hat von anderen Knoten nichts empfangen.
+    .waits = Knoten { $node } wartet noch. Zuletzt hat er { $message } von { core-story.peer }
+        empfangen.
+    .waits_unheard = Knoten { $node } wartet noch und hat von den anderen Knoten nichts empfangen.
     .crash_model = { $ending ->
-            [model] {" "}Ein Absturz wahrt im Handler keine Reihenfolge, und Eigenschaften sehen die
-                Variablen an dessen Ende. Was später kommen muss, gehört hinter einen Timer oder eine Antwort.
+            [model] {" "}Ein Absturz beachtet die Reihenfolge innerhalb eines Handlers nicht: Jede
+                seiner Nachrichten kann verloren gehen, und Eigenschaften sehen die Variablen so,
+                wie sie am Ende des Handlers sind. Was erst später geschehen darf, sollte nach einem
+                Timer oder einer Antwort geschehen.
            *[none] {""}
         }
     .early = Ein Timer von { core-story.sender } läuft zu früh ab.
-    .partition = Verbindungen von { core-story.sender } werden getrennt.
+    .partition = Mindestens eine Verbindung zu { core-story.sender } wird getrennt.
     .heal = Alle Verbindungen funktionieren wieder.
     .many = { $count } { $fault ->
             [delay] Nachrichten werden verzögert
             [duplicate] Nachrichten werden verdoppelt
             [drop] Nachrichten gehen verloren
             [withhold] Nachrichten werden zurückgehalten
-            [alter] Nachrichten sind Lügen
-            [inject] zusätzliche Nachrichten sind Lügen
-            [restart] Neustarts folgen, bei diesen Knoten
-           *[early] Timer laufen zu früh ab, bei diesen Knoten
+            [alter] Nachrichten enthalten Lügen
+            [inject] zusätzliche Nachrichten enthalten Lügen
+            [restart] Neustarts erfolgen bei diesen Knoten
+           *[early] Timer laufen bei diesen Knoten zu früh ab
         }: { $value }.
 
 core-violation =
-    .disagreement = Knoten { $first } hat sich für { $one } entschieden, Knoten { $last } für
+    .disagreement = Knoten { $first } hat sich für { $one } entschieden, Knoten { $last } aber für
         { $other }.
-    .not_order = Knoten { $first } hat sich für { $one } entschieden, aber Knoten 0 ist korrekt und
-        hat { $other } befohlen.
-    .not_unanimous = Knoten { $first } hat sich für { $one } entschieden, aber alle ehrlichen Knoten
-        haben mit { $other } begonnen.
-    .not_a_value = Knoten { $first } hat sich für { $one } entschieden, was nicht in me.values steht.
-    .commit = Knoten { $first } hat sich für { $one } entschieden, also für Commit, aber Knoten
-        { $last } hat mit { $other } begonnen.
-    .abort = Knoten { $first } hat sich für { $one } entschieden, aber alle Knoten haben mit
-        { $other } begonnen, und nichts ist ausgefallen.
-    .not_largest = Knoten { $first } hat sich für { $one } entschieden. Der Leader muss eine Eingabe
-        sein, und nicht kleiner als { $other }.
-    .not_most_common = Die korrekten Knoten halten { $one }, aber am Anfang war { $other } unter
-        ihnen häufiger.
-    .not_an_input = Die korrekten Knoten halten { $one }, aber keiner von ihnen hat damit begonnen.
-    .undecided = Die korrekten Knoten, die sich nicht entschieden haben: { $nodes }.
-    .different = Knoten { $first } hält { $one }, und Knoten { $last } hält { $other }.
-    .missing = Eine der Zahlungen fehlt bei diesen korrekten Knoten: { $nodes }.
+    .not_order = Knoten { $first } hat sich für { $one } entschieden, obwohl Knoten 0 korrekt ist
+        und { $other } befohlen hat.
+    .not_unanimous = Knoten { $first } hat sich für { $one } entschieden, obwohl alle ehrlichen
+        Knoten mit { $other } begonnen haben.
+    .not_a_value = Knoten { $first } hat sich für { $one } entschieden, aber dieser Wert steht nicht
+        in me.values.
+    .commit = Knoten { $first } hat sich für { $one } (Commit) entschieden, obwohl Knoten { $last }
+        mit { $other } begonnen hat.
+    .abort = Knoten { $first } hat sich für { $one } entschieden, obwohl alle Knoten mit { $other }
+        begonnen haben und nichts ausgefallen ist.
+    .not_largest = Knoten { $first } hat sich für { $one } entschieden, aber der gewählte Wert muss
+        eine der Eingaben und mindestens { $other } sein.
+    .not_most_common = Die korrekten Knoten haben den Wert { $one }, aber am Anfang war { $other }
+        unter ihnen häufiger.
+    .not_an_input = Die korrekten Knoten haben den Wert { $one }, aber keiner von ihnen hat damit
+        begonnen.
+    .undecided = Diese korrekten Knoten haben sich nicht entschieden: { $nodes }.
+    .different = Knoten { $first } hat den Wert { $one }, Knoten { $last } aber { $other }.
+    .missing = Diesen korrekten Knoten fehlt eine Zahlung: { $nodes }.
     .fork = Die Ketten der Knoten { $first } und { $last } unterscheiden sich in einem bestätigten
         Block.
     .reversed = Knoten { $first } hat einen bestätigten Block ersetzt.
@@ -765,46 +841,50 @@ core-violation =
         Knoten { $first } { $one } festgeschrieben hat.
     .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $one } aus
         seinem Log.
-    .uncommitted = Die korrekten Knoten, die nicht alle Befehle festgeschrieben haben: { $nodes }.
-    .not_linearizable = Bei { $ms } ms erklärt keine Reihenfolge der Operationen diese: { $one }.
-    .unanswered = Befehle ohne Antwort: { $one }.
+    .uncommitted = Diese korrekten Knoten haben nicht alle Befehle festgeschrieben: { $nodes }.
+    .not_linearizable = Bei { $ms } ms lassen sich die Ergebnisse dieser Operationen durch keine
+        sequenzielle Reihenfolge erklären: { $one }.
+    .unanswered = Diese Befehle wurden nie beantwortet: { $one }.
     .false = Bei { $ms } ms gilt „{ $name }“ nicht. { $error }
-    .error = Bei { $ms } ms scheitert das Programm in Knoten { $first }. { $error }
-    .property_error = Bei { $ms } ms hat die Eigenschaft „{ $name }“ einen Fehler. { $error }
-    .state = Knoten { $node } hat dann { $fields }.
+    .error = Bei { $ms } ms bricht das Programm auf Knoten { $first } mit einem Fehler ab.
+        { $error }
+    .property_error = Bei { $ms } ms löst die Eigenschaft „{ $name }“ einen Fehler aus. { $error }
+    .state = Bei Knoten { $node } gilt jetzt { $fields }.
 
 core-end =
     .rest = Der Lauf endet, weil nichts mehr zu tun ist.
     .cycle = { $period ->
-            [1] Kein Wert ändert sich mehr.
+            [1] Die Werte ändern sich nicht mehr.
            *[other] Die Werte wiederholen sich alle { $period } Runden.
         }
-    .rounds = Nicht innerhalb von { $rounds ->
+    .rounds = Das gilt auch noch nach { $rounds ->
             [1] 1 Runde
            *[other] { $rounds } Runden
         }.{ $chance ->
-            [true] {" "}Der Lauf nutzt Zufall, also ist das kein Beweis für mehr Runden.
+            [true] {" "}Da der Lauf vom Zufall abhängt, könnten weitere Runden das Ergebnis ändern.
            *[false] {""}
         }
-    .deadline = Der Lauf endet mit seiner Frist bei { $ms } ms.{ $chance ->
-            [true] {" "}Er nutzt Zufall, also ist das kein Beweis für eine spätere Frist.
+    .deadline = Der Lauf erreicht bei { $ms } ms seine Frist.{ $chance ->
+            [true] {" "}Da er vom Zufall abhängt, könnte eine spätere Frist das Ergebnis ändern.
            *[false] {""}
         }
     .stop = Der Lauf endet bei { $ms } ms.
 
 core-limit =
-    .rounds = Der Lauf endet an seiner Grenze von { $rounds ->
+    .rounds = Der Lauf erreicht sein Limit von { $rounds ->
             [1] 1 Runde
            *[other] { $rounds } Runden
         }.
-    .until = Der Lauf endet an seiner Zeitgrenze von { $ms } ms.
-    .messages = Der Lauf endet an der Grenze von { $max } Nachrichten.
-    .changes = Der Lauf endet an der Grenze von { $max } Wertänderungen.
-    .churn = Der Lauf endet an der Grenze dafür, wie oft Knoten offline gehen dürfen.
-    .blocks = Der Lauf endet an seiner Grenze für die Zahl der Blöcke.
-    .race = Der Lauf endet an seiner Grenze für die Zahl der Blöcke. Der Angreifer hat noch
-        eine eigene Kette.
-    .draws = Der Lauf endet an der Grenze dafür, wie oft ein Miner an der Lotterie teilnehmen darf.
+    .until = Der Lauf erreicht sein Zeitlimit von { $ms } ms.
+    .messages = Der Lauf erreicht das Limit von { $max } Nachrichten.
+    .changes = Der Lauf erreicht das Limit von { $max } Wertänderungen.
+    .churn = Der Lauf endet, weil die Knoten so oft offline gegangen sind wie maximal erlaubt.
+    .blocks = Der Lauf erreicht die maximale Anzahl von Blöcken.
+    .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Der Angreifer hat noch eine eigene
+        Kette.
+    .draws = Der Lauf endet, weil ein Miner so oft an der Lotterie teilgenommen hat wie maximal
+        erlaubt.
 
 core-hint =
-    .timeouts = Die Einstellung „Konstanten“ kann die Timeouts des Programms ändern: { $timeouts }.
+    .timeouts = Mit der Einstellung „Konstanten“ kannst du die Timeouts des Programms ändern:
+        { $timeouts }.

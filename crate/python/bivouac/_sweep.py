@@ -141,7 +141,7 @@ def _sweep_with(executor, arguments, tasks, progress):
     # Keep the notes that all shards share, which are about the settings. The others count the runs
     # of a single shard.
     notes = [note for note in answers[0].notes if all(note in it.notes for it in answers)]
-    for column, what in [("refused", "were refused"), ("error", "had an error")]:
+    for column, what in [("refused", "were refused"), ("error", "raised an error")]:
         if column in table and table[column].any():
             notes.append(f"{table[column].sum()} of {len(table)} runs {what}")
     warn(notes)

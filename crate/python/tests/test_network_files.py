@@ -121,7 +121,7 @@ class NetworkFiles(unittest.TestCase):
             if is_clear or edges == labelled(graph.edges):
                 self.assertEqual(edges, labelled(graph.edges), said)
             elif edges is not None:
-                quoted = re.search("The first two columns .* joins “(.*?)” and “(.*?)”", said)
+                quoted = re.search("the first two columns.* joins “(.*?)” and “(.*?)”", said)
                 self.assertIn((quoted and quoted.groups(), edges), list(self.readings()), said)
 
     def readings(self, separators=SEPARATORS):

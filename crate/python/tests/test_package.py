@@ -56,10 +56,11 @@ class Check(unittest.TestCase):
         self.assertEqual((found.violation.property, found.report["model"]["n"]), ("validity", 3))
         self.assertEqual(found.counterexample.violations, [found.violation])
         self.assertEqual(bivouac.run(found).scenario, found.scenario)
-        self.assertRegex(repr(found), "^Violated: validity")
+        self.assertRegex(repr(found), "^A violation of “validity”")
         nothing = bivouac.check(scenario, runs=50, problem="agreement")
         self.assertEqual(nothing.result, "not_found")
-        self.assertIn("No violation was found. Runs: 50. That is no proof.", repr(nothing))
+        headline = "No violation was found in 50 runs. This is not a proof of correctness."
+        self.assertIn(headline, repr(nothing))
         with self.assertRaisesRegex(ValueError, "nothing was found"):
             bivouac.run(nothing, n=3)
         with self.assertRaisesRegex(bivouac.BivouacError, "first line"):
@@ -525,7 +526,7 @@ class ThePackage(unittest.TestCase):
         with self.assertRaisesRegex(bivouac.BivouacError, "At 0 ms.* node 0.*line 4") as raised:
             bivouac.run(scenario)
         self.assertEqual(raised.exception.__notes__, ["node 0 printed at 0 ms: 1"])
-        with self.assertWarnsRegex(UserWarning, "5 of 5 runs had an error"):
+        with self.assertWarnsRegex(UserWarning, "5 of 5 runs raised an error"):
             self.assertEqual(bivouac.sweep(scenario, seeds=5).error.sum(), 5)
 
     def test_a_property_in_python_has_a_verdict_and_a_column(self):
@@ -534,7 +535,7 @@ class ThePackage(unittest.TestCase):
         self.assertEqual(bivouac.run(scenario).verdict, {"invariant_x": "violated"})
         column = bivouac.sweep(scenario, seeds=2).invariant_x
         self.assertEqual((list(column), len(column.cat.categories)), (["violated"] * 2, 4))
-        with self.assertRaisesRegex(bivouac.ProgramError, "property “x” has an error.*line 2"):
+        with self.assertRaisesRegex(bivouac.ProgramError, "property “x” raises an error.*line 2"):
             bivouac.run(bivouac.program(text.replace("[0]", "[1]"), n=1))
 
     def test_each_value_that_varies_is_one_cell(self):
@@ -549,9 +550,9 @@ class ThePackage(unittest.TestCase):
 
     def test_no_setting_is_silently_ignored(self):
         for function in (bivouac.run, bivouac.sweep):
-            with self.assertRaisesRegex(bivouac.BivouacError, r"traitors: .* key is t\."):
+            with self.assertRaisesRegex(bivouac.BivouacError, r"traitors: .* Did you mean t\?"):
                 function("alg=om&n=3&traitors=1")
-        with self.assertWarnsRegex(bivouac.BivouacWarning, "ttl: .* changes nothing") as said:
+        with self.assertWarnsRegex(bivouac.BivouacWarning, "ttl: .* has no effect") as said:
             bivouac.run("alg=gossip&n=5&ttl=5")
         self.assertEqual(said.filename, __file__)
 

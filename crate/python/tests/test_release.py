@@ -133,7 +133,7 @@ class WithoutRustAndNode(unittest.TestCase):
     def test_a_notebook_checks_a_wrong_program_and_plays_its_counterexample(self):
         code = "found = bivouac.check('floodset.py')\nprint(found)\nfound.counterexample"
         cell = self.run_cell("check.ipynb", code)
-        cell.get_by_text("Violated: agreement").wait_for()
+        cell.get_by_text("A violation of “agreement”").wait_for()
         see_the_end(cell.frame_locator("iframe"), "violated")
 
     def test_the_link_of_a_counterexample_opens(self):
@@ -149,7 +149,7 @@ class WithoutRustAndNode(unittest.TestCase):
         browser.write_text('#!/bin/sh\necho "$1" > address.tmp && /bin/mv address.tmp address\n')
         browser.chmod(0o755)
         checked = self.printed("bivouac", "check", "floodset.py", code=1)
-        command = shlex.split(re.search("To watch it: (.*)", checked)[1])
+        command = shlex.split(re.search("To watch this run: (.*)", checked)[1])
         env = {**self.env, "BROWSER": str(browser)}
         server = self.enterContext(subprocess.Popen(command, cwd=self.folder, env=env))
         self.addCleanup(server.terminate)

@@ -35,6 +35,6 @@ test('two traitors among four break SM(1), as How it works warns and the checker
   await expect(page.locator('.condition')).toContainText('at most one traitor, but this run has 2');
   await page.getByRole('button', { name: 'Find a run that fails' }).click();
   // Nothing fails while the commander is loyal.
-  await expect(page.locator('#find-failure')).toContainText('Violated: agreement.');
+  await expect(page.locator('#find-failure')).toContainText('A violation of “agreement”');
   await expect(page.locator('#notices')).toContainText('the search went on with its own');
 });

@@ -27,7 +27,10 @@ test('a student goes from the starting code to all points', async ({ page }) => 
 
   // The first failed case opens by itself.
   await expect(page).toHaveURL(/n=3.*schedule=crash/);
-  await cases.nth(2).getByRole('button', { name: 'Violated: agreement.' }).click();
+  await cases
+    .nth(2)
+    .getByRole('button', { name: 'The property “agreement” was violated.' })
+    .click();
   await expect(page).toHaveURL(/n=4.*schedule=crash/);
   await expect(page.locator('.spacetime .story')).toContainText('crashes');
   await expect(status).toContainText('Points: 1 of 10.');
@@ -55,10 +58,8 @@ test('a violated property shows the nodes, and another program leaves the assign
   await editor.press('ControlOrMeta+a');
   await page.keyboard.insertText("def start(me): me.role, me.term = 'king', me.id");
   await button.click();
-  await expect(cases.first()).toContainText('Violated: fields are valid.');
-  await expect(page.locator('.check-heading')).toContainText(
-    "Node 2 then has role='king', term=2.",
-  );
+  await expect(cases.first()).toContainText('The property “fields are valid” was violated.');
+  await expect(page.locator('.check-heading')).toContainText("Node 2 now has role='king', term=2.");
 
   await page.goto('./#v=2&alg=leader&n=4');
   await expect(task).toContainText('How it works');

@@ -38,7 +38,7 @@ test('a newcomer gets a counterexample for the exercise with two clicks', async 
   await page.locator('[data-action=own-program]').click();
   await expect(page.locator('.task')).toContainText('write the missing line');
   await button.click();
-  await expect(result).toContainText('Violated: agreement.');
+  await expect(result).toContainText('A violation of “agreement”');
   await expect(steps.last()).toHaveText(/Agreement is violated/);
   await expect(steps.last()).toBeInViewport();
   await expect(page.locator('.line-ran').last()).toContainText('me.decide');
@@ -48,7 +48,7 @@ test('a newcomer gets a counterexample for the exercise with two clicks', async 
   await expect(page.locator('#stage [role=option]')).toHaveCount(5);
   await expect(page).toHaveURL(/py=%23%20bivouac%3A%20n%3D5/);
   await expect(steps).toHaveCount(0);
-  await expect(result).not.toContainText('Violated');
+  await expect(result).not.toContainText('A violation');
   await expect(page.locator('.task')).toContainText('write the missing line');
 });
 
@@ -69,7 +69,7 @@ test('a check that is stopped does not solve the exercise', async ({ page }) => 
   await button.click();
   await expect(page.locator('.workbench .check-progress')).toBeVisible();
   await button.click();
-  await expect(result).toContainText('That is no proof.');
+  await expect(result).toContainText('This is not a proof of correctness.');
   await expect(page.getByText('You have solved it.')).toBeHidden();
 });
 
@@ -80,7 +80,7 @@ test('a wrong Paxos is checked, and stepped through with its variables', async (
   await button.press('Enter');
   await result.getByText('What was searched').click();
   await expect(result).toContainText('up to 1 of 3 nodes may crash and restart');
-  await expect(page.locator('.check-heading')).toContainText(/has decided .*, and node/);
+  await expect(page.locator('.check-heading')).toContainText(/decided .*, but node/);
   await expect(page.locator('[data-verdict-name=agreement]')).toHaveAttribute(
     'data-verdict',
     'violated',
@@ -101,7 +101,7 @@ test('OM(1) fails among three, and a search that takes long is stopped', async (
   await page.goto('./#v=2&alg=om&n=3&t=1&strategy=honest');
   await page.locator('[data-digest]').waitFor();
   await button.click();
-  await expect(line).toContainText('Violated: validity.');
+  await expect(line).toContainText('A violation of “validity”');
   await expect(page.locator('[data-verdict-name=validity]')).toHaveAttribute(
     'data-verdict',
     'violated',
@@ -114,7 +114,7 @@ test('OM(1) fails among three, and a search that takes long is stopped', async (
   await stallSearch(page);
   await page.goto('./#v=2&alg=om&n=4&t=1');
   await expect(page.locator('#stage [role=option]')).toHaveCount(4);
-  await expect(line).not.toContainText('Violated');
+  await expect(line).not.toContainText('A violation');
   await button.click();
   await expect(line.locator('progress')).toBeVisible();
   await button.click();
@@ -129,7 +129,7 @@ test('an error in a property is marked only in the text that has it', async ({ p
   async function open(texts) {
     await page.goto('about:blank');
     await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 2, ...texts })}`);
-    await expect(error).toContainText('the property “odd” has an error');
+    await expect(error).toContainText('the property “odd” raises an error');
     await expect(page.locator('.program-error')).toHaveCount(1);
   }
   await open({ py: program + property });

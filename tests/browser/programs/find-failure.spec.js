@@ -65,7 +65,9 @@ test('a search without a finding goes on from its result', async ({ page }) => {
   await button.click();
   await page.getByRole('button', { name: 'No failure found' }).click();
   await page.getByRole('button', { name: 'Check further' }).click();
-  await expect(page.locator('#search-result')).toContainText('Runs: 40,000. That is no proof.');
+  await expect(page.locator('#search-result')).toContainText(
+    'in 40,000 runs. This is not a proof of correctness.',
+  );
   await expect(button).toBeFocused();
 });
 

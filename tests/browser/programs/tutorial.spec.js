@@ -21,9 +21,11 @@ test('“Learn” leads to the tutorial, whose program is checked in the page', 
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page).toHaveURL(/end_round.*me\.decide%28me\.value/);
   await check.getByRole('button', { name: 'Check', exact: true }).click();
-  await expect(check).toContainText('Violated: agreement');
+  await expect(check).toContainText('A violation of “agreement”');
   await page.getByRole('button', { name: /Node 2 crashes/ }).click();
   await write(right);
   await check.getByRole('button', { name: 'Check', exact: true }).click();
-  await expect(check).toContainText('Runs: 20,000. That is no proof.', { timeout: 60_000 });
+  await expect(check).toContainText('in 20,000 runs. This is not a proof of correctness.', {
+    timeout: 60_000,
+  });
 });

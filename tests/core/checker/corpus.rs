@@ -324,10 +324,7 @@ fn a_result_says_that_its_inputs_were_fixed() {
         &["check", "tests/data/corpus/wrong-always-a.py", "n=2", "f=0", "inputs=a,a", "--runs=9"],
         "",
     );
-    assert!(
-        answer.code == 0 && answer.out.contains("The inputs of all runs are a,a."),
-        "{answer:?}"
-    );
+    assert!(answer.code == 0 && answer.out.contains("All runs use the inputs a,a."), "{answer:?}");
 }
 
 /// `FloodSet` with rounds of a fixed length is wrong without a bound on delays, however long they
@@ -645,7 +642,7 @@ fn liars_make_up_numbers() {
     let program = "def start(me): me.broadcast(count=1)\ndef receive(me, m): assert m.count == 1";
     let text = with_model("n=2 f=1 faults=byzantine timing=async problem=custom", program);
     let answer = call(&["check", &text], "");
-    assert!(answer.code == 1 && answer.out.starts_with("Violated"), "{answer:?}");
+    assert!(answer.code == 1 && answer.out.starts_with("A violation"), "{answer:?}");
 }
 
 /// The program never decides.
@@ -740,7 +737,11 @@ def end_round(me, round): me.decide('b' if 3 in me.heard else 'a')";
 fn details_are_printed_only_on_request() {
     let lines = |more: &[&str]| call(&[&["check", "floodset", "--runs=9"], more].concat(), "").out;
     assert_eq!(lines(&[]).lines().count(), 3, "the result, the model, and how to go on");
-    assert!(lines(&["--verbose"]).contains("\nProperties: agreement, validity, termination.\n"));
+    assert!(
+        lines(&["--verbose"]).contains(
+            "\nThe following properties are checked: agreement, validity, termination.\n"
+        )
+    );
 }
 
 /// Checks the `count` programs in a folder of `tests/data`. Each wrong one differs from a right one

@@ -169,7 +169,7 @@ fn the_cli_prints_both_rounds_of_a_late_lie() {
     let is_late_lie =
         |line: &str| line.contains(", round=1) from node") && line.contains(" in round 2");
     assert!(out.lines().any(is_late_lie), "{out}");
-    assert!(!out.contains("does nothing"), "the handler fails: {out}");
+    assert!(!out.contains("nothing happens"), "the handler fails: {out}");
 }
 
 #[test]
@@ -270,8 +270,8 @@ fn a_changed_decision_has_a_heading_of_its_own() {
         call(&[&["check", &file], &model[..]].concat(), "").out
     };
     let changed = heading("me.decide('a'); me.decide('b')");
-    assert!(changed.contains("Violated: irrevocability of decisions."), "{changed}");
-    assert!(heading("1 // 0").contains("Violated: absence of errors."));
+    assert!(changed.contains("A violation of “irrevocability of decisions”"), "{changed}");
+    assert!(heading("1 // 0").contains("A violation of “absence of errors”"));
 }
 
 /// All nodes end a round in one event. The violation describes the nodes right after the handler
@@ -290,6 +290,6 @@ fn the_story_ends_with_the_handler_that_violates_the_property() {
         assert!(ended.eq(0..=culprit), "{program}\n{story:#?}");
     }
     let told = call(&["check", "consistency", "n=3", "seed=2"], "").out;
-    assert!(told.contains("Node 2 then has input='a', vector=None"), "{told}");
+    assert!(told.contains("Node 2 now has input='a', vector=None"), "{told}");
     assert!(!told.contains("Node 2 ends round 2"), "{told}");
 }

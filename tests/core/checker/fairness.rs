@@ -68,7 +68,7 @@ fn a_liar_tries_as_many_signatures_as_the_round_needs() {
 #[test]
 #[ignore = "slow"]
 fn a_node_that_delivers_and_crashes_obliges_nobody() {
-    assert_says("eager-broadcast", &["--runs=2000"], &["No violation was found. Runs: 2000."]);
+    assert_says("eager-broadcast", &["--runs=2000"], &["No violation was found in 2000 runs."]);
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn a_run_that_the_checker_has_stretched_to_a_limit_is_not_judged() {
     let report = check("growing-chain", "", RUNS_WITH_CUTS);
     assert_eq!(report.scenario, None);
     assert!(report.unjudged > 0);
-    assert_says("open-verdict", &["clients=8", "--runs=1"], &["No run was judged. Runs: 1."]);
+    assert_says("open-verdict", &["clients=8", "--runs=1"], &["No run could be judged (1 tried)."]);
 }
 
 /// Each timer sets two, so no schedule of the checker is to blame.
@@ -116,7 +116,7 @@ def wake(me, name):
 #[ignore = "slow"]
 fn a_story_says_what_a_crash_within_a_handler_means() {
     for name in ["ordered-sends", "flag-mid-handler"] {
-        assert_says(name, &[], &["A crash keeps no order within a handler"]);
+        assert_says(name, &[], &["A crash does not respect the order within a handler"]);
     }
 }
 
@@ -140,9 +140,9 @@ class Nodes:
 #[ignore = "slow"]
 fn a_result_is_only_about_its_model() {
     let arguments = ["--runs=10"];
-    assert_says("no-f", &arguments, &["up to 0 of 4 nodes", "No node was faulty"]);
+    assert_says("no-f", &arguments, &["none of the 4 nodes", "No node was faulty"]);
     assert_says("om1-third-value", &arguments, &["No violation was found"]);
-    assert_says("om1-third-value", &["values=3"], &["Violated: agreement"]);
+    assert_says("om1-third-value", &["values=3"], &["A violation of “agreement”"]);
 }
 
 #[test]
@@ -161,14 +161,14 @@ fn a_random_graph_varies_unless_its_seed_is_given() {
 #[ignore = "slow"]
 fn liars_say_the_words_of_the_program_and_repeat_their_signatures() {
     assert_says("own-words", &[], &["receives the lie message('retreat')"]);
-    assert_says("wrong-lottery-slot-reused", &["--from=5000"], &["Violated: agreement"]);
+    assert_says("wrong-lottery-slot-reused", &["--from=5000"], &["A violation of “agreement”"]);
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_story_tells_all_faults_and_an_empty_dictionary() {
     assert_says("wrong-om-silence-not-counted", &[], &["messages are withheld", "the lie"]);
-    assert_says("wrong-polybyz-no-relay", &[], &["extra messages are lies"]);
+    assert_says("wrong-polybyz-no-relay", &[], &["extra messages contain lies"]);
     assert_says("empty-dict", &[], &["→ {} (line 6)"]);
 }
 

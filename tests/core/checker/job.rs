@@ -128,7 +128,7 @@ fn a_violation_sets_the_exit_code_also_if_nobody_reads_the_output() {
 #[ignore = "slow"]
 fn a_check_that_finds_nothing_names_its_runs_and_claims_no_proof() {
     let answer = call(&["check", "tests/data/checks/rare.py", "--runs=50"], "");
-    let headline = "No violation was found. Runs: 50. That is no proof.";
+    let headline = "No violation was found in 50 runs. This is not a proof of correctness.";
     assert!(answer.code == 0 && answer.out.contains(headline), "{answer:?}");
 }
 

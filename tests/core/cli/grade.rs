@@ -178,7 +178,11 @@ fn typical_mistakes_fail_the_case_that_is_about_them() {
         assert!(solution.contains(right), "{right}");
         let files = write(&folder, &[solution.replace(right, wrong)]);
         let answer = grade(name, &files, &["--case", case]);
-        assert!(answer.out.contains(&format!("Violated: {property}")), "{wrong}: {}", answer.out);
+        assert!(
+            answer.out.contains(&format!("A violation of “{property}")),
+            "{wrong}: {}",
+            answer.out
+        );
     }
 }
 
@@ -191,7 +195,7 @@ fn a_counterexample_shows_the_field_that_a_typing_error_has_left_unset() {
     assert!(solution.contains(vote));
     let files = write(&folder, &[solution.replace(vote, "me.votedfor = message.sender")]);
     let answer = grade("raft-election", &files, &["--case", "1"]);
-    let voter = "then has term=1, voted_for=None, role='follower', leader=None.";
+    let voter = "now has term=1, voted_for=None, role='follower', leader=None.";
     assert!(answer.out.contains(voter), "{}", answer.out);
 }
 
@@ -213,10 +217,10 @@ def invariant_small(nodes):
     let programs = ["def start(me): me.x = me.id", "def start(me): me.y = 0"];
     let out = grade_by("assert", source, &programs, "table").out;
     let (large, unset) = out.split_once("1.py, case").expect("the second submission fails");
-    for part in ["Violated: small.", "1 is too large", "Node 1 then has x=1."] {
+    for part in ["A violation of “small”", "1 is too large", "Node 1 now has x=1."] {
         assert!(large.contains(part), "{part}: {out}");
     }
-    assert!(unset.contains("The property “small” has an error."), "{out}");
+    assert!(unset.contains("The property “small” raised an error."), "{out}");
 }
 
 /// An assignment with these properties, from its line 7 on.
@@ -248,7 +252,7 @@ fn an_error_in_a_property_earns_no_points_and_the_lecturer_is_told() {
         let source = with_properties(&format!("def invariant_x(nodes):\n    return {result}\n"));
         let Answer { code, out, err } = grade_by("erring", &source, &programs, "table");
         assert!(code == 1 && out.contains("Properties, line 2"), "{out}");
-        assert!(err.contains("1.py, case 1: ") && err.contains("lecturer should look"), "{err}");
+        assert!(err.contains("1.py, case 1: ") && err.contains("lecturer should review"), "{err}");
         let rows = out.lines().skip_while(|line| !line.starts_with("file")).skip(1);
         rows.map(|row| row.split_whitespace().skip(1).collect::<Vec<_>>().join(" "))
             .collect::<Vec<_>>()
@@ -280,7 +284,7 @@ def wake(me, name):
         "{quiet}"
     );
     let Answer { out, err, .. } = grade_by("own-budget", &source, &programs[1..], "table");
-    assert!(out.contains("ERROR") && err.contains("The properties have used up"), "{out}{err}");
+    assert!(out.contains("ERROR") && err.contains("The properties used up"), "{out}{err}");
 }
 
 #[test]
@@ -305,7 +309,7 @@ def wake(me, name):
     );
     let folder = Folder::new("quiet");
     let answer = grade("raft-election", &write(&folder, &[quiet]), &["--case=2"]);
-    assert!(answer.out.contains("Violated: all follow a live leader"), "{}", answer.out);
+    assert!(answer.out.contains("A violation of “all follow a live leader”"), "{}", answer.out);
 }
 
 #[test]
@@ -380,11 +384,11 @@ def receive(me, m):
     let programs: [(&[u8], &str); 8] = [
         (b"", "a value is missing"),
         (b"def start(me:\n", "SyntaxError"),
-        (b"# Latin-1\n# Gr\xfc\xdfe\n", "line 2 is not in UTF-8"),
-        (&vec![b'#'; 40_000], "40000 bytes are too long"),
+        (b"# Latin-1\n# Gr\xfc\xdfe\n", "line 2 is not valid UTF-8"),
+        (&vec![b'#'; 40_000], "too long (40000 bytes)"),
         (b"def start(me):\n    start(me)\n", "RecursionError"),
         (storm.as_bytes(), "more than 1 million steps"),
-        (slow.as_bytes(), "used up the 20 million steps"),
+        (slow.as_bytes(), "budget of 20 million steps"),
         (solution.as_bytes(), "Passed"),
     ];
     let source = format!("{HEAD}{CASE}runs = 1000\n");
@@ -437,14 +441,22 @@ fn each_format_has_the_points_and_escapes_what_a_submission_says() {
 #[ignore = "slow"]
 fn a_mistake_in_an_assignment_is_named_with_its_line() {
     let mistakes = [
-        ("'T'", "'T", "1: assignment: “title = 'T” cannot be read. Allowed: valid TOML"),
+        ("'T'", "'T", "1: assignment: “title = 'T” cannot be read. Use valid TOML"),
         ("task", "tsak", "2: assignment: “tsak” is unknown"),
         ("'pass'", "'''\npass\nx = (\n'''", "5: Program, line 2"),
-        ("runs = 20", "runs = '20'", "4: runs: “'20'” is not allowed. Allowed: a whole number"),
-        ("[[case]]", "[case]", "6: case: “[case]” is not allowed. Allowed: 1 to 50 tables"),
+        ("runs = 20", "runs = '20'", "4: runs: “'20'” is not allowed. Use a whole number"),
+        ("[[case]]", "[case]", "6: case: “[case]” is not allowed. Use 1 to 50 tables"),
         ("points = 3\n", "", "6: points: a value is missing"),
-        ("faults=crash", "", "9: faults: a value is missing. Allowed: crash, restart, byzantine"),
-        ("f=1", "f=1 trustd=0", "9: model: “trustd” is not allowed. Allowed: trusted"),
+        (
+            "faults=crash",
+            "",
+            "9: faults: a value is missing. Use one of the following: crash, restart, byzantine",
+        ),
+        (
+            "f=1",
+            "f=1 trustd=0",
+            "9: model: “trustd” is not allowed. Use one of the following: trusted",
+        ),
         ("f=1", "f=1 py=x", "9: model: “py=x” is not allowed"),
         ("f=1", "f=1 faulty=0", "9: faulty: “0” is not allowed"),
         ("points = 3", "points = 3\nschedule = 'drop-0-to-1-msg-1'", "9: schedule: “drop-0"),

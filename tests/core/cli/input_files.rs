@@ -34,7 +34,7 @@ fn an_edge_list_replaces_the_network() {
         let answer = call(&["run", first, "--edges", &path, "--format=json"], input);
         assert_eq!(answer.code, 0, "{}", answer.err);
         assert!(["n=3&", "edges=0-1,1-2", "names=x,y,z"].iter().all(|it| answer.out.contains(it)));
-        assert_eq!(answer.err.matches("reversed edges dropped: 1.").count(), 1);
+        assert_eq!(answer.err.matches("One duplicate or reversed edge was removed.").count(), 1);
     }
     let sweep = |network: [&str; 2]| call(&[["sweep", "neighbours"], network].concat(), "").out;
     assert_eq!(sweep(["--edges", &path]), sweep(["n=3", "edges=0-1,1-2"]));
@@ -50,13 +50,15 @@ fn empty_binary_and_huge_files_are_refused() {
     fs::File::create(&huge).and_then(|it| it.set_len(100_000_000)).expect("it can be written");
     for (path, sentence) in [
         (write(&folder, "empty", ""), "There are no edges"),
-        (write(&folder, "binary", b"\x1f\x8b \x08"), "Line 1 is not text"),
-        (huge, "at most 10000000 bytes"),
+        (write(&folder, "binary", b"\x1f\x8b \x08"), "Line 1 is not valid UTF-8"),
+        (huge, "The limit is 10000000 bytes"),
     ] {
         for verb in ["run", "sweep", "check", "open"] {
             let answer = call(&[verb, "neighbours", "--edges", &path], "");
             assert!(answer.code == 2 && answer.err.contains(sentence), "{}", answer.err);
-            assert!(call(&[verb, &path], "").err.contains("For an edge list, write --edges"));
+            assert!(
+                call(&[verb, &path], "").err.contains("If this is an edge list, write --edges")
+            );
         }
     }
 }

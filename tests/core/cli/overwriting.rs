@@ -38,7 +38,7 @@ fn assert_refused_with(folder: &Folder, line: &str, input: Stdio) {
     assert!(files() == before, "{line} has changed a file");
     assert_eq!(code, Some(2), "{line}: {error}");
     let out = line.split(' ').skip_while(|&word| word != "--out").nth(1).expect("a file");
-    assert!(error.contains(out) && error.contains("another file after --out"), "{line}: {error}");
+    assert!(error.contains(out) && error.contains("Choose a different file"), "{line}: {error}");
 }
 
 fn assert_refused(folder: &Folder, line: &str) {

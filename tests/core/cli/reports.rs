@@ -15,19 +15,19 @@ fn refused(text: &str, code: i32) -> String {
 #[test]
 fn bad_input_names_the_key_what_it_got_and_what_is_allowed() {
     let cases = [
-        ("alg=om&n=4&m=9", "m: “9” is not allowed", "from 0 to 2, which is n - 2"),
+        ("alg=om&n=4&m=9", "m: “9” is not allowed", "from 0 to 2 (the maximum is n - 2)"),
         ("alg=om&n=4&faulty=99", "faulty: “99”", "ids from 0 to 3"),
         ("alg=om&n=0", "n: “0”", "a whole number from 1 to 1000"),
         ("alg=om", "n: a value is missing", "a whole number from 1 to 1000"),
         ("alg=om&n=4294967296", "n: “4294967296”", "from 1 to 1000"),
         ("alg=om&n=4&seed=-1", "seed: “-1”", "18446744073709551615"),
         ("alg=om&n=4&seed=18446744073709551616", "seed: ", "18446744073709551615"),
-        ("alg=om&n=4&t=5", "t: “5”", "from 0 to 4, a share"),
+        ("alg=om&n=4&t=5", "t: “5”", "from 0 to 4, a fraction"),
         ("alg=om&n=4&t=1&faulty=2", "t: “1”", "either t or faulty"),
         ("alg=om&n=4&n=5", "n: “5”", "only once"),
         ("alg=om&n=04", "n: “04”", "from 1 to 1000"),
-        ("alg=om&n=4&strategy=atack", "strategy: “atack” is unknown", "most similar is attack"),
-        ("alg=om&n=4&faulty=2,2", "faulty: “2,2”", "each only once"),
+        ("alg=om&n=4&strategy=atack", "strategy: “atack” is unknown", "closest match is attack"),
+        ("alg=om&n=4&faulty=2,2", "faulty: “2,2”", "distinct ids"),
         (
             "alg=om&n=4&faulty=1&schedule=alter-0-to-9-round-1-says-a",
             "schedule: “alter-0-to-9-round-1-says-a”",
@@ -45,7 +45,7 @@ fn bad_input_names_the_key_what_it_got_and_what_is_allowed() {
             "values from a to b",
         ),
         ("alg=om&n=4&title=%E0%A4%A", "title: “%E0%A4%A” cannot be read", "%25"),
-        ("alg=om&n=4&title=a%E2%80%AEb", "title: ", "80 characters, all of them visible"),
+        ("alg=om&n=4&title=a%E2%80%AEb", "title: ", "80 printable characters"),
         ("alg=om&n=4&names=a,b,c,d,e", "names: ", "at most 4 entries"),
         ("__proto__=1&alg=om&n=4", "scenario: “__proto__=1”", "lower-case letters"),
         ("", "alg: a value is missing", "om, sm, majority"),
@@ -129,7 +129,7 @@ fn committed_entries_that_differ_are_a_violation_with_its_sentence() {
     for part in [
         "role={True: {'\u{fffd}'}}, log=[1], committed=1\n",
         "\nlog_agreement violated, ",
-        "\nViolated: log agreement. At 0 ms, node 1 commits 1 at the index where node 0 ",
+        "\nThe property “log agreement” was violated. At 0 ms, node 1 commits 1 at the index where node 0 ",
     ] {
         assert!(out.contains(part), "{part}: {out}");
     }
@@ -139,11 +139,14 @@ fn committed_entries_that_differ_are_a_violation_with_its_sentence() {
 #[test]
 fn a_violation_of_liveness_says_by_when() {
     for (words, said) in [
-        ("ben-or n=4 inputs=a,a,b,b rounds=1", "Not within 1 round. The run uses chance, so this"),
+        (
+            "ben-or n=4 inputs=a,a,b,b rounds=1",
+            "This is still the case after 1 round. The run is randomised",
+        ),
         ("neighbours n=2 graph=ring inputs=a,b update=sync", "The values repeat every 2 rounds."),
         (
             "neighbours n=9 t=1 strategy=crash update=sync tie=own inputs=a,a,a,b,b,b,b,b,b",
-            "Not within 100 rounds.\n",
+            "This is still the case after 100 rounds.\n",
         ),
     ] {
         let out = call(&format!("run {words}").split(' ').collect::<Vec<_>>(), "").out;
@@ -208,18 +211,24 @@ fn each_name_of_the_list_is_a_scenario() {
     }
     assert!(call(&["run", "three-m", "n=7"], "").out.starts_with("v=2&alg=om&n=7&t=2&strategy="));
     assert!(call(&["run", "raft"], "").out.starts_with("v=2&alg=raft&n=3\n"));
-    assert!(refused("rafft", 2).contains("the most similar is raft."));
+    assert!(refused("rafft", 2).contains("Did you mean raft?"));
 }
 
 #[test]
 fn a_wrong_word_gets_advice_that_fits_it() {
     for (words, advice) in [
-        (&["run", "om", "los=5%"][..], "los: this key is unknown. The most similar key is loss."),
-        (&["run", "nakamoto"], "the most similar is lottery."),
-        (&["run", "zookeeper"], "“zookeeper” is no algorithm and no scenario. `bivouac list`"),
-        (&["run", "om", "--n", "7"], "--n is no option. Write the setting as n=VALUE."),
-        (&["list", "paxo"], "“paxo” is no algorithm; the most similar is paxos."),
-        (&["list", "om", "--program"], "om is no program of the library. Allowed: abd, chang"),
+        (&["run", "om", "los=5%"][..], "los: this key is unknown. Did you mean loss?"),
+        (&["run", "nakamoto"], "Did you mean lottery?"),
+        (
+            &["run", "zookeeper"],
+            "“zookeeper” is not a known algorithm or example. Run `bivouac list`",
+        ),
+        (&["run", "om", "--n", "7"], "--n is not an option. Write the setting as n=VALUE."),
+        (&["list", "paxo"], "“paxo” is not a known algorithm. Did you mean paxos?"),
+        (
+            &["list", "om", "--program"],
+            "om has no Python source. Choose one of these algorithms: abd, chang",
+        ),
     ] {
         let answer = call(words, "");
         assert!(answer.code == 2 && answer.err.contains(advice), "{words:?}: {}", answer.err);
@@ -291,7 +300,7 @@ fn output_for_people_names_a_program_and_json_contains_it() {
 fn a_scenario_for_a_newer_version_is_refused() {
     for text in ["v=3&alg=om&n=4", "v=3&req=future&alg=om&n=4"] {
         let said = refused(text, 2);
-        assert!(said.contains("needs a newer version"), "{text}: {said}");
+        assert!(said.contains("requires a newer version"), "{text}: {said}");
     }
 }
 
@@ -300,8 +309,8 @@ fn a_scenario_for_a_newer_version_is_refused() {
 fn a_misspelt_algorithm_is_unknown_and_not_of_a_newer_version() {
     let library = bivouac::describe().library.into_keys().collect::<Vec<_>>().join(", ");
     let known = format!(
-        "Known: om, sm, majority, neighbours, ben-or, program, gossip, lottery, \
-         {library}; the most similar is"
+        "Use one of the following: om, sm, majority, neighbours, ben-or, program, gossip, lottery, \
+         {library}. The closest match is"
     );
     for (text, got, nearest) in
         [("alg=paxo&n=5", "paxo", "paxos"), ("alg=lotery&n=5", "lotery", "lottery")]
@@ -325,7 +334,7 @@ fn a_refused_run_prints_nothing_on_standard_output() {
 fn a_run_too_long_is_refused_with_its_exact_count_and_the_nearest_that_runs() {
     let said = refused("alg=om&n=30&m=10", 3);
     assert!(said.contains("1457513533249789 messages"), "{said}");
-    assert!(said.contains("these changes would help: m=3"), "{said}");
+    assert!(said.contains("Try one of these settings: m=3"), "{said}");
     let beyond = refused("alg=om&n=1000&m=998", 3);
     assert!(beyond.contains("> 3.4e38 messages"), "{beyond}");
 }
@@ -334,8 +343,8 @@ fn a_run_too_long_is_refused_with_its_exact_count_and_the_nearest_that_runs() {
 #[test]
 fn a_run_that_is_probably_too_long_is_refused_with_an_estimate() {
     let said = refused("alg=lottery&n=500&graph=complete&client=honest&payments=2000", 3);
-    assert!(said.contains("would usually send about "), "{said}");
-    assert!(said.contains("these changes would help: n="), "{said}");
+    assert!(said.contains("would probably send about "), "{said}");
+    assert!(said.contains("Try one of these settings: n="), "{said}");
 }
 
 /// A run with fifteen generals and ten traitors is refused. The closed form still gives its result.
@@ -344,16 +353,16 @@ fn a_refused_run_still_has_the_answer_of_the_closed_form() {
     let answer = call(&["run", "v=2&alg=om&n=15&t=10&rule=flat&tie=first"], "");
     assert_eq!(answer.code, 3);
     assert!(answer.err.contains("19029436804 messages"), "{}", answer.err);
-    assert!(answer.err.contains("16, 1359245470; retreat"), "{}", answer.err);
+    assert!(answer.err.contains("16            1359245470     retreat"), "{}", answer.err);
     assert!(answer.out.is_empty(), "{}", answer.out);
 }
 
 #[test]
 fn an_unknown_key_and_a_wrong_checksum_are_errors() {
     for (text, said) in [
-        ("alg=om&n=3&traitors=1", "traitors: this key is unknown. The most similar key is t."),
-        ("alg=om&n=3&sed=1", "key is seed."),
-        ("v=2&c=0000&alg=om&n=3", "its checksum is wrong"),
+        ("alg=om&n=3&traitors=1", "traitors: this key is unknown. Did you mean t?"),
+        ("alg=om&n=3&sed=1", "Did you mean seed?"),
+        ("v=2&c=0000&alg=om&n=3", "has the wrong checksum"),
     ] {
         for [verb, option] in VERBS {
             let answer = call(&[verb, option, text], "");
@@ -415,7 +424,7 @@ fn a_link_may_name_a_moment_and_configure_the_page() {
     }
     assert!(refused("v=2&alg=om&n=4&at=soon", 2).contains("at: “soon”"));
     // An argument of its own was not copied from a link, so its author probably means `n`.
-    assert!(call(&["run", "om", "node=7"], "").err.contains("The most similar key is n."));
+    assert!(call(&["run", "om", "node=7"], "").err.contains("Did you mean n?"));
 }
 
 #[test]
@@ -428,7 +437,7 @@ fn each_line_has_its_report_and_the_highest_exit_code_counts() {
     assert!(out[0].contains("\"digest\""), "{}", out[0]);
     assert!(out[1].contains("E_VALUE") && out[2].contains("E_COST"), "{}\n{}", out[1], out[2]);
     assert!(answer.err.contains("line 2: n: “0”"), "{}", answer.err);
-    assert!(answer.err.contains("line 4: This run needs room for"), "{}", answer.err);
+    assert!(answer.err.contains("line 4: This run could send up to"), "{}", answer.err);
 }
 
 /// A line that is not UTF-8 and one that is too long are errors with the number of the line. The
@@ -446,11 +455,12 @@ fn an_unreadable_line_is_an_error_and_the_next_one_runs() {
     assert_eq!(out.len(), 5, "{}", answer.err);
     assert!(out[1].contains("E_ESCAPE") && out[2].contains("E_LONG"), "{}\n{}", out[1], out[2]);
     assert!(out[4] == out[0] && out[0].contains("\"digest\""), "{}", out[4]);
-    let text = "v=2&alg=om&n=4\u{fffd}” cannot be read. Allowed: UTF-8";
+    let text = "v=2&alg=om&n=4\u{fffd}” cannot be read. Use UTF-8";
     assert!(answer.err.contains(text), "{}", answer.err);
     let length = long.len();
-    let text =
-        format!("line 4: scenario: {length} bytes are too long. Allowed: at most {most} bytes");
+    let text = format!(
+        "line 4: scenario: the text is too long ({length} bytes). Use at most {most} bytes"
+    );
     assert!(answer.err.contains(&text), "{}", answer.err);
 }
 
@@ -592,10 +602,10 @@ fn timers_without_end_are_refused() {
 #[test]
 fn a_setting_without_effect_is_named() {
     for (text, said) in [
-        ("alg=gossip&n=10&until=9ms&schedule=isolate-0-1-at-1s", "because the run ends before"),
-        ("alg=gossip&n=10&until=9ms&schedule=crash-3-at-1s", "crash-3-at-1s changed nothing"),
-        ("alg=gossip&n=10&ttl=6", "ttl: this setting changes nothing here. It needs one of these"),
-        ("alg=neighbours&n=9&graph=random&degree=4", "degree: this setting changes nothing here"),
+        ("alg=gossip&n=10&until=9ms&schedule=isolate-0-1-at-1s", "because the run ended first"),
+        ("alg=gossip&n=10&until=9ms&schedule=crash-3-at-1s", "crash-3-at-1s had no effect"),
+        ("alg=gossip&n=10&ttl=6", "ttl: this setting has no effect without one of the following"),
+        ("alg=neighbours&n=9&graph=random&degree=4", "degree: this setting has no effect"),
     ] {
         let answer = call(&["run", text], "");
         assert_eq!(answer.code, 0, "{}", answer.err);
@@ -621,7 +631,7 @@ fn a_setting_that_depends_on_another_one_is_named() {
         let run = |text: &str| call(&["run", text, "--format=csv"], "");
         let (without, with) = (run(text), run(&format!("{text}&{setting}")));
         assert!(with.code == 0 && with.out == without.out, "{setting}");
-        let said = format!("{}: this setting changes nothing", setting.split('=').next().unwrap());
+        let said = format!("{}: this setting has no effect", setting.split('=').next().unwrap());
         assert!(with.err.contains(&said), "{setting}: {}", with.err);
     }
     let used_once = ["sweep", "alg=neighbours&n=9&degree=6", "--vary=graph=ring,regular"];
@@ -703,9 +713,9 @@ fn the_report_of_gossip_says_how_to_decide_a_contested_payment() {
 fn a_run_with_more_faulty_nodes_than_f_says_so() {
     let settings = ["inputs=b,b,b,a", "schedule=crash-3-to-0-msg-1-reaching-2"];
     let out = |program| call(&[&["run", program], &settings[..]].concat(), "").out;
-    assert!(out("floodset").contains("Faulty nodes: 1. That is more than f=0."));
+    assert!(out("floodset").contains("The number of faulty nodes (1) exceeds f=0."));
     // The first line of the file says f=2.
-    assert!(!out("crate/programs/library/floodset/program.py").contains("more than f"));
+    assert!(!out("crate/programs/library/floodset/program.py").contains("exceeds f"));
 }
 
 #[test]
@@ -720,8 +730,8 @@ fn the_keys_of_the_page_are_no_part_of_the_scenario_in_a_query() {
 fn usual_mistakes_get_advice_that_works() {
     let power = format!("power={}oops,1", "1,".repeat(38));
     for (arguments, advice) in [
-        (&["run", "om", "--out", "target/figure.svg"][..], "For a picture, use `bivouac open`"),
-        (&["open", "crate/checker/assignments/floodset.toml"], "drop the file onto the page"),
+        (&["run", "om", "--out", "target/figure.svg"][..], "To save a figure, run `bivouac open`"),
+        (&["open", "crate/checker/assignments/floodset.toml"], "drop the file into the browser"),
         (&["sweep", "om", "n=4..7"], "--vary n=4..7"),
         (&["run", "lottery", "n=40", &power], "power: “oops” is not allowed"),
     ] {

@@ -72,7 +72,7 @@ fn a_refused_run_leaves_an_earlier_file_as_it_was() {
 fn a_table_with_gaps_says_how_many_and_why() {
     let Answer { code, err, .. } = call(&["sweep", FOUR, "--vary", "t=3..6", "--seeds", "3"], "");
     assert_eq!(code, 0, "{err}");
-    let sentence = "6 of 12 runs were refused; first: t=5, t: “5” is not allowed. Allowed:";
+    let sentence = "6 of 12 runs were refused, starting at t=5. t: “5” is not allowed. Use";
     assert!(err.contains(sentence), "{err}");
 }
 
@@ -83,7 +83,7 @@ fn the_error_about_a_number_names_its_bounds() {
         ("--threads", "100000", "1..=1024"),
         ("--seeds", "-1", "'-1' for '--seeds"),
         ("--seeds", "0", "from 1 to 1000000000"),
-        ("--vary", "n=5..4", "Allowed: n=4..16"),
+        ("--vary", "n=5..4", "Use a range (n=4..16)"),
         ("--vary", "n=1..9999999", "at most 1000000 entries"),
     ] {
         refused(&["sweep", FOUR, flag, value], 2, sentence);
@@ -98,7 +98,7 @@ fn a_number_with_too_many_decimals_is_refused_for_them() {
             ParamType::Time { .. } | ParamType::Times => ("0.0495ms", "in steps of 1us"),
             ParamType::Schedule => ("crash-1-at-0.0495ms", "in steps of 1us"),
             ParamType::Share { .. } | ParamType::Count { .. } => ("0.1000001", "in steps of 0.00"),
-            ParamType::Weights => ("0.1000001", "up to six decimals"),
+            ParamType::Weights => ("0.1000001", "up to six decimal places"),
             _ => continue,
         };
         let algorithm = param.algorithms.first().unwrap_or(&"om");

@@ -58,9 +58,9 @@ fn forks_after_the_payments(run: &Run) -> bool {
 fn the_command_explains_each_obstacle() {
     for (settings, explanation) in [
         ("n=2 strategy=private power=10,90 schedule=corrupt-1-at-3s", "after the last payment"),
-        ("t=1 strategy=private leader=honest", "has no mining power"),
-        ("t=1 strategy=selfish power=0", "has no mining power"),
-        ("t=1 strategy=private power=1", "No honest miner has mining power"),
+        ("t=1 strategy=private leader=honest", "has no hash power"),
+        ("t=1 strategy=selfish power=0", "has no hash power"),
+        ("t=1 strategy=private power=1", "No honest miner has any hash power"),
         ("strategy=private schedule=corrupt-0-at-0ms", "is the merchant"),
     ] {
         let arguments: Vec<_> = ["run", "lottery"].into_iter().chain(settings.split(' ')).collect();

@@ -185,7 +185,7 @@ fn the_cli_says_why_a_setting_has_no_effect() {
         ("gossip client=none", "nothing to spread"),
         ("lottery n=4 gossip=uniform_push interval=77ms", "no payment is made"),
         ("majority rounds=5", "agree in round 1"),
-        ("om strategy=flip", "needs one of these: t, faulty"),
+        ("om strategy=flip", "without one of the following: t, faulty"),
     ] {
         let words: Vec<_> = ["run"].into_iter().chain(arguments.split(' ')).collect();
         let notices = call(&words, "").err;

@@ -125,7 +125,7 @@ fn the_command_prints_what_the_nodes_hold() {
     assert!(small.contains(&"3 a: 3, b: 3 b".into()), "{small:?}");
     let large = run("n=300&shares=1,0");
     assert!(large.lines().map(words).any(|line| line == "a 300"), "{large}");
-    assert!(large.contains("no messages"), "{large}");
+    assert!(large.contains("not messages"), "{large}");
 }
 
 #[test]
@@ -148,6 +148,6 @@ fn the_guide_says_who_wins_with_tie_first_and_what_is_valid() {
         format!("alg=neighbours&n=3&edges=0-1,0-2&inputs=b,a,b&update=sync&rounds=1&{network}");
     assert_eq!(report(&text).nodes[0].holds.as_deref(), Some("a"));
     let guide = include_str!("../../../docs/scenarios.md");
-    assert!(guide.contains("that of the neighbour with the lowest id"));
+    assert!(guide.contains("the value of the neighbour with the lowest id"));
     assert!(guide.contains("In a majority vote, `validity`"));
 }

@@ -93,6 +93,9 @@ fn a_measure_that_is_no_whole_number_from_0_is_an_error() {
     for result in ["0.5", "-1"] {
         let program = format!("def measure_share(nodes): return {result}");
         let answer = with_program("wrong-measure", &program, "run");
-        assert!(answer.code > 0 && answer.err.contains("must return a whole number"), "{answer:?}");
+        assert!(
+            answer.code > 0 && answer.err.contains("must return a non-negative integer"),
+            "{answer:?}"
+        );
     }
 }

@@ -32,7 +32,7 @@ fn the_command_prints_the_output_and_then_the_error() {
     assert_eq!(run.code, 1);
     let verdicts = "agreement open, validity open, termination open";
     assert_eq!(run.out.lines().collect::<Vec<_>>()[1..4], ["node 0, 0 ms: 1", "", verdicts]);
-    assert!(run.err.contains("fails in node 0") && run.err.contains("line 4"), "{}", run.err);
+    assert!(run.err.contains("fails on node 0") && run.err.contains("line 4"), "{}", run.err);
     assert_eq!(call(&["run", &alone(ALWAYS), "--format=csv"], "").code, 1);
 }
 
@@ -64,7 +64,8 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
         cells.out.starts_with("runs,refused,errors,at_limit,agreement_held,agreement_held_of,")
     );
     assert!(cells.out.contains(&format!("\n100,0,{errors},0,{others},100,")), "{}", cells.out);
-    let said = format!("{errors} of 100 runs had an error; first: seed={}. At 0 ms", seeds[0]);
+    let said =
+        format!("{errors} of 100 runs raised an error, starting at seed={}. At 0 ms", seeds[0]);
     assert!(cells.err.contains(&said) && each.err == cells.err, "{}", cells.err);
     assert!(sweep(&["--format=table"]).out.starts_with("runs  errors"));
     assert_eq!((cells.code, each.code), (1, 1));
@@ -115,7 +116,10 @@ fn an_error_in_a_property_names_its_line_and_is_no_error_of_the_program() {
         let Answer { code, out, err } = call(words, "");
         let said = out + &err;
         assert!(code == 1 && !said.contains("program fails"), "{said}");
-        assert!(said.contains("“second node” has an error") && said.contains("line 4"), "{said}");
+        assert!(
+            said.contains("“second node” raises an error") && said.contains("line 4"),
+            "{said}"
+        );
     }
     let verdicts = "agreement held, validity held, termination held, invariant_second_node open";
     assert!(call(&["run", &text], "").out.contains(verdicts));

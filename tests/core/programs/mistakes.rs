@@ -44,13 +44,13 @@ fn an_assert_is_told_by_its_own_text() {
     let with_text = told("run", "def start(me): assert me.id, 'no leader'", "n=1");
     assert!(with_text.contains("AssertionError: no leader."), "{with_text}");
     let bare = told("run", "def start(me): assert me.id", "n=1");
-    assert!(bare.contains("AssertionError: this is not true."), "{bare}");
+    assert!(bare.contains("AssertionError: the condition is false."), "{bare}");
 }
 
 #[test]
 fn the_limit_on_the_steps_of_a_call_names_itself() {
     let text = told("run", "def start(me): sum(range(200_000))", "n=1");
-    assert!(text.contains("the limit of 100000 steps for one call"), "{text}");
+    assert!(text.contains("the limit of 100000 steps"), "{text}");
 }
 
 #[test]

@@ -127,7 +127,11 @@ test('the CLI finds a violation exactly where some lies succeed, and claims no g
       const text = `${cell.text}&${cell.t > 0 ? `faulty=${traitors}` : 't=0'}`;
       const isDefeated = canDefeat({ ...cell, traitors });
       const check = cli('check', text, '--runs', isDefeated ? '20000' : '50', '--threads', '1');
-      assert.match(String(check.stdout), isDefeated ? /^Violated/ : /That is no proof/, text);
+      assert.match(
+        String(check.stdout),
+        isDefeated ? /^A violation/ : /This is not a proof of correctness/,
+        text,
+      );
       const report = String(cli('run', text).stdout);
       assert.match(report, isDefeated ? /digest/ : /^agreement (?!.*violated)/m, text);
       assert.doesNotMatch(report + check.stdout, GUARANTEE_WORDS, text);

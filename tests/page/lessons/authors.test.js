@@ -245,9 +245,9 @@ test('an unknown property lists those of the run', () => {
   refuses(
     'invariant_big',
     programWith(DECIDES, 1, 1),
-    /“invariant_big”.*Allowed: .*invariant_small/,
+    /“invariant_big”.*Use one of the following: .*invariant_small/,
   );
-  refuses('finality', 'v=2&alg=om&n=4', /“finality”.*Allowed: .*termination/);
+  refuses('finality', 'v=2&alg=om&n=4', /“finality”.*Use one of the following: .*termination/);
   assert.equal(ask('invariant_election_safety', 'v=2&alg=raft&n=3').answer, 'held');
 });
 

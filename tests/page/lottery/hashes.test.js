@@ -321,7 +321,7 @@ const printBlocks = (scenario) =>
 slowTest('the view and the CLI end at height 1,000, and say so', async () => {
   const scenario = 'v=2&alg=lottery&n=1&blocks=1005';
   const { stdout, stderr } = printBlocks(scenario);
-  assert.match(stderr, /height 1000\. Blocks left out: 5\./);
+  assert.match(stderr, /height 1000, so the output omits 5 blocks\./);
   const { show } = open(scenario);
   const limit = /only up to height 1,000\./;
   assert.doesNotMatch((await show('999')).text, limit);
@@ -334,5 +334,5 @@ slowTest('the view and the CLI end at height 1,000, and say so', async () => {
 test('the CLI prints no blocks for another algorithm', () => {
   const { status, stdout, stderr } = printBlocks('v=2&alg=om&n=4');
   assert.deepEqual([status, stdout], [2, '']);
-  assert.match(stderr, /--format blocks needs alg=lottery; got alg=om/);
+  assert.match(stderr, /--format blocks requires alg=lottery, but this scenario has alg=om/);
 });

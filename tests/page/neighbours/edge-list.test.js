@@ -28,8 +28,11 @@ test('the notice counts what was dropped, and names each setting that was remove
     `# A title\nx y 7\n${'y x\n'.repeat(4)}${'z z\n'.repeat(5)}`,
   );
   assert.deepEqual(given, parseParams('v=2&alg=neighbours&n=3&tie=own&edges=0-1&names=x,y,z'));
-  assert.match(notice, /3 nodes and one .* as names.*parts: 2\. Loops dropped: 5\./);
-  assert.match(notice, /edges dropped: 4\..*columns were dropped: 1\./);
+  assert.match(
+    notice,
+    /3 nodes and one .* as names.*2 disconnected parts\. 5 self-loops were removed\./,
+  );
+  assert.match(notice, /4 duplicate or reversed edges were removed\..*ignored in one line\./);
   const removed = notice.split('removed: ')[1].match(/\w+/g)?.sort();
   assert.deepEqual(removed, ['faulty', 'inputs', 'names', 'positions', 'schedule']);
 });
@@ -54,10 +57,10 @@ slowTest('a file that cannot be used leaves the run alone', async () => {
   for (const [content, reason] of /** @type {[BlobPart, RegExp][]} */ ([
     ['', /is empty/],
     [new Uint8Array([31, 139, 8, 0]), /not text/],
-    [new Uint8Array([65, 32, 228]), /Line 1 is not text/],
+    [new Uint8Array([65, 32, 228]), /Line 1 is not valid UTF-8 text/],
     [new Uint8Array(100_000_000), /too large.*10,000,000/],
-    ['*Vertices 2\n*Edges\n1 2', /Line 1 .* format Pajek\. Allowed/],
-    ['\n1 2\n3', /Line 3 is “3”/],
+    ['*Vertices 2\n*Edges\n1 2', /Line 1 .* Pajek format, which is not supported/],
+    ['\n1 2\n3', /Line 3 \(“3”\)/],
     [`${star}\n0 x`, /too many nodes.*10000/],
     [star, /messages/],
   ])) {
@@ -75,7 +78,7 @@ test('the notice quotes the skipped header and the first edge', async () => {
 test('the notice warns that lines with a 0 count as edges', async () => {
   const { given, notice } = await open('alg=neighbours&n=2', 'ego,alter,tie\n1,2,1\n1,3,0\n2,3,0');
   assert.equal(given.edges, '0-1,0-2,1-2');
-  assert.match(notice, /with a 0 in a further column: 2\. They count as edges/);
+  assert.match(notice, /2 lines have a 0 in an extra column\. Such lines still count as edges/);
 });
 
 test('addresses as labels do not make a file a scenario', async () => {

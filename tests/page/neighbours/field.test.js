@@ -74,7 +74,7 @@ test('the first rounds play slowly enough to see, and a thousand take at most 25
 slowTest('the last sentence names the limit that has ended the run', () => {
   const flipping = 'v=2&alg=neighbours&n=1000&graph=ring&update=sync&tie=random&stable=10000';
   for (const [text, words] of [
-    [flipping, 'The run ends at the limit of 1,000,000 changes of values.'],
+    [flipping, 'The run ends at the limit of 1,000,000 value changes.'],
     [`${GRID}&until=1s`, 'The run ends at its time limit of 1,000 ms.'],
     [`${GRID}&rounds=3`, 'After 3 rounds, the nodes still disagree.'],
     ['v=2&alg=ben-or&n=6&until=1ms', 'The run ends at its time limit of 1 ms.'],

@@ -81,7 +81,7 @@ for (const text of RUNS) {
     const agreed = (convergence ?? termination) === 'held' && agreement === 'held';
     assert.equal(/^All .* agreed on/.test(ending), agreed, ending);
     if (run.report.measures.stuck_period)
-      assert.match(ending, /No value changes any more|values repeat every/);
+      assert.match(ending, /The values no longer change|values repeat every/);
     assert.doesNotMatch(ending, /undefined|null|NaN|[{}]/);
   });
 

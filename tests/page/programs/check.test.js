@@ -79,7 +79,7 @@ test('a program can be checked from each algorithm of the library, in its graph'
 
 test('counterexamples of different properties are told in sentences', async () => {
   const expected = {
-    'always-a': /has decided a, but all honest nodes have started with b/,
+    'always-a': /decided a, although all honest nodes started with b/,
     'order-in-a-field': /is Byzantine/,
     'student-endless-retry': /have not (decided|committed)/,
     'student-logs-differ': /“logs agree” does not hold/,
@@ -155,7 +155,7 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
   const base = 'v=2&alg=om&n=3&faulty=1&order=retreat&strategy=honest';
   const page = await visit(base);
   await page.check();
-  assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);
+  assert.match(markupOf(result(page.state().check)), /A violation of “validity”.*1 of 3 nodes/s);
   assert.ok(showsCounterexample(page.state()) && isCheckResultCurrent(page.state()));
   assert.match(sentenceIn(page), /against the loyal commander’s order/);
   const story = displayedStory(page.state(), page.run()).map(({ text }) => text);
@@ -192,14 +192,14 @@ test('Stop and another run end the wait for the report, and the result of the ru
     /** @type {Awaited<ReturnType<typeof visit>>} */
     const page = await visit('v=2&alg=floodset&n=4', endlessPool(stop));
     await page.check();
-    assert.match(markupOf(result(page.state().check)), /No violation.*no proof.*was stopped/s);
+    assert.match(markupOf(result(page.state().check)), /No violation.*not a proof.*was stopped/s);
   }
 });
 
 test('Stop gives the result so far, also if only a later series has a finding', async () => {
   for (const [alg, expected] of /** @type {const} */ ([
-    ['floodset&n=4', /No violation was found. Runs: 40\..*was stopped/s],
-    ['om&n=3&t=1', /Violated: /],
+    ['floodset&n=4', /No violation was found in 40 runs\..*was stopped/s],
+    ['om&n=3&t=1', /A violation of /],
   ])) {
     /** @type {Awaited<ReturnType<typeof visit>>} */
     const page = await visit(`v=2&alg=${alg}`, {
@@ -222,10 +222,16 @@ test('Stop gives the result so far, also if only a later series has a finding', 
 
 test('a check that finds nothing names its runs, and says that this is no proof', async (context) => {
   const check = /** @type {any} */ ({ report: await reportOf('alg=floodset', 50) });
-  assert.match(markupOf(result(check)), /No violation was found\. Runs: 50\. That is no proof\./);
+  assert.match(
+    markupOf(result(check)),
+    /No violation was found in 50 runs\. This is not a proof of correctness\./,
+  );
   context.after(() => setLanguage('en'));
   await setLanguage('de');
-  assert.match(markupOf(result(check)), /Läufe: 50\. Das ist kein Beweis\./);
+  assert.match(
+    markupOf(result(check)),
+    /In 50 Läufen .* Das ist kein Beweis für die Korrektheit\./,
+  );
 });
 
 // Lamport, Shostak and Pease (1982): OM(m) needs n > 3t and n > 2t + m (lemma 1), and both
@@ -297,7 +303,7 @@ test('a counterexample names both rounds of a late lie, and a changed decision i
   const fickle = encodeURIComponent("def start(me): me.decide('a'); me.decide('b')");
   const report = await reportOf(`alg=program&${model}&py=${fickle}`, 1);
   const heading = markupOf(result(/** @type {any} */ ({ report })));
-  assert.match(heading, /Violated: irrevocability of decisions\./);
+  assert.match(heading, /A violation of “irrevocability of decisions”/);
 
   context.after(() => setLanguage('en'));
   await setLanguage('de');
@@ -305,5 +311,8 @@ test('a counterexample names both rounds of a late lie, and a changed decision i
     story.map(counterexampleStepText).join('\n'),
     /, round=1\) von Knoten \d in Runde 2\./,
   );
-  assert.match(markupOf(result(/** @type {any} */ ({ report }))), /Verletzt: Unwiderruflichkeit/);
+  assert.match(
+    markupOf(result(/** @type {any} */ ({ report }))),
+    /Verletzung von „Unwiderruflichkeit/,
+  );
 });

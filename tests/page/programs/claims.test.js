@@ -67,12 +67,12 @@ test('a decision that is not valid stands beside what the nodes started with', (
     return [markupOf(verdicts(store.state(), run)), endingOf(run)];
   };
   for (const text of said('inputs=b,b,b'))
-    assert.match(text, /decided A, but all honest nodes have started with B/);
+    assert.match(text, /decided A, although all honest nodes started with B/);
   for (const text of said('inputs=b,a,a&problem=broadcast')) {
-    assert.match(text, /decided A, but node 0 is correct and has ordered B/);
+    assert.match(text, /decided A, although node 0 is correct and ordered B/);
   }
   for (const text of said('inputs=a,b,a&problem=commit')) {
-    assert.match(text, /decided A, which commits, but node 1 has started with B/);
+    assert.match(text, /decided A \(commit\), although node 1 started with B/);
   }
 });
 

@@ -38,5 +38,5 @@ test('an error in a property is not called an error of the program', () => {
     'property_error violated',
   ]);
   const sentence = sentenceIn(store);
-  assert.match(sentence, /^At 0 ms, the property “odd” has an error\. .*line 4/);
+  assert.match(sentence, /^At 0 ms, the property “odd” raises an error\. .*line 4/);
 });

@@ -37,8 +37,11 @@ test('an exception in the library has the traceback of the program', () => {
 
 test('a character that only looks like one of Python is named, with what to write', () => {
   const sentenceOf = (/** @type {string} */ text) => errorText(parse(scenarioOf(text)).errors[0]);
-  assert.match(sentenceOf('x =\u00a01'), /U\+00A0 is a special space\. Write an ordinary space/);
-  assert.match(sentenceOf('x = ‘a’'), /U\+2018 is a curly quote\. Write ' or "/);
+  assert.match(
+    sentenceOf('x =\u00a01'),
+    /U\+00A0 is a special space\. Replace it with an ordinary space/,
+  );
+  assert.match(sentenceOf('x = ‘a’'), /U\+2018 is a curly quote\. Replace it with ' or "/);
 });
 
 const read = (/** @type {string} */ name) =>

@@ -122,7 +122,7 @@ test('nothing that show does changes the run, and its errors stand in place of t
   for (const [body, expected] of /** @type {[string, RegExp][]} */ ([
     ["me.votes.clear(); seen.append(1); me.value = 'b'; print(1); return {'seen': seen}", /\[1\]/],
     ["me.send(1, 'b')", /ine 11.*cannot call me\.send/],
-    ['return 3', /must return a dictionary, but returns int/],
+    ['return 3', /must return a dictionary, but it returned int/],
     ['while True: pass', /steps/],
     ["x = [0] * 30000; x[0] = x; return {'x': x}", /\[\[/],
   ])) {

@@ -52,6 +52,7 @@ export const resultLine = (isGood, text) =>
 export function modelText(model) {
   const fields = {
     ...toTranslationArguments(model),
+    t: model.t,
     problem: model.problem && t(`check-model-problem.${model.problem}`),
     signatures: model.signatures && t(`check-model-signatures.${model.signatures}`),
     properties: model.properties.map(propertyTitle).join(', '),

@@ -2,9 +2,9 @@
 ### algorithms share are in `core-help`.
 
 ben-or-help =
-    .variant = Welche Version des Algorithmus läuft: byzantine wird mit Lügen fertig, crash mit
-        Ausfällen. course ist wie byzantine, übernimmt einen Wert aber bei mehr als 5 Vorschlägen
-        und entscheidet bei mehr als 15.
+    .variant = Die Version des Algorithmus. „byzantine“ toleriert lügende Knoten, „crash“ toleriert
+        Ausfälle. „course“ entspricht „byzantine“ mit festen Schwellen: Ein Knoten übernimmt einen
+        Wert bei mehr als 5 Vorschlägen und entscheidet sich bei mehr als 15.
     .coin = Ob jeder Knoten seine eigene Münze wirft oder alle Knoten dieselbe Münze sehen.
-    .miss = Wie viele der n Nachrichten jeder Phase einen Knoten nicht erreichen. Sie werden zufällig
-        gewählt.
+    .miss = Wie viele der n Nachrichten jeder Phase ein Knoten verpasst. Welche das sind, wird
+        zufällig bestimmt.

@@ -2,8 +2,9 @@
 ### algorithms share are in `core-help`.
 
 ben-or-help =
-    .variant = Which version of the algorithm runs: byzantine tolerates lies, and crash tolerates
-        crashes. course is like byzantine, but adopts a value with more than 5 proposals and decides
-        it with more than 15.
+    .variant = The version of the algorithm. “byzantine” tolerates lying nodes, and “crash”
+        tolerates crashes. “course” is like “byzantine” with fixed thresholds: a node adopts a value
+        after more than 5 proposals and decides it after more than 15.
     .coin = Whether each node tosses its own coin, or all nodes see the same coin.
-    .miss = How many of the n messages of each phase do not reach a node. They are chosen at random.
+    .miss = How many of the n messages in each phase a node misses. The missed messages are chosen
+        at random.

@@ -2,27 +2,28 @@
 ### algorithms share are in `core-help`.
 
 om-help =
-    .n = Wie viele Generäle es gibt, mit dem Befehlshaber und den Verrätern.
-    .faulty = Die Ids der Verräter. Der Befehlshaber hat die Id 0. Mit random sind t zufällige
-        Generäle Verräter.
-    .t = Wie viele Generäle Verräter sind: eine Zahl, ein Anteil wie 0.25 oder random. Ohne
-        weitere Angabe sind es die letzten.
-    .m = Wie oft eine Nachricht weitergegeben wird. OM(m) wird mit m Verrätern fertig, wenn es
-        mindestens 3m + 1 Generäle gibt.
-    .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder eins davon zufällig.
-    .rule = Wie Generäle entscheiden: nach OM(m), oder indem sie jede Nachricht als Stimme
-        zählen.
-    .tie = Was Generäle bei Gleichstand tun, wenn jede Nachricht zählt: Rückzug, oder was der
-        Befehlshaber ihnen gesagt hat.
-    .strategy = Was Verräter den anderen sagen.
-    .delay = Wie lange ein Bote zum General auf der anderen Seite braucht.
-    .until = Zu dieser Zeit warten die Generäle nicht länger. Nachrichten, die noch unterwegs
-        sind, gehen verloren.
-    .names = Die Namen der Generäle, in der Reihenfolge der Ids.
+    .n = Die Anzahl der Generäle, einschließlich des Befehlshabers und der Verräter.
+    .faulty = Die IDs der Verräter. Der Befehlshaber hat die ID 0. Mit „random“ werden t Generäle
+        zufällig ausgewählt.
+    .t = Wie viele Generäle Verräter sind: eine Zahl, ein Anteil wie 0.25 oder „random“.
+        Standardmäßig sind es die Generäle mit den höchsten IDs.
+    .m = Die Rekursionstiefe, also wie oft ein Befehl weitergegeben wird. OM(m) toleriert m
+        Verräter, wenn es mindestens 3m + 1 Generäle gibt.
+    .order = Der Befehl des Befehlshabers: Angriff, Rückzug oder eine zufällige Wahl zwischen
+        beiden.
+    .rule = Wie die Leutnants entscheiden: nach der rekursiven Mehrheit von OM(m) oder indem sie
+        jede Nachricht als eine Stimme zählen.
+    .tie = Was ein Leutnant bei Gleichstand tut, wenn jede Nachricht als eine Stimme zählt: Er zieht
+        sich zurück oder folgt dem Befehl, den er vom Befehlshaber erhalten hat.
+    .strategy = Was Verräter den anderen Generälen sagen.
+    .delay = Wie lange ein Bote bis zum General auf der gegenüberliegenden Seite braucht.
+    .until = Der Zeitpunkt, ab dem die Generäle nicht länger warten. Nachrichten, die dann noch
+        unterwegs sind, gehen verloren.
+    .names = Die Namen der Generäle, nach IDs geordnet.
 
 sm-help =
-    .m = Wie viele Generäle eine Nachricht höchstens signieren und weitergeben. SM(m) wird mit
-        m Verrätern fertig.
+    .m = Wie viele Leutnants eine Nachricht höchstens signieren und weitergeben. SM(m) toleriert m
+        Verräter.
     .messengers = SM(m) läuft immer im Gleichschritt: Alle Boten einer Runde brechen zugleich auf.
     .n = { om-help.n }
     .faulty = { om-help.faulty }

@@ -2,25 +2,25 @@
 ### algorithms share are in `core-help`.
 
 om-help =
-    .n = How many generals there are, the commander and the traitors included.
-    .faulty = The ids of the traitors. The commander has the id 0. With random, t random generals
-        are traitors.
-    .t = How many generals are traitors: a number, a share such as 0.25, or random. By default
-        they are the last ones.
-    .m = How many times a message is passed on. OM(m) tolerates m traitors among 3m + 1 or more
-        generals.
-    .order = What the commander orders: attack, retreat, or one of them at random.
-    .rule = How generals decide: by OM(m), or by counting every message as a vote.
-    .tie = What generals do after a tie if every message counts: retreat, or obey what the
-        commander told them.
-    .strategy = What traitors tell the others.
-    .delay = How long a messenger needs to the general on the opposite side.
-    .until = At this time all generals stop waiting. Messages that are still on their way are
-        lost.
-    .names = The names of the generals, in the order of the ids.
+    .n = The number of generals, including the commander and the traitors.
+    .faulty = The ids of the traitors. The commander’s id is 0. Use “random” to choose t generals at
+        random.
+    .t = How many generals are traitors: a number, a fraction such as 0.25, or “random”. By default,
+        the traitors are the generals with the highest ids.
+    .m = The recursion depth, that is, how many times an order is relayed. OM(m) tolerates m
+        traitors if there are at least 3m + 1 generals.
+    .order = The commander’s order: attack, retreat, or a random choice between the two.
+    .rule = How the lieutenants decide: by the recursive majority of OM(m), or by counting every
+        message as one vote.
+    .tie = How a lieutenant breaks a tie when every message counts as one vote: by retreating, or by
+        following the order received from the commander.
+    .strategy = What traitors tell the other generals.
+    .delay = How long a messenger takes to reach the general on the opposite side.
+    .until = The time at which all generals stop waiting. Any messages still on their way are lost.
+    .names = The names of the generals, in order of id.
 
 sm-help =
-    .m = How many lieutenants sign and pass on one message, at most. SM(m) tolerates m traitors.
+    .m = The maximum number of lieutenants who sign and relay a message. SM(m) tolerates m traitors.
     .messengers = SM(m) always runs in lockstep: all messages of a round leave together.
     .n = { om-help.n }
     .faulty = { om-help.faulty }

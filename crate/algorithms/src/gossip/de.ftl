@@ -3,7 +3,7 @@
 
 gossip-help =
     .strategy = Was fehlerhafte Knoten mit Nachrichten tun, die sie weitergeben sollen.
-    .signatures = Ob Zahlungen signiert sind. Knoten bemerken, wenn eine signierte Zahlung
-        gefälscht wurde.
-    .until = Wann der Lauf endet. Ohne Angabe endet er, wenn alle korrekten Knoten alle
-        Zahlungen haben oder nichts mehr zu tun ist.
+    .signatures = Ob Zahlungen signiert sind. An der Signatur erkennen die Knoten gefälschte
+        Zahlungen.
+    .until = Der Zeitpunkt, zu dem der Lauf endet. Standardmäßig endet er, wenn alle korrekten
+        Knoten alle Zahlungen haben oder nichts mehr zu tun ist.

@@ -2,7 +2,7 @@
 ### algorithms share are in `core-help`.
 
 gossip-help =
-    .strategy = What faulty nodes do with messages that they should pass on.
-    .signatures = Whether payments are signed. Nodes notice when a signed payment was forged.
-    .until = When the run ends. Without it, the run ends when all correct nodes have all
+    .strategy = What faulty nodes do with the messages that they are supposed to forward.
+    .signatures = Whether payments are signed. Signatures let nodes detect forged payments.
+    .until = The time at which the run ends. By default, it ends when every correct node has all the
         payments, or when nothing is left to do.

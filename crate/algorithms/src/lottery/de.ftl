@@ -2,24 +2,24 @@
 ### algorithms share are in `core-help`.
 
 lottery-help =
-    .strategy = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen. Mit private oder
-        selfish sind sie ein Pool, in dem der erste für alle schürft.
-    .draw = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, nach normalverteilten Zeiten
+    .strategy = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen. Mit „private“ oder
+        „selfish“ bilden sie einen Pool, in dem der erste von ihnen für alle schürft.
+    .draw = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, in normalverteilten Abständen
         oder in festen Zeitfenstern.
-    .block_time = Wie lange es dauert, bis ein Knoten den nächsten Block schürft, im Durchschnitt.
-        Mit normal ist das die Zeit jedes einzelnen Knotens.
-    .power = Die Rechenleistung jedes Knotens, etwa 35,35,30, oder der Anteil der fehlerhaften
-        Knoten zusammen, etwa 0.3. Ohne Angabe haben alle Knoten dieselbe.
+    .block_time = Die durchschnittliche Zeit, bis irgendein Knoten den nächsten Block schürft. Mit
+        draw=normal gilt sie für jeden einzelnen Knoten.
+    .power = Die Rechenleistung jedes Knotens, etwa 35,35,30, oder der gemeinsame Anteil der
+        fehlerhaften Knoten, etwa 0.3. Standardmäßig haben alle Knoten dieselbe Rechenleistung.
     .winners = Wie viele Knoten in jedem Zeitfenster einen Block schürfen.
     .leader = Wer Blöcke schürfen kann: alle Knoten oder nur die ehrlichen.
-    .confirmations = Wie viele Blöcke eine Zahlung zur Bestätigung braucht, ihr eigener Block
-        mitgezählt. Dann liefert der Händler, der erste ehrliche Knoten, die Ware.
-    .gamma = Der Anteil der ehrlichen Miner, die mit einem Block der fehlerhaften Knoten
-        weitermachen, wenn zwei Ketten gleich lang sind.
-    .blocks = Der Lauf endet, wenn die Kette jedes korrekten Knotens, der Blöcke bekommen kann, so
-        viele hat, aber frühestens confirmations Blöcke nach dem letzten Fehler. Ohne Angabe gilt
-        confirmations + 34 mit strategy=private, 100 mit strategy=selfish, und 60.000, wenn until
-        angegeben ist.
-    .fanout = An wie viele Knoten ein Block oder eine Zahlung weitergegeben wird, oder wie
-        viele Knoten auf einmal gefragt werden.
+    .confirmations = Wie viele Blöcke nötig sind, um eine Zahlung zu bestätigen, einschließlich des
+        Blocks, der sie enthält. Danach liefert der Händler (der erste ehrliche Knoten) die Ware.
+    .gamma = Der Anteil der ehrlichen Miner, die auf dem Block der fehlerhaften Knoten aufbauen,
+        wenn zwei Ketten gleich lang sind.
+    .blocks = Die Kettenlänge, bei der der Lauf endet. Jeder korrekte Knoten, der Blöcke empfangen
+        kann, muss sie erreichen, und nach dem letzten Fehler geht der Lauf noch mindestens
+        „confirmations“ Blöcke weiter. Der Standardwert ist confirmations + 34 bei strategy=private,
+        100 bei strategy=selfish und 60.000, wenn „until“ gesetzt ist.
+    .fanout = An wie viele Knoten ein Knoten einen Block oder eine Zahlung weiterleitet oder wie
+        viele er auf einmal abfragt.
     .ttl = Wie oft ein Block oder eine Zahlung nach dem ersten Hop weitergegeben wird.

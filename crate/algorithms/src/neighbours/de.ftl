@@ -2,14 +2,16 @@
 ### algorithms share are in `core-help`.
 
 neighbours-help =
-    .update = Ob Knoten ihre Werte in fester Reihenfolge, alle gleichzeitig oder in zufälligen Zügen
-        ändern. Eine Runde hat so viele Züge wie Knoten.
-    .rounds = Nach dieser Runde endet der Lauf, auch ohne Einigung. Ohne Angabe sind es
-        1.000 Runden, bei mehr als 256 Knoten 10.000, und mit fehlerhaften Knoten ein Zehntel davon.
-    .positions = Wo die Seite die Knoten zeichnet: nacheinander x und y jedes Knotens, von links oben.
-    .own_vote =
-        Ob ein Knoten seinen eigenen Wert als eine Stimme zählt, neben denen seiner Nachbarn. Viele
-        Arbeiten definieren die Mehrheit so.
-    .sample =
-        Wie viele Nachbarn ein Knoten in jedem Zug fragt. Sie werden zufällig und mit Zurücklegen
-        gezogen. Ohne Angabe zählt er alle. 1 ist das Voter-Modell, und 3 ist 3-Majority.
+    .update = Ob die Knoten ihre Werte nacheinander in fester Reihenfolge, alle gleichzeitig oder in
+        zufälligen Zügen aktualisieren. Bei zufälligen Zügen hat eine Runde so viele Züge, wie es
+        Knoten gibt.
+    .rounds = Die maximale Anzahl der Runden. Danach endet der Lauf auch ohne Einigung. Der
+        Standardwert ist 1.000, bei mehr als 256 Knoten 10.000. Mit fehlerhaften Knoten gilt ein
+        Zehntel davon.
+    .positions = Wo die Knoten gezeichnet werden: nacheinander die x- und y-Koordinate jedes
+        Knotens, gemessen von links oben.
+    .own_vote = Ob ein Knoten neben den Werten seiner Nachbarn auch den eigenen als Stimme zählt.
+        Viele Fachartikel definieren die Mehrheitsregel so.
+    .sample = Wie viele Nachbarn ein Knoten in jedem Zug fragt. Sie werden zufällig und mit
+        Zurücklegen gezogen. Standardmäßig fragt er alle. Der Wert 1 ergibt das Voter-Modell, der
+        Wert 3 ergibt 3-Majority.

@@ -78,7 +78,7 @@ const isOutOfRounds = (run) =>
 
 const reasons = [
   sentence(
-    '{node} has decided {value}, but all honest nodes have started with {value}.',
+    '{node} decided {value}, although all honest nodes started with {value}.',
     (context, node, value, input) =>
       value !== input &&
       momentsOf(context).some((at) => {
@@ -87,7 +87,7 @@ const reasons = [
         return hasDecided && commonInput(context.run, honest) === input;
       }),
   ),
-  sentence('The correct nodes that have not decided: {ids}.', ({ run, tick }, ids) =>
+  sentence('These correct nodes have not decided: {ids}.', ({ run, tick }, ids) =>
     areIds(
       ids,
       run.correct.filter((node) => !decisionAt(run, tick, node)),
@@ -98,7 +98,7 @@ const reasons = [
     ({ run }) => !run.report.limit && run.inFlight(run.end).length === 0,
   ),
   // A further round may always need a coin, but the sentence presupposes that the limit matters.
-  sentence('The run uses chance, so this is no proof for more rounds.', ({ run }) =>
+  sentence('The run is randomised, so more rounds might change the result.', ({ run }) =>
     isOutOfRounds(run),
   ),
 ];

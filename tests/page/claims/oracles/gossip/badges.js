@@ -22,13 +22,13 @@ export const oracles = [
       applies: versions.flat().length > 0,
     });
   }),
-  sentence('One of the payments is missing at these correct nodes: {ids}.', ({ run, tick }, ids) =>
+  sentence('These correct nodes are missing a payment: {ids}.', ({ run, tick }, ids) =>
     run.all('produce').some((_, payment) => {
       const lacking = run.correct.filter((node) => !versionsAt(run, tick, [node])[payment][0]);
       return areIds(ids, lacking);
     }),
   ),
-  sentence('{node} holds {word}, and {node} holds {word}.', ({ run, tick }, ...said) => {
+  sentence('{node} holds {word}, but {node} holds {word}.', ({ run, tick }, ...said) => {
     const [one, word, other, otherWord] = said;
     const [own, others] = [one, other].map((node) => versionsAt(run, tick, [node]));
     return (

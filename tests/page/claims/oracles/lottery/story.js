@@ -348,7 +348,7 @@ const end = [
     ({ lottery, tick }, count) =>
       lottery.blocks.filter((block) => lottery.isSecret(tick, block)).length === count,
   ),
-  claim('The attacker still has a chain of its own.', ({ run, lottery }) => {
+  claim('The attacker still has its own chain.', ({ run, lottery }) => {
     const [attacker] = lottery.pool(run.end);
     const own = [lottery.tip, lottery.head]
       .flatMap((endOf) => endOf(run.end, attacker).chain)

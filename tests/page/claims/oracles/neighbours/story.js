@@ -66,7 +66,7 @@ export const ofAllVotes = [
     const nodes = group;
     return count === nodes.filter((node) => decisionAt(run, tick, node)).length;
   }),
-  sentence('{node} has decided {value}, and {node} has decided {value}.', (context, ...said) => {
+  sentence('{node} decided {value}, but {node} decided {value}.', (context, ...said) => {
     const { run, tick } = context;
     const [one, value, other, otherValue] = said;
     const decisions = [one, other].map((node) => decisionAt(run, tick, node));
@@ -224,7 +224,7 @@ const ending = [
     const isRed = (context.verdict ?? 'violated') === 'violated';
     return isRed && isViolated(context, 'validity') && context.run.faulty.length > 0;
   }),
-  sentence('{node} holds {value}, and {node} holds {value}.', ({ run, tick }, ...said) => {
+  sentence('{node} holds {value}, but {node} holds {value}.', ({ run, tick }, ...said) => {
     const [one, value, other, otherValue] = said;
     const areCorrect = run.correct.includes(one) && run.correct.includes(other);
     const values = valuesAt(run, tick, [one, other]);

@@ -219,6 +219,6 @@ export const oracles = [
     'The nodes are stuck, and will never agree.',
     (context) => isFixed(context) || isCycle(context),
   ),
-  sentence('[Fixed point|No value changes any more.]', isFixed),
+  sentence('[Fixed point|The values no longer change.]', isFixed),
   sentence('[Cycle of period 2|The values repeat every 2 rounds.]', isCycle),
 ];

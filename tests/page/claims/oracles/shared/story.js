@@ -206,10 +206,10 @@ export const oracles = [
     endsAt(context, 'rounds', () => Number(context.run.settings.rounds) === rounds),
   ),
   sentence(
-    'Not within {number} round[s|].',
+    'This is still the case after {number} round[s|].',
     ({ run, tick }, rounds) => tick === run.end && Number(run.settings.rounds) === rounds,
   ),
-  sentence('The run ends at its limit of blocks.', (context) =>
+  sentence('The run ends at its block limit.', (context) =>
     ['blocks', 'race'].some((code) => endsAt(context, code)),
   ),
   sentence(
