@@ -1,79 +1,143 @@
 ### The glossary. It lists the terms in the order of the English file.
 
 glossary-title = Glossar
-glossary-intro = Die Wörter des Fachs, wie diese Seite sie gebraucht.
+glossary-intro = Fachbegriffe, wie sie in Bivouac verwendet werden.
 glossary-link = Was „{ $term }“ bedeutet
 
 term-general = General
-    .text = Jemand, der sich mit den anderen einigen soll. In einem Netz ist das ein Knoten.
+    .text = Ein Teilnehmer im Problem der byzantinischen Generäle. Die Generäle können sich nur über
+        Nachrichten verständigen und müssen sich auf Angriff oder Rückzug einigen. Jeder General
+        steht für einen Knoten in einem Netz.
 term-commander = Befehlshaber
-    .text = Der General, der den Befehl gibt. Die anderen entscheiden, ob sie gehorchen. Bei Lamport
-        heißen sie Leutnants (lieutenants).
+    .text = Der General, der den Befehl zum Angriff oder Rückzug gibt. Wie jeder andere General kann
+        auch er ein Verräter sein.
+term-lieutenant = Leutnant
+    .text = Jeder General außer dem Befehlshaber. Die Leutnants erhalten dessen Befehl und müssen
+        entscheiden, was sie tun.
 term-traitor = Verräter
-    .text = Ein General, der alles tun darf: lügen, jedem etwas anderes sagen oder schweigen. Alle
-        anderen Generäle sind loyal.
+    .text = Ein General, der sich nicht an den Algorithmus halten muss. Er kann lügen, verschiedenen
+        Generälen Verschiedenes sagen oder schweigen. Alle anderen Generäle heißen loyal.
 term-node = Knoten
-    .text = Ein Rechner in einem Netz, auch Peer genannt. Er stimmt ab und gibt Nachrichten weiter. Er
-        ist ehrlich, wenn er nicht lügt, und korrekt, wenn er außerdem nicht für immer ausfällt.
-        Clients machen nur Zahlungen.
+    .text = Ein Rechner, der an einem verteilten Algorithmus teilnimmt, auch Peer genannt. Ein
+        Knoten ist ehrlich, wenn er nicht lügt, und korrekt, wenn er außerdem nicht dauerhaft
+        ausfällt. Ein Client stellt nur Anfragen, etwa Zahlungen, und stimmt nicht mit ab.
+term-byzantine = byzantinisch
+    .text = Ein Knoten ist byzantinisch, wenn er sich beliebig verhalten kann, also zum Beispiel
+        lügen oder widersprüchliche Nachrichten senden. Verräter, Lügner und Angreifer sind
+        byzantinische Knoten. Ein Knoten, der abstürzt, hört dagegen einfach auf zu arbeiten.
+term-agreement = Übereinstimmung
+    .text = Die Anforderung, dass alle loyalen Leutnants zur selben Entscheidung kommen. Bei Lamport
+        heißt sie IC1: „All loyal lieutenants obey the same order.“ In einem Netz bedeutet sie, dass
+        keine zwei ehrlichen Knoten verschieden entscheiden.
+term-validity = Gültigkeit
+    .text = Die Anforderung, dass jeder loyale Leutnant den Befehl des Befehlshabers befolgt, wenn
+        dieser loyal ist. Bei Lamport heißt sie IC2. Wo es keinen Befehlshaber gibt, bindet sie die
+        Entscheidung an die Startwerte. Beginnen zum Beispiel alle ehrlichen Knoten mit demselben
+        Wert, dürfen sie sich für keinen anderen entscheiden.
+term-termination = Terminierung
+    .text = Die Anforderung, dass sich jeder loyale Leutnant irgendwann entscheidet. In einem Netz
+        bedeutet sie, dass sich jeder korrekte Knoten irgendwann entscheidet.
 term-round = Runde
-    .text = Ein Teil des Laufs, in dem jeder seine Nachrichten einmal sendet. Bei den Generälen ist
-        Runde 1 der Befehl. In jeder späteren Runde werden die Nachrichten weitergegeben.
+    .text = Ein Abschnitt eines Algorithmus, in dem die Teilnehmer Nachrichten senden und die
+        empfangenen verarbeiten. Bei den Generälen sendet der Befehlshaber in Runde 1 seinen Befehl,
+        und in den späteren Runden geben die Leutnants weiter, was sie gehört haben.
+term-synchronous = synchron
+    .text = Ein System ist synchron, wenn jede Nachricht innerhalb einer bekannten Frist ankommt.
+        Ein Knoten kann dann erkennen, dass eine Nachricht fehlt. In einem asynchronen System gibt
+        es keine solche Frist, sodass sich ein langsamer Knoten nicht von einem abgestürzten
+        unterscheiden lässt.
+term-silence = fehlende Nachricht
+    .text = Eine Nachricht, die erwartet wurde, aber nicht rechtzeitig ankam. Bei OM bemerkt der
+        Empfänger das und wertet sie als „Rückzug“.
 term-path = Pfad
-    .text = Die Generäle, die eine Nachricht nacheinander weitergegeben haben. Jeder Pfad beginnt
+    .text = Die Folge der Generäle, über die eine Nachricht weitergegeben wurde. Jeder Pfad beginnt
         beim Befehlshaber.
 term-majority = Mehrheit
-    .text = Mehr als die Hälfte aller Stimmen. Manche Regeln verlangen weniger (mehr Stimmen als
-        jeder andere Wert) oder mehr (zwei Drittel).
+    .text = Mehr als die Hälfte aller Stimmen. Manche Abstimmungsregeln verlangen weniger (mehr
+        Stimmen als jeder andere Wert), andere mehr (zwei Drittel).
 term-tie = Gleichstand
-    .text = Kein Wert hat genug Stimmen. Dann entscheidet eine Regel, zum Beispiel: Gleichstand
-        bedeutet Rückzug.
+    .text = Eine Abstimmung, bei der kein Wert genug Stimmen erhält, um zu gewinnen. Dann bestimmt
+        eine feste Regel das Ergebnis. Bei OM bedeutet Gleichstand zum Beispiel Rückzug.
+term-quorum = Quorum
+    .text = Eine Gruppe von Knoten, die groß genug ist, um einen Schritt eines Algorithmus zu
+        beschließen. Die Größe ist so gewählt, dass sich je zwei Quoren überschneiden. Raft und
+        Paxos verwenden eine Mehrheit. PBFT verwendet 2f + 1 seiner 3f + 1 Knoten, damit je zwei
+        Quoren auch bei f byzantinischen Knoten einen ehrlichen Knoten gemeinsam haben.
 term-om = OM
-    .text = „Oral messages“ (mündliche Nachrichten), der Algorithmus von Lamport, Shostak und Pease.
-        OM gibt jedem General eine Stimme, egal wie oft eine Nachricht weitergegeben wird.
+    .text = Der Algorithmus für „mündliche Nachrichten“ (oral messages) von Lamport, Shostak und
+        Pease (1982). Bei OM(m) geben die Leutnants m Runden lang weiter, was sie gehört haben, und
+        entscheiden dann, indem sie Ebene für Ebene Mehrheiten bilden. In jeder dieser Abstimmungen
+        zählt ein General nur einmal, egal wie oft seine Nachricht weitergegeben wurde.
 term-flat = jede Nachricht zählen
-    .text = Jede Nachricht zählt als eine Stimme. Eine Lüge, die fünfmal weitergegeben wird, zählt
-        also fünfmal.
-term-silence = fehlende Nachricht
-    .text = Eine Nachricht, die kommen sollte, aber nicht kommt. Der Empfänger bemerkt das und zählt
-        sie als Rückzug.
-term-agreement = Übereinstimmung
-    .text = Alle loyalen Generäle entscheiden gleich. In einem Netz: Keine zwei ehrlichen Knoten
-        entscheiden verschieden. Bei Lamport heißt das IC1: „All loyal lieutenants obey the same order.“
-term-validity = Gültigkeit
-    .text = Die loyalen Generäle gehorchen einem loyalen Befehlshaber. Bei Lamport heißt das IC2. In
-        einem Netz gibt es keinen Befehlshaber. Dort muss die Entscheidung zu den Werten am Anfang
-        passen.
-term-termination = Terminierung
-    .text = Jeder loyale General entscheidet sich. In einem Netz: Jeder korrekte Knoten entscheidet
-        sich.
+    .text = Eine einfachere, aber fehlerhafte Alternative zur Entscheidungsregel von OM, bei der
+        jede empfangene Nachricht als eine Stimme zählt. Eine Lüge, die einen Leutnant fünfmal
+        erreicht, zählt also fünfmal.
 term-oracle = Beobachter
-    .text = Jemand außerhalb des Netzes, der alle Knoten zugleich sieht. Kein Knoten kann das.
+    .text = Ein gedachter Zuschauer, der den Zustand aller Knoten gleichzeitig sieht. Kein Knoten
+        hat diesen Überblick, denn er kennt nur seinen eigenen Zustand und die Nachrichten, die er
+        empfangen hat.
 term-flp = FLP
-    .text = Ein Satz von Fischer, Lynch und Paterson (1985). Wenn Nachrichten beliebig lange
-        brauchen dürfen und ein Knoten ausfallen kann, dann kann kein Algorithmus ohne Zufall immer
-        entscheiden.
+    .text = Der Unmöglichkeitssatz von Fischer, Lynch und Paterson (1985). Er besagt, dass kein
+        deterministischer Algorithmus Konsens garantieren kann, wenn Nachrichten beliebig lange
+        brauchen dürfen und auch nur ein Knoten ausfallen kann.
 term-coin = Münze
-    .text = Eine zufällige Wahl zwischen Werten. Jeder Knoten wirft seine eigene Münze, oder alle
-        sehen dieselbe.
+    .text = Eine zufällige Wahl zwischen Werten in einem randomisierten Algorithmus. Bei lokalen
+        Münzen wirft jeder Knoten seine eigene. Bei einer gemeinsamen Münze sehen alle Knoten
+        dasselbe Ergebnis.
 term-gossip = Gossip
-    .text = Jeder Knoten gibt neue Nachrichten an einige andere weiter, und diese tun dasselbe. Push:
-        Ein Knoten sendet, was neu ist. Pull: Ein Knoten fragt danach.
+    .text = Ein Verfahren zum Verbreiten von Informationen, bei dem jeder Knoten neue Nachrichten an
+        einige andere weitergibt, die dann dasselbe tun. Bei Push sendet ein Knoten Neuigkeiten
+        unaufgefordert, bei Pull fragt er andere Knoten danach.
+term-double_spend = Doppelausgabe (Double Spend)
+    .text = Ein Angriff, bei dem dasselbe Geld zweimal ausgegeben wird. Zum Beispiel bezahlt der
+        Angreifer einen Händler, wartet auf die Lieferung und bringt das Netz dann dazu, stattdessen
+        eine widersprüchliche Zahlung anzuerkennen.
 term-version = Version
-    .text = Ein unehrlicher Client macht zwei Zahlungen mit derselben Nummer, um sein Geld doppelt
-        auszugeben. Das sind Version A und Version B dieser Zahlung.
+    .text = Eine der beiden widersprüchlichen Zahlungen bei einer Doppelausgabe. Beide tragen
+        dieselbe Nummer, deshalb nennt Bivouac sie Version A und Version B.
+term-sybil = Sybil-Angriff
+    .text = Ein Angriff, bei dem ein Teilnehmer viele falsche Identitäten anlegt, um die anderen zu
+        überstimmen. Proof of Work schützt davor, weil der Einfluss von der Rechenleistung abhängt
+        und nicht von der Zahl der Identitäten.
 term-block = Block, Kette
-    .text = Ein Block ist eine Liste von Zahlungen und nennt den Block davor. Alle Blöcke bis zurück
-        zum ersten sind eine Kette.
+    .text = Ein Block enthält eine Liste von Zahlungen und einen Verweis auf den vorigen Block.
+        Folgt man diesen Verweisen zurück bis zum ersten Block, erhält man eine Kette.
+term-proof_of_work = Proof of Work
+    .text = Ein Verfahren, das bestimmt, wer den nächsten Block anhängen darf. Die Miner suchen um
+        die Wette einen Block, dessen Hash (ein kurzer Fingerabdruck seines Inhalts) unter einem
+        Zielwert liegt. Das erfordert viele Versuche, das Ergebnis lässt sich aber leicht prüfen.
+        Weil jeder Versuch gewinnen kann, simuliert Bivouac das als Lotterie.
+term-nonce = Nonce
+    .text = Eine Zahl in einem Block, die der Miner frei wählen kann. Jede Nonce ergibt einen
+        anderen Hash, deshalb probiert der Miner eine nach der anderen aus, bis der Hash unter dem
+        Zielwert liegt.
+term-hash_power = Rechenleistung
+    .text = Die Zahl der Hashes, die ein Miner pro Sekunde berechnen kann. Ein Miner mit 10 % der
+        gesamten Rechenleistung findet etwa 10 % der Blöcke.
 term-fork = Fork
-    .text = Zwei Blöcke, die auf denselben Block folgen. Wenn ein Knoten zur längeren Kette wechselt,
-        ist das eine Reorganisation.
+    .text = Eine Stelle, an der sich eine Kette verzweigt, weil zwei Blöcke auf demselben Vorgänger
+        aufbauen. Gibt ein Knoten seinen Zweig zugunsten eines längeren auf, nennt man das eine
+        Reorganisation.
+term-stale = verwaister Block
+    .text = Ein gültiger Block, der nicht zur längsten Kette gehört, weil sich ein anderer Zweig
+        eines Forks durchgesetzt hat (englisch: stale block). Seine Zahlungen zählen nur, wenn sie
+        auch in der längsten Kette stehen.
 term-confirmation = Bestätigung
-    .text = Der Block einer Zahlung und jeder Block danach ist eine Bestätigung. Mit genügend
-        Bestätigungen gilt eine Zahlung als endgültig.
+    .text = Eine Zahlung erhält ihre erste Bestätigung, wenn sie in einen Block aufgenommen wird,
+        und eine weitere mit jedem Block, der darauf aufbaut. Je mehr Bestätigungen sie hat, desto
+        schwerer lässt sie sich rückgängig machen.
+term-finality = Endgültigkeit
+    .text = Die Garantie, dass ein bestätigter Block nie ersetzt wird. Proof of Work bietet sie nur
+        mit einer gewissen Wahrscheinlichkeit: Solange ehrliche Miner die Mehrheit der
+        Rechenleistung haben und sich Blöcke schnell verbreiten, macht jede Bestätigung eine Umkehr
+        unwahrscheinlicher, aber nie unmöglich.
+term-selfish_mining = eigennütziges Mining (Selfish Mining)
+    .text = Eine Strategie, bei der ein Miner seine neuen Blöcke geheim hält und genau dann
+        veröffentlicht, wenn dadurch Blöcke ehrlicher Miner verwaisen. Mit genug Rechenleistung
+        erhält er so mehr als seinen fairen Anteil an den Blöcken der Kette.
 term-seed = Seed
-    .text = Die Zahl, aus der aller Zufall eines Laufs berechnet wird. Dasselbe Szenario mit
-        demselben Seed ergibt immer denselben Lauf.
+    .text = Die Zahl, die alle zufälligen Entscheidungen in einem Lauf festlegt. Dasselbe Szenario
+        mit demselben Seed ergibt immer denselben Lauf.
 term-digest = Digest
-    .text = Ein kurzer Code für alle Ereignisse eines Laufs. Zwei Läufe mit demselben Digest sind
-        gleich.
+    .text = Ein kurzer Fingerabdruck, der aus allen Ereignissen eines Laufs berechnet wird. Durch
+        einen Vergleich der Digests kannst du prüfen, ob zwei Läufe identisch sind.

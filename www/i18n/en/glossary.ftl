@@ -1,73 +1,135 @@
 ### The glossary. It lists the terms in the order of the English file.
 
 glossary-title = Glossary
-glossary-intro = The words of the field, as this page uses them.
+glossary-intro = Technical terms, as they are used in Bivouac.
 glossary-link = What “{ $term }” means
 
 term-general = general
-    .text = Someone who takes part in the agreement. In a network this is a node.
+    .text = A participant in the Byzantine generals problem. The generals can communicate only by
+        sending messages, and must agree on whether to attack or retreat. Each general represents
+        one node in a network.
 term-commander = commander
-    .text = The general who gives the order. The others decide whether to obey. Lamport calls them
-        lieutenants.
+    .text = The general who gives the order to attack or retreat. Like any other general, the
+        commander may be a traitor.
+term-lieutenant = lieutenant
+    .text = Any general other than the commander. The lieutenants receive the commander’s order and
+        must decide what to do.
 term-traitor = traitor
-    .text = A general who may do anything: lie, tell everyone something else, or stay silent. All
-        other generals are loyal.
+    .text = A general who does not have to follow the algorithm. A traitor may lie, tell different
+        generals different things, or stay silent. All other generals are called loyal.
 term-node = node
-    .text = A computer in a network, also called a peer. It votes and passes messages on. It is
-        honest if it does not lie, and correct if it also does not crash for good. Clients
-        only make payments.
+    .text = A computer that takes part in a distributed algorithm, also called a peer. A node is
+        honest if it does not lie, and correct if it is honest and does not crash permanently. A
+        client only submits requests, such as payments, and does not vote.
+term-byzantine = Byzantine
+    .text = A node is Byzantine if it may behave in any way at all, for example by lying or by
+        sending conflicting messages. Traitors, liars and attackers are all Byzantine nodes. By
+        contrast, a node that crashes simply stops.
+term-agreement = agreement
+    .text = The requirement that all loyal lieutenants reach the same decision. Lamport calls it
+        IC1: “All loyal lieutenants obey the same order.” In a network, it means that no two honest
+        nodes decide differently.
+term-validity = validity
+    .text = The requirement that every loyal lieutenant obeys the commander’s order if the commander
+        is loyal. Lamport calls it IC2. Where there is no commander, validity ties the decision to
+        the initial values. For example, if all honest nodes start with the same value, they must
+        not decide a different one.
+term-termination = termination
+    .text = The requirement that every loyal lieutenant eventually decides. In a network, it means
+        that every correct node eventually decides.
 term-round = round
-    .text = A part of the run in which everyone sends its messages once. Among generals, round 1 is
-        the order. In every later round the messages are passed on.
+    .text = One stage of an algorithm, in which the participants send messages and process those
+        that they receive. Among the generals, the commander sends the order in round 1, and the
+        lieutenants relay what they have heard in the later rounds.
+term-synchronous = synchronous
+    .text = A system is synchronous if every message arrives within a known time limit, so a node
+        can tell when a message is missing. An asynchronous system has no such limit, so a slow node
+        cannot be distinguished from one that has crashed.
+term-silence = missing message
+    .text = A message that was expected but did not arrive in time. In OM, the receiver notices that
+        it is missing and counts it as “retreat”.
 term-path = path
-    .text = The generals who passed a message on, one after the other. Every path begins with the
+    .text = The sequence of generals through whom a message has passed. Every path begins with the
         commander.
 term-majority = majority
-    .text = More than half of all votes. Some rules ask for less (more votes than any other value)
-        or for more (two thirds).
+    .text = More than half of all votes. Some voting rules require less (more votes than any other
+        value), and others require more (two thirds).
 term-tie = tie
-    .text = No value has enough votes. Then a rule decides, for example: a tie means retreat.
+    .text = A vote in which no value receives enough votes to win. A tie-breaking rule then
+        determines the result. In OM, for example, a tie means retreat.
+term-quorum = quorum
+    .text = A group of nodes that is large enough to approve a step of an algorithm. The size is
+        chosen so that any two quorums overlap. Raft and Paxos use a majority. PBFT uses 2f + 1 of
+        its 3f + 1 nodes, so that any two quorums share an honest node even if f nodes are
+        Byzantine.
 term-om = OM
-    .text = “Oral messages”, the algorithm of Lamport, Shostak and Pease. OM gives each general one
-        vote, however often a message is passed on.
+    .text = The “oral messages” algorithm of Lamport, Shostak and Pease (1982). In OM(m), the
+        lieutenants spend m rounds relaying what they have heard, and then decide by taking
+        majorities level by level. In each of these votes, a general counts only once, however often
+        its message was relayed.
 term-flat = counting every message
-    .text = Every message counts as a vote. So a lie that is passed on five times counts five times.
-term-silence = missing message
-    .text = A message that should come, but does not. The receiver notices this and counts it as
-        retreat.
-term-agreement = agreement
-    .text = All loyal generals decide the same. In a network: no two honest nodes decide differently.
-        Lamport calls this IC1: “All loyal lieutenants obey the same order.”
-term-validity = validity
-    .text = The loyal generals obey a loyal commander. Lamport calls this IC2. In a network there is
-        no commander. There the decision must fit the values at the start.
-term-termination = termination
-    .text = Every loyal general decides. In a network: every correct node decides.
+    .text = A simpler but flawed alternative to the decision rule of OM, in which every message
+        received counts as one vote. A lie that reaches a lieutenant five times therefore counts
+        five times.
 term-oracle = observer
-    .text = Someone outside the network who sees all nodes at once. No node can do this.
+    .text = An imaginary onlooker who can see the state of all nodes at once. No node has this view,
+        because a node knows only its own state and the messages that it has received.
 term-flp = FLP
-    .text = A theorem of Fischer, Lynch and Paterson (1985). If messages may take any time and one
-        node may crash, no algorithm without chance can always decide.
+    .text = The impossibility theorem of Fischer, Lynch and Paterson (1985). It states that no
+        deterministic algorithm can guarantee consensus if messages can take arbitrarily long and
+        even one node may crash.
 term-coin = coin
-    .text = A random choice between values. Each node tosses its own coin, or all see the same one.
+    .text = A random choice between values in a randomised algorithm. With local coins, each node
+        tosses its own. With a common coin, all nodes see the same result.
 term-gossip = gossip
-    .text = Each node passes new messages on to a few others, who do the same. Push: a node sends
-        what is new. Pull: a node asks for it.
+    .text = A way of spreading information in which each node passes new messages on to a few
+        others, which then do the same. In push gossip, a node sends its news without being asked.
+        In pull gossip, it asks other nodes for theirs.
+term-double_spend = double spend
+    .text = An attack in which the same money is spent twice. For example, the attacker pays a
+        merchant, waits for the goods to be shipped, and then gets the network to accept a
+        conflicting payment instead.
 term-version = version
-    .text = A dishonest client makes two payments with the same number, to spend its money twice.
-        They are version A and version B of this payment.
+    .text = One of the two conflicting payments in a double spend. Both have the same payment
+        number, so Bivouac calls them version A and version B.
+term-sybil = Sybil attack
+    .text = An attack in which one participant creates many fake identities in order to outvote the
+        others. Proof of work resists it, because influence depends on hash power, not on the number
+        of identities.
 term-block = block, chain
-    .text = A block is a list of payments that names the block before it. All blocks back to the
-        first one are a chain.
+    .text = A block contains a list of payments and a reference to the previous block. Following
+        these references back to the first block gives a chain.
+term-proof_of_work = proof of work
+    .text = A way of choosing who may add the next block. Miners compete to find a block whose hash
+        (a short fingerprint of its contents) is below a target. This takes many attempts, but the
+        result is easy to check. Because any attempt may win, Bivouac simulates it as a lottery.
+term-nonce = nonce
+    .text = A number in a block that the miner can choose freely. Each nonce gives the block a
+        different hash, so the miner tries one after another until the hash is below the target.
+term-hash_power = hash power
+    .text = The number of hashes that a miner can compute per second. A miner with 10 % of the total
+        hash power finds about 10 % of the blocks.
 term-fork = fork
-    .text = Two blocks that follow the same block. If a node changes to the longer chain, this is a
-        reorganisation.
+    .text = A point at which a chain splits, because two blocks extend the same previous block. When
+        a node abandons its branch for a longer one, this is called a reorganisation.
+term-stale = stale block
+    .text = A valid block that is not part of the longest chain, because another branch of a fork
+        won. Its payments do not count unless they are also included in the longest chain.
 term-confirmation = confirmation
-    .text = The block of a payment and each block after it is one confirmation. With enough of them
-        a payment counts as final.
+    .text = A payment receives its first confirmation when it is included in a block, and another
+        with each block added after that one. The more confirmations it has, the harder it is to
+        reverse.
+term-finality = finality
+    .text = The guarantee that a confirmed block is never replaced. Proof of work offers only
+        probabilistic finality: as long as honest miners have most of the hash power and blocks
+        spread quickly, each confirmation makes a reversal less likely, but never impossible.
+term-selfish_mining = selfish mining
+    .text = A strategy in which a miner keeps its new blocks secret and publishes them just in time
+        to make honest miners’ blocks stale. With enough hash power, the miner ends up with more
+        than its fair share of the blocks in the chain.
 term-seed = seed
-    .text = The number from which all chance in a run is computed. The same scenario with the same
-        seed always gives the same run.
+    .text = The number that determines all random choices in a run. The same scenario with the same
+        seed always produces the same run.
 term-digest = digest
-    .text = A short code for all events of a run. If two runs have the same digest, they are the
-        same.
+    .text = A short fingerprint computed from all the events in a run. You can compare digests to
+        check that two runs are identical.
