@@ -174,7 +174,7 @@ test('100 miners can be typed, and a number out of range gets a notice', async (
   await miners.fill('1');
   await miners.press('Enter');
   await expect(page.locator('.notice')).toContainText(
-    '1 is out of range, so it is 2. From 2 to 100.',
+    'was set to 2, because 1 is out of range. The range here is 2 to 100.',
   );
 });
 

@@ -58,7 +58,7 @@ test('the page that a strict frame opens can keep drafts', async ({ page }) => {
   await openShare(page, 'embed');
   const frame = await openNotes(page, await page.locator('#embed-code').inputValue());
   const opening = page.context().waitForEvent('page');
-  await frame.getByRole('link', { name: 'Open whole page' }).click();
+  await frame.getByRole('link', { name: 'Open full page' }).click();
   expect(await (await opening).evaluate(() => typeof localStorage)).toBe('object');
 });
 

@@ -111,7 +111,7 @@ test('embed.html says why it does not start if its host forbids its script', asy
 test('index.html says why it does not start if scripts are served as text', async ({ page }) => {
   await page.route('**/*.js', (route) => route.fulfill({ contentType: 'text/plain' }));
   await page.goto('./');
-  const text = page.getByText('sends scripts as text/javascript');
+  const text = page.getByText('serves scripts as text/javascript');
   await text.evaluate((el) => el.getAnimations().forEach((delay) => delay.finish()));
   await expect(text).toBeVisible();
   await expect(text).toHaveCSS('opacity', '1');
@@ -176,7 +176,7 @@ test('Share writes a strict frame with the chosen options, which links to the wh
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
   await expect(frame.locator('#controls')).toBeHidden();
   await expect(page.locator('iframe')).toHaveAttribute('title', /"><b>/);
-  await expect(frame.getByRole('link', { name: 'Open whole page' })).toHaveAttribute(
+  await expect(frame.getByRole('link', { name: 'Open full page' })).toHaveAttribute(
     'href',
     /embed\.html#v=2&alg=om/,
   );

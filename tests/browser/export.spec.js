@@ -80,7 +80,7 @@ const FIGURES = {
   graph: ['#view=diagram&v=2&alg=om&n=7&t=2&at=last-decision', 'lie'],
   tree: ['#v=2&alg=om&n=7&t=2&at=last-decision', 'majority', 'tree'],
   comparison: ['#v=2&alg=om&n=4&t=1&at=9s&compare=v%3D2%26alg%3Dom%26n%3D3%26t%3D1', 'before'],
-  spacetime: ['#view=spacetime&v=2&alg=paxos&n=3&at=9s', 'enough'],
+  spacetime: ['#view=spacetime&v=2&alg=paxos&n=3&at=9s', 'quorum'],
   chart: ['#view=many-runs&v=2&alg=om&n=4', 'bound'],
 };
 const POINTS_IN_16_CM = (16 / 2.54) * 72;

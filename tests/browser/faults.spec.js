@@ -167,7 +167,7 @@ test('a crashed node restarts, and a partition heals', async ({ page }) => {
     ['crash', 'crashes'],
     ['restart', 'restarts'],
     ['isolate', 'is separated'],
-    ['heal', 'work again'],
+    ['heal', 'are restored'],
   ]) {
     if (verb === 'isolate') await page.locator('[data-action=split]').click();
     await (verb === 'isolate' ? page.locator('[data-action=picked]') : act(page, verb)).click();

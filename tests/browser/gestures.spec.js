@@ -91,7 +91,7 @@ for (const [device, verb] of /** @type {const} */ ([
       });
       await hears(page, 'Miners 0 and 1 are separated');
       await act(page, ['wall-2'], () => press(page, 'Heal now'));
-      await hears(page, 'All connections work again');
+      await hears(page, 'All connections are restored');
     });
 
     test('the merchant is cheated', async ({ page }) => {

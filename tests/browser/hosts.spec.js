@@ -50,7 +50,7 @@ test('a page in place of the core is named, the run stays, and Try again helps',
   await page.goto(`${site.url}#${FOUR}`);
   await page.locator('[data-action=algorithms]').click();
   await page.locator('[data-algorithm=raft]').click();
-  await expect(page.getByText('the host did not send a file')).toBeVisible();
+  await expect(page.getByText('is missing from the server')).toBeVisible();
   await expect(page.locator('#loading code')).toHaveText(/^bivouac_wasm_bg.*\.wasm$/);
   await showsFour(page);
   host.missing = /^$/;
@@ -102,7 +102,7 @@ test('with that policy, a deck and embed.html name it as the cause', async ({ pa
 });
 
 for (const [removed, remedy] of [
-  ["'wasm-unsafe-eval'", "lacks 'wasm-unsafe-eval'"],
+  ["'wasm-unsafe-eval'", "does not include 'wasm-unsafe-eval'"],
   ['worker-src blob:;', 'blob: in worker-src'],
   ["connect-src 'self';", 'connect-src'],
 ]) {

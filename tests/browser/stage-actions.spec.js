@@ -93,7 +93,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await reader.press(action('Split off… from the start'));
       await reader.pick(1);
       await reader.press(action('Split off'));
-      await expect(sentence).toHaveText('Miners 0 and 1 are separated from all others.');
+      await expect(sentence).toHaveText('Miners 0 and 1 are separated from the other nodes.');
       await expect(page.locator('.node-choice')).toHaveValue('0');
       await page.locator('.track').press('End');
       await expect(sentence).toContainText('The chains differ');

@@ -59,5 +59,5 @@ test('a UI with only the required members presents a run', async () => {
   assert.deepEqual(Object.keys(figures), ['stage', 'spacetime']);
   for (const figure of Object.values(figures))
     assert.match(svgOf(await figure(true), LIGHT_PALETTE), /<text/);
-  assert.match(String(examObstacle(run, state, 'stage')), /cannot be a fair question/);
+  assert.match(String(examObstacle(run, state, 'stage')), /not suitable for an exam question/);
 });

@@ -7,7 +7,10 @@ import { endingOf, load, sentenceAt } from './support/store.js';
 
 test('a program with more faulty nodes than f says so', () => {
   const text = 'v=2&alg=floodset&n=4&inputs=b,b,b,a&schedule=crash-3-to-0-msg-1-reaching-2';
-  assert.match(endingOf(load(text)), /At most f = 0 nodes may be faulty, but this run reaches 1\./);
+  assert.match(
+    endingOf(load(text)),
+    /At most f = 0 nodes may be faulty, but this run had 1 by the time it failed\./,
+  );
 });
 
 test('generals that succeed beyond the bound end with a headline that says so', () => {
@@ -25,7 +28,7 @@ test('generals that succeed beyond the bound end with a headline that says so', 
     const run = load(`v=2&alg=${keys}`);
     const headline = sentenceAt(run, run.trace.header.ticks);
     assert.equal(headline.match(/needs more (\w+)/)?.[1], lack, keys);
-    assert.equal(endingOf(run).includes('Unmet assumption'), Boolean(lack), keys);
+    assert.equal(endingOf(run).includes('This run breaks'), Boolean(lack), keys);
   }
 });
 
@@ -42,7 +45,7 @@ for (const [keys, ...ownInterventions] of [
     function outcome(text) {
       const run = load(text);
       const last = Math.max(...run.report.violations.map(({ ms }) => ms));
-      return { last, listed: endingOf(run).match(/Unmet.*?(?= The run ends|$)/)?.[0] };
+      return { last, listed: endingOf(run).match(/This run breaks.*?(?= The run ends|$)/)?.[0] };
     }
     const before = outcome(`v=2&alg=${keys}`);
     const at = `at-${Math.round(1000 * before.last) + 1}us`;

@@ -73,7 +73,7 @@ test('further changes and undo replace the second run, and the first stays', asy
   await page.undo();
   await page.undo();
   assert.deepEqual(digestsOf(page), digestsFor(FOUR, FOUR));
-  assert.deepEqual(titlesOf(page), ['The same settings', 'The same settings']);
+  assert.deepEqual(titlesOf(page), ['Same settings', 'Same settings']);
 });
 
 test('a comparison ends by its button, with another scenario, and with another algorithm', async () => {
@@ -152,17 +152,17 @@ test('a title names only what the other run does not have', async () => {
     [
       ring,
       (moment) => toggleEdges(moment, [0, 1, 2]),
-      ['Only here, edges: 0–1', 'Only here, edges: 0–2'],
+      ['Edges only in this run: 0–1', 'Edges only in this run: 0–2'],
     ],
     [
       ring,
       ({ run, scenario }) => setInputs(run, scenario, [1], 'b'),
-      ['Only here: node 1 starts with A', 'Only here: node 1 starts with B'],
+      ['Only in this run: node 1 starts with A', 'Only in this run: node 1 starts with B'],
     ],
     [
       FOUR,
       (moment) => toggleCrashed(moment, 1),
-      ['', 'Only here: General 1 crashed, from the start'],
+      ['', 'Only in this run: General 1 crashed, from the start'],
     ],
     [FOUR, (moment) => toggleFaulty(moment, 3), ['Traitors: General 3', 'Traitors: none']],
   ];

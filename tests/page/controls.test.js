@@ -105,7 +105,7 @@ slowTest(
     );
     assert.match(
       notices.map(({ message }) => message).join(),
-      /256 MB of memory.*last run that fits/,
+      /256 MB of memory.*last run that worked/,
     );
   },
 );
@@ -137,7 +137,7 @@ test('if the previous run no longer fits into memory either, the one before it c
   largest = 0;
   await page.anotherRun();
   assert.equal(state()[0], 'failed');
-  assert.doesNotMatch(JSON.stringify(page.store.state().notices), /last run that fits/);
+  assert.doesNotMatch(JSON.stringify(page.store.state().notices), /last run that worked/);
 });
 
 for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })) {
@@ -223,7 +223,7 @@ for (const algorithm of ['om', 'majority', 'ben-or', 'lottery'])
       assert.ok(control?.choices.includes(strategy), strategy);
       await page.move(name, strategy);
       const { phase, notices, scenario } = page.store.state();
-      const others = notices.filter(({ message }) => !message.includes('“Most rounds”'));
+      const others = notices.filter(({ message }) => !message.includes('“Round limit”'));
       assert.deepEqual(
         [page.parsed().values.strategy, phase, others],
         [strategy, 'ready', []],
@@ -442,11 +442,11 @@ test('a change names what it removes, and is silent otherwise', async () => {
     'This change removed the setting “List of connections”',
   ]);
   assert.deepEqual(await told(made, 'values', '2'), [
-    'This change removed the setting “Values at the start”',
+    'This change removed the setting “Initial values”',
   ]);
   const crashes = 'alg=floodset&n=5&schedule=crash-1-at-1ms,crash-4-at-1ms';
   assert.deepEqual(await told(crashes, 'n', '4'), [
-    'This change removed one entry of the fault schedule',
+    'This change removed one entry from the fault schedule',
   ]);
 });
 

@@ -154,7 +154,7 @@ test('a lottery without payments has space-time with the names of its blocks', a
   assert.deepEqual(Object.keys(figures), ['stage', 'tree', 'blocks', 'spacetime']);
   const texts = textsOf(figures.spacetime.filter(({ style }) => style === 'count-strong'));
   assert.deepEqual([...new Set(texts)].sort(), ['1', '2', '3', '4', '5', '6']);
-  assert.match(textsOf(figures.spacetime).join(' '), /a block, where and when it is mined/);
+  assert.match(textsOf(figures.spacetime).join(' '), /where and when a block was mined/);
 });
 
 test('the block tree has the blocks of the stage, and no miners', async () => {

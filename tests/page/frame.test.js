@@ -73,7 +73,7 @@ test('a wrong value of a parameter is named, with the values that are allowed', 
     wrong.map(({ key }) => key),
     ['controls', 'autoplay', 'slide', 'view', 'theme', 'lang', 'counted'],
   );
-  assert.match(wrong[0].message, /“big”\. Allowed: full, basic, none\./);
+  assert.match(wrong[0].message, /“big”\. It accepts full, basic, none\./);
   assert.ok(wrong[2].message.length < 200);
 });
 

@@ -83,7 +83,7 @@ const GENERATORS = {
  */
 function assertNamesOverrides(plan, page, cell) {
   const text = settingsText(plan);
-  assert.equal(text.includes('Each run repeats'), Boolean(cell.values.schedule), text);
+  assert.equal(text.includes('Every run includes'), Boolean(cell.values.schedule), text);
   const axes = plan.axes.flatMap(({ key, tiedSettings }) => (tiedSettings ? [key, 'n', 't'] : key));
   const ignored = [...axes, ...paramKeysWithRole('seed', 'label', 'text')];
   const unnamed = ['until', ...paramKeysWithRole('graph')];

@@ -53,7 +53,10 @@ test('seven are the fewest generals that tolerate two traitors', async () => {
   const cells = await cellsFor('v=2&alg=om&n=4&t=1', null, 3);
   const says = (/** @type {number} */ n) => cellText('', cells[`Generals: ${n}, traitors: 2`]);
   for (const n of [4, 5, 6])
-    assert.match(says(n), /0 of 3 runs: all properties hold\. Beyond the bound: more than three/);
+    assert.match(
+      says(n),
+      /0 of 3 runs: all properties hold\. Outside the theoretical bound: more than three/,
+    );
   assert.match(says(7), /3 of 3 runs: all properties hold\.$/);
 });
 
@@ -123,8 +126,8 @@ test('cells of other sizes leave out what fits one run, and say so', async () =>
 });
 
 test('the caption says so if the algorithm is adjusted to the faulty nodes of each cell', async () => {
-  const depth = 'Depth m: adjusted to the number of traitors.';
-  const faults = 'Tolerated faults (f): adjusted to the number of faulty nodes.';
+  const depth = 'In each run, “Depth m” is adjusted to the number of traitors.';
+  const faults = 'In each run, “Tolerated faults (f)” is adjusted to the number of faulty nodes.';
   for (const [settings, key, sentence] of [
     ['om&n=7&t=1', 'm', depth],
     ['om&n=7&t=1&m=1', 'm', depth],
@@ -180,8 +183,8 @@ test('a cell says why it has no figure', () => {
   const says = (/** @type {string} */ text, fact = 'validity') =>
     cellText('A', sample(text, fact, 4));
   assert.equal(cellText('A', undefined), 'A. Not computed yet.');
-  assert.match(says('v=2&alg=om&n=3&t=4'), /not possible/);
-  assert.equal(says('v=2&alg=om&n=4&faulty=0'), 'A. nothing to judge.');
+  assert.match(says('v=2&alg=om&n=3&t=4'), /impossible/);
+  assert.equal(says('v=2&alg=om&n=4&faulty=0'), 'A. the property does not apply.');
   const ring = 'v=2&alg=neighbours&n=4&graph=ring&inputs=a,b,a,b&update=sync';
   assert.equal(says(ring, 'rounds'), 'A. no end.');
 });
@@ -304,7 +307,7 @@ test('a race that was cut off is open, and a slow network is beyond no bound', a
   const cells = await cellsFor('v=2&alg=lottery&n=2&t=1&strategy=private&power=0.51', null, 40);
   const majority = cells[Object.keys(cells).find((name) => name.includes('51')) ?? ''];
   assert.deepEqual(new Set(majority.values), new Set(['1', 'open']));
-  assert.match(cellText('', majority), /the merchant loses; still open: \d/);
+  assert.match(cellText('', majority), /the merchant loses \(\d+ still open/);
   assert.doesNotMatch(cellText('', sample('v=2&alg=lottery&n=3&delay=1s', 'stale', 1)), /bound/);
 });
 
@@ -356,6 +359,6 @@ test('an attacker with most of the power cheats for certain', async () => {
 test('the chart of signed messages does not speak of OM(m)', async () => {
   const cells = Object.values(await cellsFor('v=2&alg=sm&n=4&t=1&m=0', null, 1));
   const texts = cells.map((cell) => cellText('', cell)).join();
-  assert.match(texts, /Beyond the bound/);
+  assert.match(texts, /Outside the theoretical bound/);
   assert.doesNotMatch(texts, /OM/);
 });

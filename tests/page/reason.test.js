@@ -62,7 +62,7 @@ function* reasons(settingsOf, runs = RUNS) {
 }
 
 test('each of two generals names the message that it follows', () => {
-  const met = coverage('has arrived', 'has not arrived', 'has decided', 'not decided');
+  const met = coverage('has arrived', 'has not arrived', 'It decided', 'not decided');
   const cases = reasons(
     (pick) =>
       `alg=two-generals&n=2&rounds=${pick(1, 2, 3, 4, 5)}&loss=${pick(0, 0.3)}&schedule=` +
@@ -71,7 +71,7 @@ test('each of two generals names the message that it follows', () => {
   for (const { text, events, where } of cases) {
     met.note(text);
     const decision = events('decide')[0]?.letter;
-    assert.equal(text.match(/(?:decides to|has decided) ([ar])/)?.[1], decision, where);
+    assert.equal(text.match(/(?:decides to|It decided) ([ar])/)?.[1], decision, where);
     if (!text.includes('That message')) continue;
     assert.equal(text.match(/and says ([ar])/)?.[1] ?? 'r', decision, where);
   }
@@ -79,7 +79,7 @@ test('each of two generals names the message that it follows', () => {
 });
 
 test('the proposals that a node of Ben-Or names lead to its value', () => {
-  const met = coverage('it decides', 'it takes', 'coin', 'started');
+  const met = coverage('it decides', 'it takes', 'coin', 'initial value');
   const cases = reasons(
     (pick) =>
       `alg=ben-or&n=7&${pick('f=1', 't=1', 'f=1&miss=1')}&variant=${pick('crash', 'byzantine')}&rounds=8&` +
@@ -88,9 +88,9 @@ test('the proposals that a node of Ben-Or names lead to its value', () => {
   for (const { run, text, events, where } of cases) {
     met.note(text);
     const last = events('decide')[0] ?? events('hold').at(-1);
-    const value = text.match(/(?:decides|takes|shows|with) ([AB])\./)?.[1];
+    const value = text.match(/(?:decides|takes|shows|initial value is) ([AB])\./)?.[1];
     assert.equal(value?.toLowerCase(), last.letter, where);
-    if (text.includes('started')) continue;
+    if (text.includes('initial value')) continue;
     const counts = [...text.matchAll(/(\d+) for (\w+)/g)];
     const most = Number(counts.find(([, , name]) => name !== 'no')?.[1] ?? 0);
     const [adopts, decides] = run.trace.header.settings.variant === 'crash' ? [1, 2] : [2, 5];
@@ -133,10 +133,16 @@ def wake(me, name): me.decide('a')`;
       `&py=${encodeURIComponent(program)}`,
   );
   const [first, second, third, fourth] = [0, 1, 2, 3].map((node) => reasonAt(run, 40_000, node));
-  assert.match(first, /^It has decided B at [\d.]+ ms\. The cause: Node 0 .*B from node 3/);
-  assert.equal(second, 'It has decided A at 30 ms. Its timer “late” fired at that moment.');
-  assert.match(third, /value A at 15 ms\. The cause: Node 2 restarted\. It has not decided\.$/);
-  assert.equal(fourth, 'It has started with B. It has not decided.');
+  assert.match(
+    first,
+    /^It decided B at [\d.]+ ms\. This was triggered by the following event: Node 0 .*B from node 3/,
+  );
+  assert.equal(second, 'It decided A at 30 ms. Its timer “late” fired at that moment.');
+  assert.match(
+    third,
+    /value A at 15 ms\. This was triggered by the following event: Node 2 restarted\. It has not decided\.$/,
+  );
+  assert.equal(fourth, 'Its initial value is B. It has not decided.');
 });
 
 test('a node of a replicated log has no value to explain, also after a restart', () => {

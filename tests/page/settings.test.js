@@ -121,13 +121,13 @@ test('a scenario that cannot run has a reason', () => {
   assert.match(refusalText(parse('v=2&alg=om&n=4&strategy=crash')), /^strategy: /);
   assert.match(
     refusalText(parse('v=2&alg=om&n=15&t=10')),
-    /^This run needs room for 19,029,436,804 messages\. The page can compute [\d,]+\.$/,
+    /^This run needs up to 19,029,436,804 messages, but the limit in the browser is [\d,]+\.$/,
   );
 });
 
 test('an estimated number of messages is not said as a fact', () => {
   const said = (/** @type {string} */ text) => messageCountText(parse(text).parsed.cost);
-  assert.match(said('v=2&alg=lottery&n=3'), /^Usually about \d+ messages\.$/);
+  assert.match(said('v=2&alg=lottery&n=3'), /^A run usually sends about \d+ messages\.$/);
   for (const keys of ['t=1&strategy=silent', 'until=1ms', 'schedule=crash-1-at-0ms']) {
     const text = `v=2&alg=om&n=4&m=1&${keys}`;
     assert.ok(load(text).report.messages.sent < 9, text);
@@ -139,8 +139,8 @@ test('an estimated number of messages is not said as a fact', () => {
 test('nothing is said about how many messages a small run needs', () => {
   const card = (/** @type {string} */ text) => markupOf(costCard(parse(text).parsed, () => {}));
   assert.doesNotMatch(card('v=2&alg=program&n=4&faulty=3'), /message/);
-  assert.match(card('v=2&alg=program&n=1000'), /Usually about [\d,]+ messages/);
-  assert.match(card('v=2&alg=om&n=15&t=10'), /too many.*This would work.*Depth m \d: /s);
+  assert.match(card('v=2&alg=program&n=1000'), /A run usually sends about [\d,]+ messages/);
+  assert.match(card('v=2&alg=om&n=15&t=10'), /too many.*Try this instead.*Depth m \d: /s);
 });
 
 test('a run has its settings with the defaults of its algorithm, and the names of its nodes', () => {

@@ -100,7 +100,11 @@ const STEPS = {
     const { faulty } = page.parsed();
     if (!hasGoneOn || faulty.length !== before[0].length || `${faulty}` === `${before[0]}`)
       return ['seed'];
-    assert.match(page.state().notices[0].message, /changed sides|Other nodes are faulty/, scenario);
+    assert.match(
+      page.state().notices[0].message,
+      /changed sides|different set of nodes is now faulty/,
+      scenario,
+    );
     return ['seed', 'faulty', 't'];
   },
 };
@@ -271,11 +275,11 @@ test('a search keeps the traitors, and the next change applies to the run that i
 test('if nothing fails with these faulty nodes, the search says so, and goes on with others', async () => {
   for (const [keys, change] of /** @type {const} */ ([
     // Three generals survive a traitorous commander, but not a traitorous lieutenant.
-    ['om&n=3&faulty=0', /“Commander” is now: loyal/],
-    ['om&n=3&m=1', /“Traitors” is now: 1/],
+    ['om&n=3&faulty=0', /“Commander” was changed to “loyal/],
+    ['om&n=3&m=1', /“Traitors” was changed to “1/],
     // Seven obey a loyal commander despite two traitors, but may disagree if it is one of the two.
-    ['om&n=7&m=1&faulty=3,6&strategy=split', /“Commander” is now: a traitor/],
-    ['sm&n=4&m=1&t=2', /“Commander” is now: a traitor/],
+    ['om&n=7&m=1&faulty=3,6&strategy=split', /“Commander” was changed to “a traitor/],
+    ['sm&n=4&m=1&t=2', /“Commander” was changed to “a traitor/],
   ])) {
     const page = await open(`v=2&alg=${keys}`, 300);
     const count = page.parsed().faulty.length || 1;

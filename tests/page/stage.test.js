@@ -162,7 +162,7 @@ test('the number of messages in transit decides how they are drawn, and the stag
   // With 13 generals, round 3 has 12 × 11 × 10 messages.
   for (const [n, expected, caption] of /** @type {const} */ ([
     [13, 'lines', '1,320 messages, bundled into arrows'],
-    [14, 'dots', 'on the way, one dot each'],
+    [14, 'dots', 'in transit, one dot each'],
   ])) {
     const scene = ringOf(`v=2&alg=om&n=${n}&m=2&faulty=9&order=attack&messengers=lockstep`);
     const frame = draw({ ...scene, now: Math.max(...scene.trace.messages.departed) });

@@ -28,7 +28,7 @@ const EXTERNAL_ELEMENTS = [
  * does not show it.
  */
 const NOT_STARTED =
-  '<p id="not-started" class="not-started">The page has not started. Its host forbids scripts ' +
+  '<p id="not-started" class="not-started">Bivouac has not started. Its host forbids scripts ' +
   'inside a page, or has changed this file. Save the file and open it from your disk, or ' +
   'publish the site in many files.</p>';
 

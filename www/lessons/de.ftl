@@ -68,21 +68,23 @@ lesson-lies-count = Lügen bisher: { $lies }
 ## Worksheets. The algorithms have the texts of their blanks.
 
 lesson-practise = Üben
-lesson-worksheet = Das Bild der Übung
+lesson-worksheet = Abbildung zur Übung
 worksheet-values = Die bisherigen Werte
-worksheet-solution = Die Lösung. Ihre Werte stehen in der Lektion.
+worksheet-solution = Abbildung der Lösung. Die Werte stehen im Text der Lektion.
 worksheet-wrong = Nicht ganz.
 worksheet-your-answer = deine Antwort
-worksheet-go-on = richtig: hier weiter
-worksheet-right = Richtig. Nun die nächste.
+worksheet-go-on = richtig: zum Fortfahren drücken
+worksheet-right = Richtig. Hier ist die nächste Frage.
 worksheet-score = { $right } von { $count } richtig
 worksheet-another = Noch eine
-worksheet-own-picture = Ein Arbeitsblatt hat sein eigenes Bild. Sein Schritt kann daher kein ::show, ::world
-    oder ::remark haben.
+worksheet-own-picture = Ein Arbeitsblatt hat seine eigene Abbildung, deshalb darf sein Schritt kein
+    ::show, ::world oder ::remark enthalten.
 worksheet-unfit = Die Abfrage „{ $query }“ passt nicht zu diesem Algorithmus. „decisions“ und „votes of 2“
     brauchen alg=om, „values after round 1“ braucht alg=neighbours, und „stale blocks“ braucht alg=lottery.
-worksheet-blanks = Dieser Lauf hat { $count } Lücken. Erlaubt: 1 bis { $most }.
-worksheet-no-seed = Keiner von { $tries } Seeds ergibt eine Übung. Beim letzten: { $reason }
+worksheet-blanks = Dieser Lauf ergibt { $count } Lücken, ein Arbeitsblatt muss aber 1 bis { $most }
+    haben.
+worksheet-no-seed = Keiner der { $tries } ausprobierten Seeds ergibt eine brauchbare Übung. Der
+    letzte scheiterte aus diesem Grund: { $reason }
     .same = Alle Lücken haben dieselbe Antwort.
 
 ## The views of a step
@@ -90,7 +92,7 @@ worksheet-no-seed = Keiner von { $tries } Seeds ergibt eine Übung. Beim letzten
 lesson-beside = Neben der Animation
 lesson-picture = Bild
     .stage = Lauf
-lesson-trial = Du hast alle ausprobiert
+lesson-trial = Du hast alle Möglichkeiten ausprobiert
     .result =
         { $count ->
             [0] funktioniert in jeder Welt
@@ -98,56 +100,59 @@ lesson-trial = Du hast alle ausprobiert
            *[other] versagt in den Welten { $worlds }
         }
 
-lesson-problem-value = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: { $allowed }.
-lesson-problem-remark = Diese Anmerkung hat { $got } Zeichen. Erlaubt: 1 bis { $most }.
+lesson-problem-value = „{ $got }“ ist bei { $name } nicht zulässig. Möglich ist nur: { $allowed }.
+lesson-problem-remark = Diese Anmerkung ist { $got } Zeichen lang, erlaubt sind aber 1 bis
+    { $most }.
 lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.
 lesson-problem-no-worlds = :::try braucht mindestens ein ::world in seinem Schritt.
-lesson-problem-groups = Gruppen zu { $size } brauchen einen Befehlshaber und insgesamt dreimal so viele
-    Generäle.
+lesson-problem-groups = Gruppen der Größe { $size } erfordern einen Algorithmus mit Befehlshaber und
+    genau drei Gruppen von Generälen.
 
 ## Mistakes in the text of a lesson, for its author
 
-lesson-problem-outside-step = Dieser Teil gehört zu keinem Schritt. Setze ihn unter eine Zeile wie:
-    ## Erster Schritt
+lesson-problem-outside-step = Dieser Teil gehört zu keinem Schritt. Setze ihn unter eine
+    Schrittüberschrift wie: ## Erster Schritt
 lesson-problem-no-title = Die Lektion hat keinen Titel. Beginne den Text mit einer Zeile wie: #
     Meine Lektion
-lesson-problem-no-steps = Die Lektion hat keinen Schritt. Ein Schritt beginnt mit einer Zeile wie:
+lesson-problem-no-steps = Die Lektion hat keine Schritte. Ein Schritt beginnt mit einer Zeile wie:
     ## Erster Schritt
 lesson-problem-many-steps = Eine Lektion darf höchstens { $most } Schritte haben.
 lesson-problem-no-run = Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie:
     ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
-lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Es gibt ::run, ::show, ::world,
-    :::question, :::worksheet, :::goal, :::try und :::lies.
+lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Verfügbar sind ::run, ::show,
+    ::world, :::question, :::worksheet, :::goal, :::try und :::lies.
 lesson-problem-both = Dieser Schritt hat schon eine Aufgabe. Beginne für die nächste einen neuen
     Schritt.
-lesson-problem-attribute = Zu { $part } gehört { $name }="…".
+lesson-problem-attribute = Der Teil { $part } braucht das Attribut { $name }="…".
 lesson-problem-answers = Eine Frage braucht eine Liste mit mindestens zwei Antworten.
-lesson-problem-explanation = Die Antwort „{ $value }“ hat keine Erklärung. Schreibe sie darunter, um
-    zwei Leerzeichen eingerückt, oder eine für alle Antworten unter eine Zeile mit ---.
+lesson-problem-explanation = Die Antwort „{ $value }“ hat keine Erklärung. Schreibe eine darunter,
+    um zwei Leerzeichen eingerückt, oder schreibe nach einer Zeile mit --- eine gemeinsame Erklärung
+    für alle Antworten.
 lesson-problem-settings = Ein Ziel braucht eine Liste von Einstellungen, die man ändern kann.
-lesson-problem-reached = Ein Ziel braucht eine Zeile mit --- und darunter, was gesagt wird, wenn es
-    erreicht ist.
-lesson-problem-backticks = Jeder Punkt dieser Liste beginnt mit einem Wert in Backticks, zum
+lesson-problem-reached = Ein Ziel braucht eine Zeile mit --- und darunter den Text, der erscheint,
+    wenn das Ziel erreicht ist.
+lesson-problem-backticks = Jeder Punkt dieser Liste muss mit einem Wert in Backticks beginnen, zum
     Beispiel `a`.
 lesson-problem-mark = Die Antwort „{ $got }“ ist nicht markiert. Beginne die richtige Antwort mit [x]
-    und die anderen mit [ ], oder lass die Seite sie mit ask="…" berechnen.
+    und die anderen mit [ ], oder lass Bivouac die richtige Antwort mit ask="…" berechnen.
 lesson-problem-marks = { $got } Antworten sind mit [x] markiert. Markiere genau eine.
-lesson-problem-number = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: eine Zahl wie 7 oder 0,25.
+lesson-problem-number = „{ $got }“ ist kein gültiger Wert für { $name }. Erlaubt ist eine Zahl wie 7
+    oder 0,25.
 lesson-problem-number-explanation = Eine Frage nach einer Zahl braucht eine Zeile mit --- und darunter
     die Erklärung.
-lesson-problem-answer-missing = Die Antwort ist „{ $answer }“, aber zur Wahl stehen
+lesson-problem-answer-missing = Die richtige Antwort ist „{ $answer }“, aber zur Wahl stehen
     { $choices }.
-lesson-problem-out-of-reach = Mit den Einstellungen der Liste lässt sich die Lösung { $solution }
-    nicht einstellen.
-lesson-problem-puzzle = Ein Rätsel braucht change="inputs", "edges" oder "faulty" und einen Lauf mit
-    höchstens { $most } Nachbarn.
-lesson-problem-moves = Die Lösung darf nur { $key } setzen und von dieser Liste im Lauf des Schritts
-    höchstens um moves="{ $moves }" abweichen.
-lesson-problem-reached-before = Das Ziel ist erreicht, bevor etwas geändert wurde.
+lesson-problem-out-of-reach = Die Lösung { $solution } lässt sich mit den aufgeführten Einstellungen
+    allein nicht erreichen.
+lesson-problem-puzzle = Ein Rätsel braucht change="inputs", "edges" oder "faulty" und eine
+    Abstimmung unter Nachbarn mit höchstens { $most } Knoten.
+lesson-problem-moves = Die Lösung darf nur { $key } setzen und muss vom Lauf des Schritts aus mit
+    höchstens moves="{ $moves }" Zügen erreichbar sein.
+lesson-problem-reached-before = Das Ziel ist schon erreicht, bevor etwas geändert wurde.
 lesson-problem-not-reached = Die Lösung { $solution } erreicht das Ziel nicht.
 
 ## Links that lead to no lesson
 
 lesson-unknown-lesson = Es gibt keine Lektion namens „{ $name }“.
-lesson-damaged = Dieser Link zu einer Lektion ist unvollständig oder beschädigt. Lass ihn dir noch
-    einmal geben.
+lesson-damaged = Dieser Link zu einer Lektion ist unvollständig oder beschädigt. Lass dir einen
+    neuen schicken.

@@ -68,20 +68,24 @@ lesson-lies-count = Lies so far: { $lies }
 ## Worksheets. The algorithms have the texts of their blanks.
 
 lesson-practise = Practise
-lesson-worksheet = The picture of the exercise
+lesson-worksheet = Diagram for the exercise
 worksheet-values = The values so far
-worksheet-solution = The solution. Its values are listed in the lesson.
+worksheet-solution = Diagram of the solution. The values are listed in the lesson text.
 worksheet-wrong = Not quite.
 worksheet-your-answer = your answer
-worksheet-go-on = right: press to go on
-worksheet-right = Correct. Now the next one.
-worksheet-score = { $right } of { $count } right
+worksheet-go-on = correct: press it to continue
+worksheet-right = Correct. Here is the next question.
+worksheet-score = { $right } of { $count } correct
 worksheet-another = Another one
-worksheet-own-picture = A worksheet has its own picture, so its step cannot have ::show, ::world or ::remark.
-worksheet-unfit = The query “{ $query }” does not fit this algorithm. “decisions” and “votes of 2” need
-    alg=om, “values after round 1” needs alg=neighbours, and “stale blocks” needs alg=lottery.
-worksheet-blanks = This run has { $count } blanks. Allowed: 1 to { $most }.
-worksheet-no-seed = None of { $tries } seeds gives an exercise. With the last one: { $reason }
+worksheet-own-picture = A worksheet has its own diagram, so its step cannot contain ::show, ::world
+    or ::remark.
+worksheet-unfit = The query “{ $query }” does not work with this algorithm. “decisions” and “votes
+    of 2” require alg=om, “values after round 1” requires alg=neighbours, and “stale blocks”
+    requires alg=lottery.
+worksheet-blanks = This run produces { $count } blanks, but a worksheet must have between 1 and
+    { $most }.
+worksheet-no-seed = None of the { $tries } seeds tried produces a usable exercise. The last one
+    failed for this reason: { $reason }
     .same = All blanks have the same answer.
 
 ## The views of a step
@@ -89,7 +93,7 @@ worksheet-no-seed = None of { $tries } seeds gives an exercise. With the last on
 lesson-beside = Beside the animation
 lesson-picture = Picture
     .stage = Run
-lesson-trial = You have tried them all
+lesson-trial = You have tried all the options
     .result =
         { $count ->
             [0] works in every world
@@ -97,49 +101,52 @@ lesson-trial = You have tried them all
            *[other] fails in worlds { $worlds }
         }
 
-lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed }.
-lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
+lesson-problem-value = { $name } does not accept “{ $got }”. It accepts only { $allowed }.
+lesson-problem-remark = This remark is { $got } characters long, but it must have between 1 and
+    { $most } characters.
 lesson-problem-worlds = A step can have at most { $most } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.
-lesson-problem-groups = Groups of { $size } need a commander, and three times as many generals in all.
+lesson-problem-groups = Groups of { $size } require an algorithm with a commander, and exactly three
+    groups of generals.
 
 ## Mistakes in the text of a lesson, for its author
 
-lesson-problem-outside-step = This part is in no step. Move it below a line such as: ## First step
+lesson-problem-outside-step = This part does not belong to a step. Move it below a step heading such
+    as: ## First step
 lesson-problem-no-title = The lesson has no title. Begin the text with a line such as: # My lesson
-lesson-problem-no-steps = The lesson has no step. A step begins with a line such as: ## First step
+lesson-problem-no-steps = The lesson has no steps. A step begins with a line such as: ## First step
 lesson-problem-many-steps = A lesson may have at most { $most } steps.
-lesson-problem-no-run = This step has no run. Write a line such as:
+lesson-problem-no-run = This step has no run. Add a line such as:
     ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
-lesson-problem-unknown = There is no part called "{ $name }". There are ::run, ::show, ::world,
-    :::question, :::worksheet, :::goal, :::try and :::lies.
-lesson-problem-both = This step has a task already. Begin a new step for the next one.
-lesson-problem-attribute = The { $part } needs { $name }="…".
+lesson-problem-unknown = There is no part called "{ $name }". The available parts are ::run, ::show,
+    ::world, :::question, :::worksheet, :::goal, :::try and :::lies.
+lesson-problem-both = This step already has a task. Start a new step for the next task.
+lesson-problem-attribute = The { $part } part requires the attribute { $name }="…".
 lesson-problem-answers = A question needs a list of at least two answers.
-lesson-problem-explanation = The answer "{ $value }" has no explanation. Write one below it,
-    indented by two spaces, or one for all answers below a line with ---.
+lesson-problem-explanation = The answer "{ $value }" has no explanation. Add one below the answer,
+    indented by two spaces, or add a shared explanation for all answers after a line containing ---.
 lesson-problem-settings = A goal needs a list of settings that the student can change.
-lesson-problem-reached = A goal needs a line with --- and, below it, what is said once it is
-    reached.
-lesson-problem-backticks = Each item of this list begins with a value in backticks, such as `a`.
-lesson-problem-mark = The answer “{ $got }” has no mark. Begin the right answer with [x] and the others
-    with [ ], or let the page compute it with ask="…".
+lesson-problem-reached = A goal needs a line containing ---, followed by the text to show when the
+    goal is reached.
+lesson-problem-backticks = Each item in this list must begin with a value in backticks, such as `a`.
+lesson-problem-mark = The answer “{ $got }” is not marked. Begin the correct answer with [x] and the
+    others with [ ], or use ask="…" to have Bivouac compute the correct answer.
 lesson-problem-marks = { $got } answers are marked with [x]. Mark exactly one.
-lesson-problem-number = { $name } cannot be “{ $got }”. Allowed: a number such as 7 or 0.25.
-lesson-problem-number-explanation = A question for a number needs a line with --- and, below it, the
-    explanation.
+lesson-problem-number = { $name } cannot be “{ $got }”. It must be a number such as 7 or 0.25.
+lesson-problem-number-explanation = A question with a numeric answer needs a line containing ---,
+    followed by the explanation.
 lesson-problem-answer-missing = The correct answer is "{ $answer }", but the answers to choose from
     are { $choices }.
-lesson-problem-out-of-reach = The student cannot set the solution { $solution } with the settings in
-    the list.
-lesson-problem-puzzle = A puzzle needs change="inputs", "edges" or "faulty", and a run of at most
-    { $most } neighbours.
-lesson-problem-moves = The solution may set only { $key }, and differ from that list in the step’s run
-    by at most moves="{ $moves }".
-lesson-problem-reached-before = The goal is reached before the student has changed anything.
+lesson-problem-out-of-reach = The student cannot reach the solution { $solution } by changing only
+    the listed settings.
+lesson-problem-puzzle = A puzzle requires change="inputs", "edges" or "faulty", and a vote among
+    neighbours with at most { $most } nodes.
+lesson-problem-moves = The solution may set only { $key }, and must be reachable from the step’s run
+    within moves="{ $moves }".
+lesson-problem-reached-before = The goal is already reached before the student has changed anything.
 lesson-problem-not-reached = The solution { $solution } does not reach the goal.
 
 ## Links that lead to no lesson
 
 lesson-unknown-lesson = There is no lesson called “{ $name }”.
-lesson-damaged = This link to a lesson is incomplete or damaged. Ask for it again.
+lesson-damaged = This link to a lesson is incomplete or damaged. Ask the sender for a new one.

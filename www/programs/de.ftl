@@ -1,6 +1,7 @@
 ## Many runs.
 
-runs-question-programs = Wie viele Knoten halten wie viele fehlerhafte aus?
+runs-question-programs = Wie viele Knoten braucht man, um eine bestimmte Zahl fehlerhafter Knoten zu
+    tolerieren?
 
 programs-view-diagram = Logs
 
@@ -8,7 +9,7 @@ programs-view-diagram = Logs
 
 logs = Die Logs der Knoten
     .index = Index
-    .key = Ein gefüllter Eintrag ist festgeschrieben.
+    .key = Ausgefüllte Einträge sind festgeschrieben.
 
 stage-card =
     .about = über
@@ -41,12 +42,12 @@ stage-timer = Restzeit
 stage-no-answers = keine
 stage-lost-or-withheld = verloren oder verschwiegen
 stage-layout-nodes = Knoten
-    .title = Die Knoten mit ihren Zuständen, jetzt
+    .title = Die Knoten und ihr aktueller Zustand
 stage-layout-spacetime = Raum-Zeit
-    .title = Eine Linie je Knoten und ein Pfeil je bisheriger Nachricht
+    .title = Eine Linie für jeden Knoten und ein Pfeil für jede bisherige Nachricht
 spacetime-decides = entscheidet { $value }
 story-leader =
-    { CAPITALIZE($node) } führt{ $epoch ->
+    { CAPITALIZE($node) } ist Leader{ $epoch ->
         [none] {""}
        *[other] {" "}in { $epoch }
     }{ $reach ->
@@ -56,9 +57,9 @@ story-leader =
     }
 story-log =
     { $count ->
-        [0] Kein Eintrag des Logs ist festgeschrieben.
-        [one] Ein Eintrag des Logs ist festgeschrieben.
-       *[other] { $count } Einträge des Logs sind festgeschrieben.
+        [0] Kein Log-Eintrag ist festgeschrieben.
+        [one] Ein Log-Eintrag ist festgeschrieben.
+       *[other] { $count } Log-Einträge sind festgeschrieben.
     }
 story-clients =
     { $count ->
@@ -67,12 +68,17 @@ story-clients =
     }
 story-command =
     .requested = { CAPITALIZE($client) } fragte „{ $operation }“ an.
-    .answered = { CAPITALIZE($client) } erhielt von { $node } „{ $result }“ für „{ $operation }“.
-    .end = Befehle mit Antwort: { $count } von { $all }.
+    .answered = { CAPITALIZE($client) } erhielt von { $node } „{ $result }“ als Antwort auf
+        „{ $operation }“.
+    .end =
+        Auf { $count } von { $all } { $all ->
+            [one] Befehl
+           *[other] Befehlen
+        } kam eine Antwort.
 programs-violation =
     .not_linearizable = Keine Reihenfolge der Operationen erklärt alle Ergebnisse.
     .unanswered = Ein Client wartet auf eine Antwort, die nicht kommt.
-story-sender = Knoten 0 ist der Befehlshaber und begann mit { $value }.
+story-sender = Knoten 0 ist der Befehlshaber, und seine Eingabe ist { $value }.
 story-state =
     .role =
         { CAPITALIZE($node) } wurde „{ $role }“{ $epoch ->
@@ -92,68 +98,69 @@ stage-signatures = Signaturen
 ## The editor
 
 editor-run = Ausführen
-editor-editor = Programm in Python
-editor-keys = Strg+Eingabe führt das Programm aus. Escape und dann Tab verlassen
-    den Editor.
-editor-exercise =
-    Knoten 0 sendet einen Befehl, und einer von vier Knoten darf lügen. Alle ehrlichen Knoten müssen
-    gleich entscheiden. Wähle Prüfen, um zu sehen, wie dieses Programm scheitert. Ersetze dann „pass“
-    durch die fehlende Zeile.
+editor-editor = Python-Programm
+editor-keys = Drücke Strg+Eingabe, um das Programm auszuführen. Um den Editor zu verlassen, drücke
+    Escape und dann Tab.
+editor-exercise = Knoten 0 sendet einen Befehl, und einer der vier Knoten darf lügen. Alle ehrlichen
+    Knoten müssen zur selben Entscheidung kommen. Wähle „Prüfen“, um zu sehen, wie dieses Programm
+    scheitert, und ersetze dann „pass“ durch die fehlende Zeile.
 editor-solved = Du hast die Aufgabe gelöst.
     .next = Weiter: { $title }
-editor-uncalled =
-    Niemand ruft { $name }() auf. Knoten rufen nur start, receive, end_round, wake, recover, request
-    und show auf.
+editor-uncalled = { $name }() wird nie aufgerufen. Knoten rufen nur start, receive, end_round, wake,
+    recover, request und show auf.
 editor-variables = Variablen: { $who }
 editor-changed = geändert
 editor-printed = Ausgabe
 editor-help =
     .title = Was ein Programm verwenden kann
-    .lesson = Eine Lektion: Schritt für Schritt ein Programm schreiben
-    .guide = Die Anleitung mit Beispielen (auf Englisch)
-    .own =
-        Jeder andere Name, etwa me.votes, ist deine eigene Variable. Nach me.send(2, term=1) liest
-        der Empfänger message.term.
-editor-api-handlers = Funktionen, die du schreibst. Jeder Knoten ruft sie auf.
+    .lesson = Lektion: Schritt für Schritt ein Programm schreiben
+    .guide = Anleitung mit Beispielen (auf Englisch)
+    .own = Jeder andere Name, etwa me.votes, ist eine eigene Variable. Du kannst einer Nachricht
+        auch Felder mitgeben: Nach me.send(2, term=1) kann der Empfänger message.term lesen.
+editor-api-handlers = Funktionen, die du schreibst und die jeder Knoten aufruft
     .start = Läuft einmal, am Anfang.
-    .receive = Läuft, wenn eine Nachricht angekommen ist.
+    .receive = Läuft, wenn eine Nachricht ankommt.
     .end_round = Läuft, wenn von ehrlichen Knoten keine Nachricht dieser Runde mehr ankommen kann.
-    .wake = Läuft, wenn die Zeit von wake_in vorbei ist.
-    .recover = Läuft, wenn der Knoten nach einem Absturz neu startet. Nur me.disk ist noch da.
-    .request = Läuft, wenn ein Client dem Knoten einen Befehl gibt.
-    .show = Gibt ein Dictionary mit dem Zustand zurück, den die Seite zeigt.
+    .wake = Läuft, wenn ein mit wake_in gestellter Timer abläuft.
+    .recover = Läuft, wenn der Knoten nach einem Absturz neu startet. Nur me.disk bleibt erhalten.
+    .request = Läuft, wenn ein Client dem Knoten einen Befehl sendet.
+    .show = Gibt ein Dictionary mit dem Zustand zurück, den Bivouac anzeigen soll.
 editor-api-me = Was ein Knoten tun kann und was er weiß
-    .send = Sendet einem Knoten einen Wert, Felder oder beides: me.send(2, kind='ask', term=1).
+    .send = Sendet einem Knoten einen Wert, Felder oder beides, etwa mit me.send(2, kind='ask',
+        term=1).
     .broadcast = Sendet allen Nachbarn und dem Knoten selbst einen Wert, Felder oder beides.
-    .decide = Entscheidet. Ein Knoten kann seine Entscheidung nicht ändern.
-    .wake_in = Stellt einen Timer. Nach so vielen Millisekunden läuft wake(me, name).
-    .cancel = Bricht alle Timer dieses Namens ab.
-    .toss = Wirft eine faire Münze: der erste oder der zweite Wert von me.values.
+    .decide = Entscheidet sich für einen Wert. Die Entscheidung lässt sich später nicht mehr ändern.
+    .wake_in = Stellt einen Timer, der nach der angegebenen Zahl von Millisekunden wake(me, name)
+        aufruft.
+    .cancel = Bricht alle Timer mit dem angegebenen Namen ab.
+    .toss = Wirft eine faire Münze und gibt den ersten oder den zweiten Wert aus me.values zurück.
     .reply = Beantwortet den Befehl eines Clients.
-    .silent = Die Nachbarn, von denen keine Nachricht dieser Runde kam.
-    .sign = Der Wert oder die Nachricht mit der Signatur des Knotens, die niemand fälschen kann.
+    .silent = Die Nachbarn, von denen in dieser Runde keine Nachricht angekommen ist.
+    .sign = Gibt den Wert oder die Nachricht mit der Signatur dieses Knotens zurück, die niemand
+        fälschen kann.
     .id = Die Nummer dieses Knotens, von 0 bis me.n - 1.
     .n = Die Zahl der Knoten.
     .f = Die Zahl der fehlerhaften Knoten, die zu tolerieren sind.
     .input = Der Wert, mit dem dieser Knoten beginnt.
-    .values = Die Werte des Szenarios, etwa 'a' und 'b'.
+    .values = Die möglichen Werte in diesem Szenario, etwa 'a' und 'b'.
     .neighbours = Die Knoten, mit denen dieser verbunden ist.
-    .now = Die Millisekunden seit dem Beginn des Laufs.
-    .rounds = Die höchste Zahl von Runden, für die end_round läuft.
-    .value = Der Wert, den der Knoten hält und den die Seite zeigt. Du kannst ihn ändern.
-    .round = Die Runde der Nachrichten, die der Knoten sendet. Du kannst sie ändern.
+    .now = Die Zeit seit dem Beginn des Laufs, in Millisekunden.
+    .rounds = Die maximale Zahl von Runden, für die end_round aufgerufen wird.
+    .value = Der aktuelle Wert des Knotens, den Bivouac anzeigt. Du kannst ihn ändern.
+    .round = Die Rundennummer, mit der dieser Knoten seine Nachrichten sendet. Du kannst sie ändern.
     .disk = Die einzige Variable, die einen Absturz übersteht. Am Anfang ist sie None.
 editor-api-message = Was eine Nachricht enthält
-    .sender = Der Knoten, der sie gesendet hat.
-    .value = Ihr Wert, oder None.
-    .round = Die Runde, in der sie gesendet wurde, wenn sie kein Feld dieses Namens hat.
-    .phase =
-        1 für die erste Nachricht des Senders an diesen Knoten in der Runde, 2 für die zweite, wenn
-        sie kein Feld dieses Namens hat.
-    .signers = Die Knoten, die ihren Wert signiert haben, der Reihe nach.
+    .sender = Der Knoten, der die Nachricht gesendet hat.
+    .value = Der Wert in der Nachricht oder None, wenn sie keinen enthält.
+    .round = Die Runde, in der die Nachricht gesendet wurde, sofern der Absender kein Feld mit
+        diesem Namen gesetzt hat.
+    .phase = 1 für die erste Nachricht des Absenders an diesen Knoten in einer Runde und 2 für die
+        zweite, sofern der Absender kein Feld mit diesem Namen gesetzt hat.
+    .signers = Die Knoten, die den Wert der Nachricht signiert haben, in der Reihenfolge ihrer
+        Signaturen.
 editor-own =
-    .me = Eine Variable deines Programms.
-    .message = Ein Feld deiner Nachrichten.
+    .me = Eine Variable, die dein Programm definiert.
+    .message = Ein Nachrichtenfeld, das dein Programm definiert.
 editor-error =
     .stopped = { CAPITALIZE($who) } brach bei { $when } mit einem Fehler ab.
     .moment = Zu diesem Moment
@@ -166,44 +173,43 @@ editor-phrase =
 
 ## Drafts
 
-drafts-restored = Das ist dein Entwurf. Er wurde noch nicht ausgeführt. Der Lauf und seine
-    Ergebnisse gehören zum Programm vor deinen Änderungen.
+drafts-restored = Das ist dein Entwurf, der noch nicht ausgeführt wurde. Der angezeigte Lauf und
+    seine Ergebnisse stammen vom Programm vor deinen Änderungen.
     .original = Das Programm dieses Laufs zeigen
 drafts-save-file = Als Datei speichern
 drafts-remove = Löschen
-drafts-intro =
-    Dieser Browser speichert deine Programme, während du tippst. Er kann sie löschen,
-    etwa wenn du ein privates Fenster schließt. Speichere Wichtiges auch als Datei.
+drafts-intro = Deine Programme werden beim Tippen in diesem Browser gespeichert. Der Browser kann
+    sie aber löschen, etwa wenn du ein privates Fenster schließt. Speichere Wichtiges deshalb auch
+    als Datei.
 drafts-untitled = Programm
-drafts-from-link = (begann als Programm eines Links)
+drafts-from-link = (ursprünglich über einen Link geöffnet)
 drafts-none = Du hast keine Entwürfe.
-drafts-removed = „{ $title }“ ist gelöscht.
+drafts-removed = „{ $title }“ wurde gelöscht.
 drafts-undo = Rückgängig
-drafts-unsaved =
-    Deine Arbeit ist nicht gespeichert, weil der Speicher dieses Browsers gesperrt oder voll ist.
-    Speichere sie als Datei:
+drafts-unsaved = Deine Arbeit konnte nicht gespeichert werden, weil der Speicher dieses Browsers
+    gesperrt oder voll ist. Speichere sie stattdessen als Datei:
 
 ## Assignments
 
 assignment-link = Link für Studierende kopieren
-    .copied = Der Link ist kopiert. Er öffnet die Aufgabe ohne deinen Code.
+    .copied = Der Link wurde kopiert. Er öffnet die Aufgabe ohne deinen Code.
     .refused = Kopiere diesen Link. Er öffnet die Aufgabe ohne deinen Code: { $link }
 assignment-restart = Startcode öffnen
 assignment-cases = Testfälle
-assignment-running = Die Testfälle werden geprüft.
+assignment-running = Die Testfälle werden geprüft…
 assignment-points = Punkte: { $points } von { $max }.
-assignment-wrong = Die Aufgabe hat einen Fehler in Zeile { $line }. { $error }
-assignment-task-wrong = Das Markdown dieser Aufgabe hat Fehler, daher steht sie hier als reiner Text.
-    Die Zeilen zählen ab dem Anfang der Aufgabenstellung.
-assignment-damaged = Dieser Link zu einer Aufgabe ist unvollständig oder beschädigt. Bitte um einen
-    neuen. Diese Aufgaben gehören zu Bivouac: { $names }.
+assignment-wrong = Die Aufgabe enthält einen Fehler in Zeile { $line }. { $error }
+assignment-task-wrong = Die Aufgabenstellung enthält Markdown-Fehler und wird deshalb als reiner
+    Text angezeigt. Die Zeilennummern zählen ab dem Anfang der Aufgabenstellung.
+assignment-damaged = Dieser Link zu einer Aufgabe ist unvollständig oder beschädigt. Lass dir einen
+    neuen schicken. Diese Aufgaben sind in Bivouac enthalten: { $names }.
 
 ## The checker
 
 check-start = Prüfen
 check-stop = Anhalten
-check-hint = Ausführen spielt einen Lauf ab. Prüfen sucht einen, der scheitert.
-check-searched = Was gesucht wurde
+check-hint = „Ausführen“ spielt einen Lauf ab. „Prüfen“ sucht einen, der scheitert.
+check-searched = Was durchsucht wurde
 check-summary =
     .found = Fehlschlag gefunden
     .none = Nichts gefunden
@@ -213,9 +219,9 @@ check-bound =
     .rounds = Für so wenige Runden gilt der Korrektheitsbeweis nicht.
 check-go-on = Weiter prüfen
 check-progress =
-    .random = Läufe: { $tried }
+    .random = Geprüfte Läufe: { $tried }
     .shrinking = Verletzung gefunden. Fehler, die dafür nicht nötig sind, werden entfernt.
-check-searching = Eine Verletzung wird gesucht.
+check-searching = Suche nach einer Verletzung…
 check-failed = Der Algorithmus konnte nicht geprüft werden. { $reason }
 check-choice =
     .n = { $n } Knoten
@@ -225,18 +231,20 @@ check-choice =
 check-model = Fehlermodell
 # What each choice of the fault model means.
 check-meaning = Was das Fehlermodell bedeutet
-    .counts = Geprüft wird mit n Knoten. Bis zu f davon sind fehlerhaft, und das Programm liest
-        diese Zahl als me.f.
-    .guide = Die Anleitung zum Prüfen (auf Englisch)
+    .counts = Geprüft wird mit n Knoten, von denen bis zu f fehlerhaft sind. Dein Programm kann f
+        als me.f abfragen.
+    .guide = Anleitung zum Prüfen (auf Englisch)
 check-meaning-faults =
-    .crash = Ein fehlerhafter Knoten hält für immer an, vielleicht mitten in einem Broadcast.
-    .restart = Ein abgestürzter Knoten kann zurückkommen. Ein Programm hat dann nur noch me.disk.
-    .byzantine = Ein fehlerhafter Knoten kann lügen, schweigen und jedem Knoten etwas anderes sagen.
+    .crash = Ein fehlerhafter Knoten fällt dauerhaft aus, möglicherweise mitten in einem Broadcast.
+    .restart = Ein abgestürzter Knoten kann neu starten. Dabei verliert er seinen ganzen Zustand
+        außer me.disk.
+    .byzantine = Ein fehlerhafter Knoten kann lügen, schweigen oder jedem Knoten etwas anderes
+        sagen.
 check-meaning-timing =
-    .sync = Jede Nachricht kommt in einer bekannten Zeit an. Knoten können also Runden und Timeouts
-        verwenden.
-    .async = Bis zu einer unbekannten Stabilisierungszeit können Nachrichten zu spät kommen und
-        Timer zu früh ablaufen.
+    .sync = Jede Nachricht kommt innerhalb einer bekannten Frist an. Knoten können also Runden und
+        Timeouts verwenden.
+    .async = Nachrichten können sich verspäten und Timer zu früh ablaufen, bis sich das Netz
+        stabilisiert. Wann das geschieht, wissen die Knoten nicht.
 check-meaning-problem =
     .consensus = Alle korrekten Knoten entscheiden sich. Keine zwei ehrlichen Knoten entscheiden
         verschieden, auch wenn einer später abstürzt. Haben alle ehrlichen Knoten dieselbe Eingabe,
@@ -250,19 +258,22 @@ check-meaning-problem =
         entscheiden.
     .reliable-broadcast = Wie Broadcast, aber wenn Knoten 0 versagt, entscheiden alle korrekten
         Knoten oder keiner.
-    .commit = Wie Konsens, aber a heißt Commit und ist nur erlaubt, wenn alle ehrlichen Knoten mit
-        a beginnen. Ohne Fehler ist der Commit dann Pflicht.
-    .election = Wie Konsens, aber die Entscheidung ist eine Eingabe, und kein korrekter Knoten hat
-        eine größere.
-    .log = Alle korrekten Knoten schreiben jeden Befehl eines Clients fest. Festgeschriebene Einträge
-        ehrlicher Knoten unterscheiden sich nie und wurden angefragt.
+    .commit = Wie Konsens, aber der Wert a bedeutet „Commit“ und ist nur erlaubt, wenn alle
+        ehrlichen Knoten mit a beginnen. Ist das der Fall und tritt kein Fehler auf, ist der Commit
+        Pflicht.
+    .election = Wie Konsens, aber die Entscheidung muss die Eingabe eines Knotens sein, und kein
+        korrekter Knoten darf eine größere Eingabe haben.
+    .log = Alle korrekten Knoten schreiben jeden Befehl eines Clients fest. Ehrliche Knoten
+        schreiben nie widersprüchliche Einträge fest und auch keine Befehle, die niemand angefragt
+        hat.
     .store = Jeder Befehl eines Clients wird beantwortet, und die Ergebnisse sind linearisierbar.
-    .custom = Deine Funktionen invariant_NAME und eventually_NAME sagen, was gelten muss.
+    .custom = Deine Funktionen invariant_NAME und eventually_NAME legen fest, was gelten muss.
 check-meaning-channels =
     .reliable = Keine Nachricht geht verloren oder wird verdoppelt.
-    .fifo = Keine Nachricht geht verloren oder wird verdoppelt, und die einer Verbindung bleiben in
-        ihrer Reihenfolge.
-    .lossy = Bis zur Stabilisierungszeit können Nachrichten verloren gehen oder verdoppelt werden.
+    .fifo = Keine Nachricht geht verloren oder wird verdoppelt, und Nachrichten auf derselben
+        Verbindung kommen in der Reihenfolge an, in der sie gesendet wurden.
+    .lossy = Nachrichten können verloren gehen oder verdoppelt werden, bis sich das Netz
+        stabilisiert.
 check-meaning-signatures =
-    .off = Das Programm kann nicht signieren.
+    .off = Das Programm kann keine Nachrichten signieren.
     .on = Das Programm kann me.sign verwenden. Niemand kann die Signatur eines ehrlichen Knotens fälschen.

@@ -1,14 +1,14 @@
 ## Many runs.
 
-runs-question-programs = How many nodes tolerate how many faulty ones?
+runs-question-programs = How many nodes does it take to tolerate a given number of faulty nodes?
 
 programs-view-diagram = Logs
 
 ## The table of logs.
 
-logs = The logs of the nodes
+logs = The nodes’ logs
     .index = Index
-    .key = A filled entry is committed.
+    .key = Filled entries are committed.
 
 ## The cards
 
@@ -43,26 +43,26 @@ stage-timer = time left
 stage-no-answers = none
 stage-lost-or-withheld = lost or withheld
 stage-layout-nodes = Nodes
-    .title = The nodes with their states, now
+    .title = The nodes and their current states
 stage-layout-spacetime = Space-time
     .title = A line for each node, and an arrow for each message so far
 spacetime-decides = decides { $value }
 ## The story and events
 
 story-leader =
-    { CAPITALIZE($node) } leads{ $epoch ->
+    { CAPITALIZE($node) } is the leader{ $epoch ->
         [none] {""}
-       *[other] {" "}{ $epoch }
+       *[other] {" "}in { $epoch }
     }{ $reach ->
-        [majority] {" "}and reaches { $count } of { $n } nodes.
-        [minority] , but reaches only { $count } of { $n } nodes.
+        [majority] {" "}and can reach { $count } of { $n } nodes.
+        [minority] , but can reach only { $count } of { $n } nodes.
        *[all] {"."}
     }
 story-log =
     { $count ->
-        [0] No entry of the log is committed.
-        [one] One entry of the log is committed.
-       *[other] { $count } entries of the log are committed.
+        [0] No log entries are committed.
+        [one] One log entry is committed.
+       *[other] { $count } log entries are committed.
     }
 story-clients =
     { $count ->
@@ -71,12 +71,17 @@ story-clients =
     }
 story-command =
     .requested = { CAPITALIZE($client) } requested “{ $operation }”.
-    .answered = { CAPITALIZE($client) } got “{ $result }” for “{ $operation }” from { $node }.
-    .end = Commands with an answer: { $count } of { $all }.
+    .answered = { CAPITALIZE($client) } received “{ $result }” from { $node } in reply to
+        “{ $operation }”.
+    .end =
+        { $count } of { $all } { $all ->
+            [one] command
+           *[other] commands
+        } received a reply.
 programs-violation =
-    .not_linearizable = No order of the operations explains all results.
-    .unanswered = A client waits for an answer that does not come.
-story-sender = Node 0 is the commander and started with { $value }.
+    .not_linearizable = No ordering of the operations explains all the results.
+    .unanswered = A client is waiting for a reply that never comes.
+story-sender = Node 0 is the commander, and its input is { $value }.
 story-state =
     .role =
         { CAPITALIZE($node) } became { $role }{ $epoch ->
@@ -96,66 +101,63 @@ stage-signatures = signatures
 ## The editor
 
 editor-run = Run
-editor-editor = Program in Python
-editor-keys = Ctrl+Enter runs the program. Escape and then Tab leave the editor.
-editor-exercise =
-    Node 0 sends an order, and one of four nodes may lie. All honest nodes must decide the same. Choose
-    Check to see how this program fails. Then write the missing line in place of “pass”.
-editor-solved = You have solved it.
+editor-editor = Python program
+editor-keys = Press Ctrl+Enter to run the program. To leave the editor, press Escape and then Tab.
+editor-exercise = Node 0 sends an order, and one of the four nodes may lie. All honest nodes must
+    reach the same decision. Choose Check to see how this program fails, then replace “pass” with
+    the missing line.
+editor-solved = You have solved the exercise.
     .next = Next: { $title }
-editor-uncalled =
-    Nobody calls { $name }(). Nodes call only start, receive, end_round, wake, recover, request and
-    show.
+editor-uncalled = { $name }() is never called. Nodes call only start, receive, end_round, wake,
+    recover, request and show.
 editor-variables = Variables: { $who }
 editor-changed = changed
-editor-printed = Printed
+editor-printed = Output
 editor-help =
     .title = What a program can use
-    .lesson = A lesson: write a program step by step
-    .guide = The guide with examples
-    .own =
-        Any other name, such as me.votes, is your own variable. After me.send(2, term=1) the
-        receiver reads message.term.
-editor-api-handlers = Functions that you write. Each node calls them.
+    .lesson = Lesson: write a program step by step
+    .guide = Guide with examples
+    .own = Any other name, such as me.votes, is a variable of your own. You can also add fields to a
+        message: after me.send(2, term=1), the receiver can read message.term.
+editor-api-handlers = Functions that you write and each node calls
     .start = Runs once, at the start.
-    .receive = Runs when a message has arrived.
-    .end_round = Runs when no message of this round can arrive from honest nodes any more.
-    .wake = Runs when the time of wake_in is over.
-    .recover = Runs when the node restarts after a crash. Only me.disk is left.
-    .request = Runs when a client gives the node a command.
-    .show = Returns a dictionary with the state that the page shows.
+    .receive = Runs when a message arrives.
+    .end_round = Runs when no more messages for this round can arrive from honest nodes.
+    .wake = Runs when a timer set with wake_in fires.
+    .recover = Runs when the node restarts after a crash. Only me.disk is preserved.
+    .request = Runs when a client sends the node a command.
+    .show = Returns a dictionary of the state that you want Bivouac to display.
 editor-api-me = What a node can do, and what it knows
-    .send = Sends a value, fields or both to one node: me.send(2, kind='ask', term=1).
+    .send = Sends a value, fields or both to one node, as in me.send(2, kind='ask', term=1).
     .broadcast = Sends a value, fields or both to all neighbours and to the node itself.
-    .decide = Decides. A node cannot change its decision.
-    .wake_in = Sets a timer. After so many milliseconds wake(me, name) runs.
-    .cancel = Cancels all timers of this name.
-    .toss = Tosses a fair coin: the first or the second of me.values.
-    .reply = Answers the command of a client.
-    .silent = The neighbours from which no message of this round has come.
-    .sign = The value or message with the node’s signature, which nobody can forge.
+    .decide = Decides on a value. The decision cannot be changed later.
+    .wake_in = Sets a timer that calls wake(me, name) after the given number of milliseconds.
+    .cancel = Cancels all timers with the given name.
+    .toss = Tosses a fair coin and returns either the first or the second value in me.values.
+    .reply = Replies to a client’s command.
+    .silent = The neighbours from which no message has arrived in this round.
+    .sign = Returns the value or message with this node’s signature, which nobody can forge.
     .id = The number of this node, from 0 to me.n - 1.
     .n = The number of nodes.
     .f = The number of faulty nodes to tolerate.
     .input = The value that this node starts with.
-    .values = The values of the scenario, such as 'a' and 'b'.
+    .values = The possible values in this scenario, such as 'a' and 'b'.
     .neighbours = The nodes that this one is connected to.
-    .now = The milliseconds since the run began.
-    .rounds = The most rounds for which end_round runs.
-    .value = The value that the node holds, which the page shows. You can change it.
-    .round = The round of the messages that the node sends. You can change it.
-    .disk = The only variable that survives a crash. It is None at first.
-editor-api-message = What a message has
-    .sender = The node that sent it.
-    .value = Its value, or None.
-    .round = The round in which it was sent, unless the sender gave it a field of this name.
-    .phase =
-        1 for the sender’s first message to this node in the round, 2 for the second, unless the
-        sender gave it a field of this name.
-    .signers = The nodes that have signed its value, in order.
+    .now = The time since the run began, in milliseconds.
+    .rounds = The maximum number of rounds for which end_round is called.
+    .value = The node’s current value, which Bivouac displays. You can change it.
+    .round = The round number attached to the messages that this node sends. You can change it.
+    .disk = The only variable that survives a crash. Its initial value is None.
+editor-api-message = What a message contains
+    .sender = The node that sent the message.
+    .value = The value in the message, or None if it has no value.
+    .round = The round in which the message was sent, unless the sender set a field with this name.
+    .phase = 1 for the sender’s first message to this node in a round and 2 for the second, unless
+        the sender set a field with this name.
+    .signers = The nodes that have signed the message’s value, in the order in which they signed.
 editor-own =
-    .me = A variable of your program.
-    .message = A field of your messages.
+    .me = A variable defined by your program.
+    .message = A message field defined by your program.
 editor-error =
     .stopped = { CAPITALIZE($who) } stopped with an error at { $when }.
     .moment = Go to this moment
@@ -167,43 +169,41 @@ editor-phrase =
 
 ## Drafts
 
-drafts-restored = This is your draft. It has not run yet. The run and its results belong to the
-    program before your changes.
-    .original = Show the program of this run
+drafts-restored = This is your draft, which has not been run yet. The run and results shown are from
+    the program as it was before your changes.
+    .original = Show the program used for this run
 drafts-save-file = Save as a file
 drafts-remove = Delete
-drafts-intro =
-    This browser saves your programs while you type. It can delete them, for example
-    when you close a private window. Save important work as a file, too.
+drafts-intro = Your programs are saved in this browser as you type. The browser may delete them, for
+    example when you close a private window, so save important work as a file too.
 drafts-untitled = Program
-drafts-from-link = (began as the program of a link)
+drafts-from-link = (originally opened from a link)
 drafts-none = You have no drafts.
-drafts-removed = “{ $title }” is deleted.
+drafts-removed = “{ $title }” has been deleted.
 drafts-undo = Undo
-drafts-unsaved =
-    Your work is not saved, because the storage of this browser is blocked or full. Save it as a
-    file:
+drafts-unsaved = Your work could not be saved, because this browser’s storage is blocked or full.
+    Save it as a file instead:
 
 ## Assignments
 
 assignment-link = Copy link for students
-    .copied = The link is copied. It opens the assignment without your code.
+    .copied = The link has been copied. It opens the assignment without your code.
     .refused = Copy this link. It opens the assignment without your code: { $link }
 assignment-restart = Open starting code
 assignment-cases = Cases
-assignment-running = Checking the cases.
+assignment-running = Running the test cases…
 assignment-points = Points: { $points } of { $max }.
-assignment-wrong = The assignment has a mistake in line { $line }. { $error }
-assignment-task-wrong = The Markdown of this task has mistakes, so it is shown as plain text. Lines
-    count from the start of the task.
-assignment-damaged = This link to an assignment is incomplete or damaged. Ask for it again. These
-    assignments come with Bivouac: { $names }.
+assignment-wrong = The assignment contains an error on line { $line }. { $error }
+assignment-task-wrong = The task description contains Markdown errors, so it is shown as plain text.
+    Line numbers are counted from the start of the description.
+assignment-damaged = This link to an assignment is incomplete or damaged. Ask the sender for a new
+    one. These assignments come with Bivouac: { $names }.
 
 ## The checker
 
 check-start = Check
 check-stop = Stop
-check-hint = Run plays one run. Check searches for one that fails.
+check-hint = “Run” plays a single run. “Check” searches for one that fails.
 check-searched = What was searched
 check-summary =
     .found = Failure found
@@ -214,9 +214,9 @@ check-bound =
     .rounds = The correctness proof does not cover so few rounds.
 check-go-on = Check further
 check-progress =
-    .random = Runs: { $tried }
-    .shrinking = Found a violation. Removing the faults that it does not need.
-check-searching = Searching for a violation.
+    .random = Runs tried: { $tried }
+    .shrinking = Found a violation. Removing the faults that are not needed to cause it…
+check-searching = Searching for a violation…
 check-failed = The algorithm could not be checked. { $reason }
 check-choice =
     .n = { $n } { $n ->
@@ -229,35 +229,39 @@ check-choice =
 check-model = Fault model
 # What each choice of the fault model means.
 check-meaning = What the fault model means
-    .counts = The checker runs n nodes. Up to f of them are faulty, and the program reads this
-        number as me.f.
-    .guide = The guide to the checker
+    .counts = The checker runs n nodes, of which up to f are faulty. Your program can read f as
+        me.f.
+    .guide = Guide to the checker
 check-meaning-faults =
-    .crash = A faulty node stops for good, perhaps after only some messages of a broadcast.
-    .restart = A node that has crashed may come back. A program then has only me.disk.
-    .byzantine = A faulty node may lie, stay silent, and tell different nodes different things.
+    .crash = A faulty node stops permanently, possibly in the middle of a broadcast.
+    .restart = A crashed node may restart. It then loses all its state except me.disk.
+    .byzantine = A faulty node may lie, stay silent, or tell different nodes different things.
 check-meaning-timing =
-    .sync = Every message arrives within a known time. So nodes can use rounds and time-outs.
-    .async = Messages may be late and timers may fire early, until an unknown stabilisation time.
+    .sync = Every message arrives within a known time limit, so nodes can use rounds and timeouts.
+    .async = Messages may be delayed and timers may fire early until the network stabilises, at a
+        time that the nodes do not know.
 check-meaning-problem =
-    .consensus = All correct nodes decide. No two honest nodes decide differently, even if one crashes
-        later. If all honest nodes have one input, they decide it.
+    .consensus = All correct nodes decide. No two honest nodes decide differently, even if one
+        crashes later. If all honest nodes have the same input, they decide that value.
     .nonuniform-consensus = Like consensus, but a node that crashes may have decided differently.
-    .agreement = Like consensus, but the decision may be any of me.values.
+    .agreement = Like consensus, but the decision may be any value in me.values.
     .broadcast = Like consensus, but the decision must be the input of node 0, if that node never fails.
-    .generals = Like broadcast, but only node 0 has an input, and only the others must decide.
-    .reliable-broadcast = Like broadcast, but if node 0 fails, all correct nodes decide or none does.
-    .commit = Like consensus, but a commits, and only if all honest nodes start with a. Without a
-        fault, they then must commit.
-    .election = Like consensus, but the decision is an input, and no correct node has a larger one.
-    .log = All correct nodes commit every command of a client. The committed entries of honest nodes
-        never differ, and were requested.
-    .store = Every command of a client is answered, and the results are linearizable.
+    .generals = Like broadcast, but only node 0 has an input, and only the other nodes must decide.
+    .reliable-broadcast = Like broadcast, but if node 0 fails, either all correct nodes decide or
+        none does.
+    .commit = Like consensus, but the value a means “commit”, and may be decided only if all honest
+        nodes start with a. If they do and no fault occurs, they must commit.
+    .election = Like consensus, but the decision must be the input of some node, and no correct node
+        may have a larger input.
+    .log = All correct nodes commit every command that a client sends. Honest nodes never commit
+        conflicting entries, or commands that nobody requested.
+    .store = Every command from a client receives a reply, and the results are linearizable.
     .custom = Your functions invariant_NAME and eventually_NAME state what must hold.
 check-meaning-channels =
     .reliable = No message is lost or duplicated.
-    .fifo = No message is lost or duplicated, and those on one link keep their order.
-    .lossy = Messages may be lost or duplicated, until the stabilisation time.
+    .fifo = No message is lost or duplicated, and messages on the same link arrive in the order in
+        which they were sent.
+    .lossy = Messages may be lost or duplicated until the network stabilises.
 check-meaning-signatures =
-    .off = The program cannot sign.
+    .off = The program cannot sign messages.
     .on = The program can use me.sign. Nobody can forge the signature of an honest node.

@@ -81,7 +81,7 @@ for (const file of ['index.html', 'embed.html']) {
     const formula = '$\\text{<img src=hostile.png>} \\rule{9999em}{9999em}$';
     await page.goto(`./${file}${fragment(`${html}\n\n![a](${svgAddress(svg)})\n\n${formula}`)}`);
     await expect(page.locator('.lesson-text p').first()).toHaveText(html);
-    await expect(page.locator('.lesson-text em')).toContainText('a (This picture is not shown.');
+    await expect(page.locator('.lesson-text em')).toContainText('a (This image cannot be shown.');
     await expect(page.locator('#lesson img')).toHaveCount(0);
     expect((await page.locator('#lesson math').boundingBox())?.height).toBeLessThan(400);
 
@@ -102,7 +102,7 @@ test('a short picture that would take gigabytes or hours leaves its description 
   // Its header says 1 × 1, and its frame 12,288 × 12,288.
   const gif = 'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///ywAAAAAADAAMAACAkQBADs=';
   await page.goto(`./${fragment(`![Many circles](${svgAddress(SVG_BOMB)})\n\n![A dot](${gif})`)}`);
-  await expect(page.locator('.lesson-text')).toContainText('Many circles (This picture is not');
+  await expect(page.locator('.lesson-text')).toContainText('Many circles (This image cannot be');
   await expect(page.getByRole('img', { name: 'A dot' })).toHaveJSProperty('naturalWidth', 0);
 });
 

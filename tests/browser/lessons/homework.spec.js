@@ -17,7 +17,7 @@ const ownLesson = (title, ...steps) =>
 const OWN = ownLesson(TITLE, question(), goal(), prose());
 const STATUS = 'cmi.core.lesson_status';
 const COMPLETED = { [STATUS]: 'completed', 'cmi.core.score.raw': '100' };
-const SENT = 'You have done all the tasks. Your result has been sent to the course platform.';
+const SENT = 'You have completed all the tasks. Your result has been sent to the course platform.';
 
 /** @type {Map<string, Record<string, Uint8Array>>} */
 const packages = new Map();
@@ -73,7 +73,7 @@ async function goToLastTask(page, runtime, options) {
   await answer(visit.lesson);
   await press(visit.lesson, 'lesson-next');
   await expect.poll(visit.record).toMatchObject({ 'cmi.core.lesson_location': '2' });
-  await expect(visit.line).toHaveText('Steps to do: 2.');
+  await expect(visit.line).toHaveText('Remaining steps: 2.');
   return { ...visit, files };
 }
 
@@ -112,7 +112,7 @@ for (const [name, [fragment, tasks]] of Object.entries(LESSONS))
       if (step === required[0]) await tasks[step - 1]?.(first.lesson);
       if (step < tasks.length) await press(first.lesson, 'lesson-next');
     }
-    await expect(first.line).toHaveText(`Steps to do: ${required.slice(1).join(', ')}.`);
+    await expect(first.line).toHaveText(`Remaining steps: ${required.slice(1).join(', ')}.`);
     await expect
       .poll(first.record)
       .toMatchObject({ [STATUS]: 'incomplete', 'cmi.core.lesson_location': `${tasks.length}` });
@@ -282,7 +282,7 @@ test('in Moodle, a completion arrives on the next visit, but only for the same a
   expect(record).toMatchObject({ [STATUS]: 'incomplete' });
 
   const otherStudent = await launch(page, first.files, 'moodle');
-  await expect(otherStudent.line).toHaveText('Steps to do: 1, 2.');
+  await expect(otherStudent.line).toHaveText('Remaining steps: 1, 2.');
   const second = await launch(page, first.files, 'moodle', { record });
   await expect.poll(second.record).toMatchObject(COMPLETED);
 });
@@ -327,9 +327,9 @@ test('a replaced package keeps the progress only if it has the same tasks', asyn
   const record = await (await goToLastTask(page, 'moodle')).record();
   const changed = 'The lesson has changed, so you are starting again.';
   for (const [fragment, text, step] of /** @type {const} */ ([
-    [ownLesson('Another title', question(), goal(), prose()), 'Steps to do: 2.', 2],
-    [ownLesson(TITLE, goal(), question(), prose()), `${changed} Steps to do: 1, 2.`, 1],
-    [ownLesson(TITLE, question(), prose()), `${changed} Steps to do: 1.`, 1],
+    [ownLesson('Another title', question(), goal(), prose()), 'Remaining steps: 2.', 2],
+    [ownLesson(TITLE, goal(), question(), prose()), `${changed} Remaining steps: 1, 2.`, 1],
+    [ownLesson(TITLE, question(), prose()), `${changed} Remaining steps: 1.`, 1],
   ])) {
     await page.unrouteAll();
     const visit = await launch(page, await packageOf(page, fragment), 'moodle', { record });
@@ -353,7 +353,7 @@ test('progress is restored whatever "entry" says, and what is damaged is left ou
   ])) {
     const record = { 'cmi.suspend_data': data, 'cmi.core.lesson_location': location };
     const { lesson, line } = await launch(page, files, 'moodle', { record });
-    await expect(line).toHaveText(new RegExp(`Steps to do: ${missing}\\.$`));
+    await expect(line).toHaveText(new RegExp(`Remaining steps: ${missing}\\.$`));
     await expectStep(lesson, step);
   }
 });
@@ -371,7 +371,7 @@ test('a message from another window is ignored', async ({ page }) => {
   };
   await page.evaluate((message) => frames[0].postMessage(message, '*'), forged);
   await answer(lesson);
-  await expect(line).toHaveText('Steps to do: 2.');
+  await expect(line).toHaveText('Remaining steps: 2.');
 });
 
 for (const [frameWidth, screen] of /** @type {const} */ ([

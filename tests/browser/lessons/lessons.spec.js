@@ -168,7 +168,7 @@ for (const [step, steps, text] of /** @type {const} */ ([
     if (steps) await page.locator('[data-action=lesson-next]').click();
     if (steps) await expect(lessonOf(page).locator('output')).toHaveText('3');
     await page.locator('[data-action=own-program]').click();
-    await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText(text);
+    await expect(page.getByRole('textbox', { name: 'Python program' })).toContainText(text);
   });
 }
 

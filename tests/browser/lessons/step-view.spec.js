@@ -31,7 +31,7 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
     'Obey the commander': 'fails in world 2',
   };
   for (const [name, results] of Object.entries(failures)) {
-    await expect(page.getByText('You have tried them all')).toBeHidden();
+    await expect(page.getByText('You have tried all the options')).toBeHidden();
     await page.getByRole('button', { name }).press('Enter');
     // On a slow machine the run may have played to its end already, and then the button is gone.
     const note = page.getByRole('button', { name }).locator('small > span');
@@ -39,7 +39,7 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
     await page.locator('#timeline [role=slider]').press('End');
     await expect(note).toHaveText(results);
   }
-  await expect(page.getByText('You have tried them all')).toBeVisible();
+  await expect(page.getByText('You have tried all the options')).toBeVisible();
   await expect(page.locator('.world[data-broken]')).toContainText('The commander lies');
   await expect(page.locator('.same-inboxes li')).toContainText([
     'General 1 cannot tell worlds 1 and 2 apart',

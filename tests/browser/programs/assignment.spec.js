@@ -10,7 +10,7 @@ const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url)
 /** @param {import('@playwright/test').Page} page */
 const partsOf = (page) => ({
   task: page.locator('.task'),
-  editor: page.getByRole('textbox', { name: 'Program in Python' }),
+  editor: page.getByRole('textbox', { name: 'Python program' }),
   button: page.locator('[data-action=check]'),
   status: page.locator('.workbench .check-result'),
   cases: page.locator('.assignment-cases > li'),
@@ -92,7 +92,7 @@ points = 1\nruns = 1000000\nmodel = 'n=60 faults=crash timing=sync problem=custo
       .setInputFiles({ name: 'a.toml', mimeType: 'text/plain', buffer: Buffer.from(text) });
   await page.goto('./#v=2&alg=om&n=4');
   await open(source.replace('points', 'pionts'));
-  await expect(page.locator('.notice')).toContainText('mistake in line 6');
+  await expect(page.locator('.notice')).toContainText('error on line 6');
   await open(source);
   await page.locator('[data-action=assignment-link]').click();
   const link = await page.evaluate(() => Reflect.get(window, 'copied'));
@@ -127,8 +127,8 @@ points = 1\nmodel = 'n=3 faults=crash timing=sync problem=custom'`;
   await expect(task).toContainText('<i>Why?</i>');
 
   for (const [text, problem] of [
-    ['[Start](javascript:alert(1))', 'A link cannot lead to'],
-    ['Assume $\\nothing$.', 'cannot be read'],
+    ['[Start](javascript:alert(1))', 'is not allowed. A URL must'],
+    ['Assume $\\nothing$.', 'could not be parsed'],
     [`${'> '.repeat(20)}Deep.`, 'nested too deeply'],
   ]) {
     await open(text);

@@ -36,7 +36,7 @@ test('a newcomer gets a counterexample for the exercise with two clicks', async 
   const { button, result, steps } = partsOf(page);
   await page.goto('./#v=2&alg=om&n=4');
   await page.locator('[data-action=own-program]').click();
-  await expect(page.locator('.task')).toContainText('write the missing line');
+  await expect(page.locator('.task')).toContainText('with the missing line');
   await button.click();
   await expect(result).toContainText('A violation of “agreement”');
   await expect(steps.last()).toHaveText(/Agreement is violated/);
@@ -49,17 +49,17 @@ test('a newcomer gets a counterexample for the exercise with two clicks', async 
   await expect(page).toHaveURL(/py=%23%20bivouac%3A%20n%3D5/);
   await expect(steps).toHaveCount(0);
   await expect(result).not.toContainText('A violation');
-  await expect(page.locator('.task')).toContainText('write the missing line');
+  await expect(page.locator('.task')).toContainText('with the missing line');
 });
 
 test('the solved exercise says so, and leads to the first assignment', async ({ page }) => {
   const solution = programIn('alg=missing-line').replace(/pass$/m, 'me.broadcast(message.value)');
   await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 4, py: solution })}`);
   await partsOf(page).button.click();
-  await expect(page.getByText('You have solved it.')).toBeVisible();
+  await expect(page.getByText('You have solved the exercise.')).toBeVisible();
   await page.locator('[data-action=next-exercise]').click();
   await expect(page.locator('.assignment-cases')).toBeAttached();
-  await expect(page.getByText('You have solved it.')).toBeHidden();
+  await expect(page.getByText('You have solved the exercise.')).toBeHidden();
 });
 
 test('a check that is stopped does not solve the exercise', async ({ page }) => {
@@ -70,7 +70,7 @@ test('a check that is stopped does not solve the exercise', async ({ page }) => 
   await expect(page.locator('.workbench .check-progress')).toBeVisible();
   await button.click();
   await expect(result).toContainText('This is not a proof of correctness.');
-  await expect(page.getByText('You have solved it.')).toBeHidden();
+  await expect(page.getByText('You have solved the exercise.')).toBeHidden();
 });
 
 test('a wrong Paxos is checked, and stepped through with its variables', async ({ page }) => {

@@ -181,7 +181,7 @@ test('without storage the page offers a file, which opens again @firefox', async
   );
   await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, PROGRAM);
-  await expect(page.locator('#unsaved')).toContainText('Your work is not saved');
+  await expect(page.locator('#unsaved')).toContainText('Your work could not be saved');
   const mayLeave = () =>
     page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
   expect(await mayLeave()).toBe(false);
@@ -233,7 +233,9 @@ test('a program with an error cannot be checked, but shared to ask for help', as
   await typeProgram(page, program);
   await press(page, 'check');
   await expect(page.locator('.program-error')).toContainText('line 3');
-  await expect(page.locator('.workbench')).toContainText('the program before your changes');
+  await expect(page.locator('.workbench')).toContainText(
+    'the program as it was before your changes',
+  );
   await expect(page.locator('.workbench .check-result')).toContainText('could not be checked');
 
   await press(page, 'share');

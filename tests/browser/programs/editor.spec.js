@@ -70,7 +70,7 @@ test('me. and message. are completed and explained', async ({ page }) => {
   await expect(options).toContainText(['share', 'tried', 'votes', 'broadcast(value=None']);
   await page.keyboard.type('dec');
   await expect(options).toHaveText(['decide(value)']);
-  await expect(page.locator('.cm-completionInfo')).toContainText('cannot change its decision');
+  await expect(page.locator('.cm-completionInfo')).toContainText('decision cannot be changed');
   await options.click();
   await page.keyboard.type('(message.te');
   await expect(options).toHaveText(['term']);

@@ -28,7 +28,7 @@ const hasRun = (page) => page.locator('[data-digest]').first().waitFor();
  */
 async function write(page, text) {
   await hasRun(page);
-  const editor = page.getByRole('textbox', { name: 'Program in Python' });
+  const editor = page.getByRole('textbox', { name: 'Python program' });
   await editor.focus();
   await page.keyboard.press('ControlOrMeta+a');
   // In the editor the keys of the page's shortcuts write text.
@@ -46,9 +46,7 @@ test('a program is written, corrected, run, watched, broken and shared @main', a
   await page.goto('./#v=2&alg=om&n=4');
   await expect(page.locator('[data-verdict-name=validity]')).toBeVisible();
   await page.locator('[data-action=own-program]').click();
-  await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText(
-    'One line is',
-  );
+  await expect(page.getByRole('textbox', { name: 'Python program' })).toContainText('One line is');
 
   await write(page, WRONG);
   await expect(page.locator('.program-error')).toContainText('line 2, column 16');
@@ -145,16 +143,14 @@ test('a text that is written while a program runs stays', async ({ page }) => {
   await page.keyboard.type('# and then');
   await expect(digest).not.toHaveAttribute('data-digest', before);
   await expect(page).toHaveURL(/py=def/);
-  await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText(
-    '# and then',
-  );
+  await expect(page.getByRole('textbox', { name: 'Python program' })).toContainText('# and then');
 });
 
 test('what was written stays while other views and scenarios are open', async ({ page }) => {
   await page.goto('./?view=code#v=2&alg=program&n=4&faulty=0');
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/py=def/);
-  const editor = page.getByRole('textbox', { name: 'Program in Python' });
+  const editor = page.getByRole('textbox', { name: 'Python program' });
   await hasRun(page);
   await page.keyboard.type('# not run yet');
   await openView(page, 'spacetime');
@@ -178,13 +174,13 @@ test('a run that ends late does not replace a newer program in the editor', asyn
   await page.keyboard.press('ControlOrMeta+Enter');
   await expect(page).toHaveURL(/newer/);
   await hasRun(page);
-  await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText('# newer');
+  await expect(page.getByRole('textbox', { name: 'Python program' })).toContainText('# newer');
 });
 
 test('the first run does not replace what was typed while it was computed', async ({ page }) => {
   await slowEngine(page, 2000);
   await page.goto('./?view=code#v=2&alg=program&n=4&faulty=0');
-  const editor = page.getByRole('textbox', { name: 'Program in Python' });
+  const editor = page.getByRole('textbox', { name: 'Python program' });
   await editor.click();
   await page.keyboard.insertText('# early');
   await hasRun(page);

@@ -12,7 +12,7 @@ test('“Learn” leads to the tutorial, whose program is checked in the page', 
   await page.getByRole('tab', { name: 'Code' }).click();
 
   const write = async (/** @type {string} */ program) => {
-    await page.getByRole('textbox', { name: 'Program in Python' }).click();
+    await page.getByRole('textbox', { name: 'Python program' }).click();
     await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.insertText(program);
   };

@@ -100,7 +100,7 @@ test('the headline and the Story deny a guarantee exactly where some lies succee
       const hasFailed = run.report.violations.length > 0;
       const isWarned = /needs more/.test(sentenceAt(run, run.trace.header.ticks));
       const denies = hasFailed || isWarned;
-      assert.equal(/Unmet assumption/.test(endingOf(run)), denies, text);
+      assert.equal(/This run breaks/.test(endingOf(run)), denies, text);
       if (needsAnswer(cell)) assert.equal(denies, !cell.isSafe, text);
       else assert.ok(!denies || !cell.isSafe, text);
     }

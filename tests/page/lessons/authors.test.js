@@ -81,7 +81,8 @@ async function shown(...addresses) {
   const text = addresses.map((address) => `![A ring](${address})`).join('\n\n');
   assert.equal(await problemsOf(text), '');
   return nodesOf(text).map(({ children: [node] }) => {
-    if (node.type !== 'image') assert.match(toString(node), /^A ring .*not shown.*25,000,000/s);
+    if (node.type !== 'image')
+      assert.match(toString(node), /^A ring .*cannot be shown.*25,000,000/s);
     return node.type === 'image';
   });
 }
@@ -137,16 +138,19 @@ test('hostile links, pictures and formulas are refused with their line', async (
 test('mistakes of an author name the line, what was got and what is allowed', async () => {
   /** @type {[string, RegExp][]} */
   const mistakes = [
-    ['Text\n$\\fraq12$', /^8: .*“\\fraq12”.*Unsupported function name: \\fraq\)\. Allowed/],
+    ['Text\n$\\fraq12$', /^8: .*“\\fraq12”.*Unsupported function name: \\fraq\)\. Formulas use/],
     ['$x^$', /^7: .*\(syntax error\)/],
-    ['> ::remark[Look]', /^7: ::remark stands inside/],
+    ['> ::remark[Look]', /^7: ::remark cannot be inside/],
     [CHOICES.replace('[ ]', '[x]'), /^9: 2 answers are marked with \[x\]\. Mark exactly one\.$/],
     [CHOICES.replace('[x]', '[ ]'), /^9: 0 answers are marked/],
-    [CHOICES.replace('[ ] ', ''), /^12: The answer “Three are enough” has no mark/],
+    [CHOICES.replace('[ ] ', ''), /^12: The answer “Three are enough” is not marked/],
     [CHOICES.replace(/---[^:]*/, ''), /^9: The answer "Four are enough" has no explanation/],
-    [NUMBER.replace('0.3', 'a third'), /^9: answer cannot be “a third”\. Allowed: a number/],
-    [NUMBER.replace('tolerance', 'ask'), /^9: :::question cannot have “ask”\. Allowed: /],
-    [NUMBER.replace('---', ''), /^9: .* needs a line with ---/],
+    [NUMBER.replace('0.3', 'a third'), /^9: answer cannot be “a third”\. It must be a number/],
+    [
+      NUMBER.replace('tolerance', 'ask'),
+      /^9: :::question does not accept “ask”\. It accepts only /,
+    ],
+    [NUMBER.replace('---', ''), /^9: .* needs a line containing ---/],
   ];
   for (const [text, expected] of mistakes) assert.match(await problemsOf(text), expected);
 });

@@ -146,7 +146,10 @@ const SLOW = {
   'emphasis that is not closed': ['*a_ '.repeat(1200), /^7: .* 2,400 of/],
   'code that is not closed': ['\\``'.repeat(1400), /^7: .* 2,800 of/],
   'attributes that are not closed': [':a{#'.repeat(1200), /^7: .* 1,200 of/],
-  'parts with ends that are too short': ['::::goal\n:::\n\n'.repeat(200), /^7: .* Write :::: /],
+  'parts with ends that are too short': [
+    '::::goal\n:::\n\n'.repeat(200),
+    /^7: .* End it with :::: /,
+  ],
   'parts with names that are not ASCII': [':::é\n\n'.repeat(200), /^7: .* not closed/],
   'a part in a list': ['- :::question\n  Why?', /^7: .* inside a list/],
 };
@@ -170,7 +173,7 @@ test('a lesson and a paragraph may reach each limit of the guide, but not exceed
     ['paragraph', '*', 200],
   ];
   for (const [what, unit, most] of limits) {
-    const error = RegExp(`${what} has .* at\\smost\\s${most.toLocaleString('en')}\\.`);
+    const error = RegExp(`${what} contains .* limit\\sis\\s${most.toLocaleString('en')}\\.`);
     const isRefused = (/** @type {number} */ count) =>
       preprocessSource(unit.repeat(count).trim()).problems.some(({ problem }) =>
         error.test(problem),

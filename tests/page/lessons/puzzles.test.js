@@ -143,7 +143,7 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
       const arrangement = store.state().scenario;
       await move(last);
       assert.equal(store.state().scenario, arrangement);
-      assert.match(String(store.state().lesson?.problem), /take it back/);
+      assert.match(String(store.state().lesson?.problem), /take back a move/);
     }
     assert.equal(await move(index === MINORITY ? 3 : 2), 1);
     assert.equal(await move(last), 0);
@@ -279,12 +279,12 @@ test('on a phone, the first five steps show every vote and number, whichever edg
 });
 
 for (const [right, wrong, problem] of /** @type {const} */ ([
-  ['"inputs" moves="3"', '"inputs" moves="2"', /at most moves="2"/],
-  ['"edges" moves="3"', '"edges" moves="2"', /at most moves="2"/],
-  ['"faulty=4"', '"faulty=4,5"', /at most moves="1"/],
+  ['"inputs" moves="3"', '"inputs" moves="2"', /within moves="2"/],
+  ['"edges" moves="3"', '"edges" moves="2"', /within moves="2"/],
+  ['"faulty=4"', '"faulty=4,5"', /within moves="1"/],
   ['"faulty=4"', '"faulty=4&tie=first"', /only faulty/],
   ['change="faulty"', 'change="liars"', /"inputs", "edges" or "faulty"/],
-  ['change="faulty" moves', ' moves', /needs change=/],
+  ['change="faulty" moves', ' moves', /requires change=/],
 ]))
   test(`an author who writes ${wrong} for ${right} gets an error with the line`, async () => {
     const text = lessonText('neighbours');

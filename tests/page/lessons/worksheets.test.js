@@ -251,7 +251,7 @@ for (const [index, { heading }] of lessonOf('practice').steps.entries()) {
       };
       const answers = solve(page, PRACTICE_RULES, inspect, SIZES[found % 2]);
       assert.ok(new Set(answers).size > 1, page.store.state().scenario);
-      assert.match(look(page).status, RegExp(`0 of ${answers.length} right`));
+      assert.match(look(page).status, RegExp(`0 of ${answers.length} correct`));
     }
   });
 }
@@ -302,7 +302,7 @@ test('only first choices count, and the picture gets its answers at the end', as
   await page.control.open('oral-messages', 3);
   for (const guess of 'araarra') fillBlank(taskOf(page), page.control, guess);
   const { status, marks } = look(page, SIZES[1]);
-  assert.match(status, /5 of 6 right/);
+  assert.match(status, /5 of 6 correct/);
   assert.ok(marks.some(({ text }) => text === '4 : 2'));
 });
 
@@ -361,23 +361,31 @@ test('a seed that is too large is named, and nothing is shown', async () => {
 });
 
 for (const [scenario, attributes, expected, more] of /** @type {const} */ ([
-  ['om&n=4', 'ask="winner"', /Allowed: decisions, votes of N, values after round 1, stale blocks/],
+  [
+    'om&n=4',
+    'ask="winner"',
+    /accepts only decisions, votes of N, values after round 1, stale blocks/,
+  ],
   ['om&n=4', 'ask="votes of N"', /m=2/],
-  ['om&n=4', 'ask="decisions" seeds="3"', /Allowed: new/],
-  ['om&n=4', 'ask="decisions" answer="3"', /Allowed: ask, seeds/],
-  ['om&n=4', 'ask="decisions"', /its own picture/, '::show{follow="1"}'],
-  ['om&n=4', 'ask="stale blocks"', /does not fit this algorithm/],
+  ['om&n=4', 'ask="decisions" seeds="3"', /accepts only new/],
+  ['om&n=4', 'ask="decisions" answer="3"', /accepts only ask, seeds/],
+  ['om&n=4', 'ask="decisions"', /its own diagram/, '::show{follow="1"}'],
+  ['om&n=4', 'ask="stale blocks"', /does not work with this algorithm/],
   ['sm&n=4&m=1', 'ask="decisions"', /needs alg=om with m=1/],
   ['om&n=7&m=2', 'ask="decisions"', /needs alg=om with m=1/],
   ['om&n=11&m=1', 'ask="decisions"', /at most 10 generals/],
   ['om&n=7&t=2&rule=flat', 'ask="votes of 2"', /the recursive rule/],
   ['om&n=7&t=2', 'ask="votes of 6"', /Allowed: 1, 2, 3, 4/],
-  ['om&n=4&m=1&schedule=crash-2-at-5ms', 'ask="decisions"', /no fair question/],
-  ['om&n=4&t=1', 'ask="decisions" seeds="new"', /None of 50 seeds.*the same answer/],
+  ['om&n=4&m=1&schedule=crash-2-at-5ms', 'ask="decisions"', /not be a fair question/],
+  ['om&n=4&t=1', 'ask="decisions" seeds="new"', /None of the 50 seeds.*the same answer/],
   ['neighbours&n=6', 'ask="values after round 1"', /update=sync/],
   [`${VOTE}&tie=random`, 'ask="values after round 1"', /toss coins/],
   ['neighbours&n=1&update=sync', 'ask="values after round 1"', /ends before/],
-  ['neighbours&n=16&update=sync', 'ask="values after round 1"', /16 blanks. Allowed: 1 to 12/],
+  [
+    'neighbours&n=16&update=sync',
+    'ask="values after round 1"',
+    /16 blanks, but .* between 1 and 12/,
+  ],
   ['lottery&n=4&blocks=9', 'ask="stale blocks"', /a height of 5/],
   ['lottery&n=4&blocks=3&block_time=100s', 'ask="stale blocks"', /0 blanks/],
 ])) {

@@ -28,11 +28,11 @@ const CASES = {
   ],
   'the last vote of a crashed neighbour stays valid': [
     'n=9&schedule=crash-4-at-5ms',
-    /last vote stays valid/,
+    /last vote counts/,
   ],
   'the last vote of an isolated neighbour stays valid': [
     'n=9&schedule=isolate-4-at-15ms',
-    /last vote stays valid/,
+    /last vote counts/,
   ],
 };
 

@@ -104,7 +104,7 @@ test('on a grid, the runs that alternate for ever are counted separately', async
     );
     assert.deepEqual(summaryTexts(runs), [
       `${bars.A} of ${bars.A + bars.B} runs`,
-      `A is the most common value at the end; unfinished and not counted: ${bars['∞']}`,
+      `A is the most common value at the end (${bars['∞']} unfinished and not counted)`,
     ]);
     // A lesson's query gives the share of all runs.
     const ofAll = { ...runs, share: runs.share && { ...runs.share, of: 1000 } };

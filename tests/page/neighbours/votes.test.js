@@ -131,5 +131,8 @@ test('the badges follow the first line of an algorithm of the library', () => {
   const { buffer, report } = compute('v=2&alg=reliable-broadcast&n=4&inputs=a,b,a,b');
   const trace = decode(buffer);
   const [, validity] = badges(runOf(trace, report), Infinity);
-  assert.match(validity.help, /^If node 0 is correct and never crashes, .* Here this is true\.$/);
+  assert.match(
+    validity.help,
+    /^If node 0 is correct and never crashes, .* This holds in the current run\.$/,
+  );
 });

@@ -256,8 +256,8 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
 test('the story of a log names the leaders, and how many nodes they reach', () => {
   assert.equal(
     endingOf(runOf('raft-log', 1)),
-    'Node 0 leads term 1, but reaches only 2 of 5 nodes. ' +
-      'Node 3 leads term 2 and reaches 3 of 5 nodes. 4 entries of the log are committed. ' +
+    'Node 0 is the leader in term 1, but can reach only 2 of 5 nodes. ' +
+      'Node 3 is the leader in term 2 and can reach 3 of 5 nodes. 4 log entries are committed. ' +
       'The run ends at its time limit of 358 ms.',
   );
 });

@@ -38,7 +38,10 @@ const log = (run) =>
 test('how many faulty nodes a program tolerates is an aim, not a fact', () => {
   const store = storeAt('v=2&alg=program&n=4&t=2', 1);
   const text = markupOf(algorithmPage(store.state(), store, SERVICES));
-  assert.match(text, /should tolerate 2 faulty nodes \(f\)\. In this run 2 nodes are faulty\./);
+  assert.match(
+    text,
+    /is meant to tolerate 2 faulty nodes \(f\)\. In this run, 2 nodes are faulty\./,
+  );
   assert.match(text, /What it should guarantee/);
   assert.doesNotMatch(text, /condition-holds|<h3>Questions/);
 });
@@ -52,7 +55,7 @@ test('a lie is another value than the one to send, whatever the node holds', () 
     },
   );
   const run = /** @type {Run} */ (store.run());
-  assert.ok(log(run).some((text) => text.includes('This is a lie: it should say B.')));
+  assert.ok(log(run).some((text) => text.includes('This is a lie: the message should say B.')));
   const drawn = stagePicture(store, { width: 900, height: 700 });
   assert.ok(drawn);
   const { pen, tree } = svgPen(drawn.size, LIGHT_PALETTE);
@@ -115,8 +118,8 @@ test('the log has each printed line once, also if nothing else happens at its mo
   const lines = "print('early')\n    me.wake_in(5)\ndef wake(me, name):\n    print('late')";
   const run = /** @type {Run} */ (storeAt(scenario(lines, 'n=2&inputs=a,b'), 1).run());
   assert.deepEqual(log(run), [
-    'Node 0 started with value A. Node 0 printed “early”.',
-    'Node 1 started with value B. Node 1 printed “early”. Node 0 printed “late”. ' +
+    'Node 0 started with the value A. Node 0 printed “early”.',
+    'Node 1 started with the value B. Node 1 printed “early”. Node 0 printed “late”. ' +
       'Node 1 printed “late”.',
   ]);
 });

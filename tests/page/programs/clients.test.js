@@ -46,13 +46,13 @@ test('the commands that no order explains are marked from the wrong answer on', 
 test('the story tells these commands, in the order of time', () => {
   assert.match(
     storyTexts(stale).join(' '),
-    /requested “put x moe”.*got “moe” for “get x”.*4 requested “get x”.*“None”.*Not linearizable\./,
+    /requested “put x moe”.*received “moe” from node 0 in reply to “get x”.*4 requested “get x”.*“None”.*Not linearizable\./,
   );
 });
 
 test('the story says how many commands have no answer', () => {
   const end = storyTexts(load(WITHOUT_MAJORITY)).at(-1);
-  assert.match(end ?? '', /^Termination is violated\. Commands with an answer: 0 of 15\./);
+  assert.match(end ?? '', /^Termination is violated\. 0 of 15 commands received a reply\./);
 });
 
 test('the card of a client has its latest command, and a screen reader gets it', () => {

@@ -37,7 +37,7 @@ const log = (run) =>
 test('a message without a value shows its kind and fields everywhere', () => {
   const { store, run, trace } = open(program("me.send(1 - me.id, kind='Ask', last=(1, 'x'))"), 0.3);
   assert.deepEqual(readMessageFields(trace, 0), [['last', { tuple: [1, 'x'] }]]);
-  assert.match(log(run), /sent “Ask” to Node 1\. Also in the message: last=\(1, 'x'\)\./i);
+  assert.match(log(run), /sent “Ask” to Node 1\. The message also contains last=\(1, 'x'\)\./i);
   assert.doesNotMatch(log(run), /\?/);
   const card = inspect(store, { kind: 'message', id: 0 });
   assert.match(card, /<code>Ask<\/code>.*<dt>last<\/dt>.*<code>\(1, 'x'\)<\/code>/s);
@@ -91,8 +91,8 @@ test('too many kinds and too long fields end the recording, not the run', () => 
   assert.ok(trace.fields_utf8.length <= 4_000_000);
   assert.deepEqual(readMessageFields(trace, 299 * 4)[0], ['kind', '299']);
   const card = (/** @type {number} */ id) => inspect(store, { kind: 'message', id });
-  assert.doesNotMatch(card(0), /too long/);
-  assert.match(card(5999), /too long/);
+  assert.doesNotMatch(card(0), /so long that/);
+  assert.match(card(5999), /so long that/);
 });
 
 test('altered, duplicated and injected messages have the kind and fields that arrive', () => {

@@ -173,7 +173,7 @@ def wake(me, name):
     [hasRecordedStates(trace, 190_000), hasRecordedStates(trace, 210_000)],
     [true, false],
   );
-  assert.match(card(scenario), /too long to record/);
+  assert.match(card(scenario), /so long that .* were not recorded/);
 });
 
 test('a crash cancels the timers, and a restart forgets the fields', () => {

@@ -2,7 +2,7 @@ header-frame-open-title = Diesen Lauf in einem eigenen Fenster öffnen
 header-frame-open = Ganze Seite öffnen
 header-more = Mehr
 header-theme = Farben
-    .auto = wie das System
+    .auto = wie im System
     .light = hell
     .dark = dunkel
 header-language = Sprache
@@ -13,9 +13,9 @@ header-algorithm = Algorithmen
 header-others = Weitere Algorithmen
     .short = Weitere
 header-group =
-    .replication = In echten Systemen
-    .liars = Gegen Lügner
-    .crashes = Gegen Abstürze und Verluste
+    .replication = In der Praxis im Einsatz
+    .liars = Tolerieren Lügner
+    .crashes = Tolerieren Abstürze und Verluste
     .rest = Andere
 header-open =
     .lessons = Lernen
@@ -31,9 +31,9 @@ keyboard-action =
     .previous = Voriges Ereignis
     .play = Abspielen oder Pause
     .forward = Bis zum nächsten Eintrag im Verlauf oder zur nächsten Runde abspielen
-    .back = Zurück zum vorigen Halt
-    .skip = Zum nächsten Halt springen
-    .blank = Schwarzer Bildschirm
+    .back = Zum vorigen Eintrag oder zur vorigen Runde zurückgehen
+    .skip = Zum nächsten Eintrag oder zur nächsten Runde springen
+    .blank = Bildschirm abdunkeln
     .fullscreen = Vollbild
     .start = Zum Anfang
     .end = Zum Ende
@@ -43,8 +43,8 @@ keyboard-action =
     .redo = Eine Änderung wiederholen
     .tab = Einen Tab öffnen
     .share = Teilen
-    .help = Diese Liste
-    .escape = Schließen oder nichts auswählen
+    .help = Diese Liste anzeigen
+    .escape = Schließen oder Auswahl aufheben
     .settings = Alle Einstellungen
 keyboard-key =
     .Ctrl = Strg
@@ -58,62 +58,59 @@ keyboard-key =
     .PageDown = Bild ab
     .PageUp = Bild auf
 
-notice-link-too-long = Dieser Link hat mehr als { $max } Zeichen. Die Seite hat ihn nicht geöffnet.
-notice-ignored = Die Seite ignoriert es.
-notice-fallback = Die Seite verwendet { $value }.
+notice-link-too-long = Dieser Link konnte nicht geöffnet werden, weil er länger als { $max } Zeichen
+    ist.
+notice-ignored = Bivouac ignoriert diese Einstellung.
+notice-fallback = Bivouac verwendet stattdessen { $value }.
 notice-edited-link = Dieser Link wurde bearbeitet oder abgeschnitten und zeigt deshalb vielleicht nicht
     den Lauf, der geteilt wurde.
 notice-other-digest = Dieser Lauf weicht von dem ab, der geteilt wurde. Entweder wurden seine
     Einstellungen geändert, oder er stammt aus einer anderen Version von Bivouac.
-notice-no-move = Wiederhole einen, um ihn aufzuheben.
-notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, weil die Änderung davor entfernt
-    hat, worauf sie sich bezog.
-notice-report-copied = Der Bericht ist kopiert.
+notice-no-move = Du hast keine Züge mehr. Um einen Zug zurückzunehmen, mache ihn noch einmal.
+notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, weil sie sich auf etwas bezog,
+    das die vorige Änderung entfernt hatte.
+notice-report-copied = Der Bericht wurde kopiert.
 notice-report = Fehlerbericht
 notice-copy-report = Bericht kopieren
-notice-stalled = Die Simulation hat seit 5 Sekunden nicht geantwortet.
+notice-stalled = Die Simulation reagiert seit 5 Sekunden nicht.
 notice-stop = Anhalten
 notice-keep-waiting = Weiter warten
 notice-dismiss = Schließen
 notice-program-failed = { $node } brach bei { $time } mit einem Fehler ab.
 notice-failure =
-    .NO_CORE = Dieser Browser konnte die Simulation nicht übersetzen. Dein Szenario bleibt erhalten.
-    .NO_WASM =
-        Diese Seite darf kein WebAssembly ausführen. Entweder ist es im Browser ausgeschaltet, oder
-        in der Content Security Policy des Servers fehlt 'wasm-unsafe-eval' in script-src.
-    .NO_WORKER =
-        Diese Seite darf keinen Web Worker starten. Die Content Security Policy des Servers muss
-        blob: in worker-src erlauben.
-    .NO_START = Die Simulation ist nicht gestartet. Dein Szenario bleibt erhalten.
-    .SILENT =
-        Die Simulation hat 20 Sekunden lang nicht geantwortet. Die Seite hat sie neu gestartet. Dein
-        Szenario bleibt erhalten.
-    .E_MEMORY =
-        Dieser Lauf braucht mehr als die 256 MB Speicher, die eine Seite verwenden darf. Dein
-        Szenario bleibt erhalten. Du kannst es mit dem Befehl bivouac starten.
-    .CRASH =
-        Die Simulation ist abgestürzt. Die Seite hat sie neu gestartet. Dein Szenario bleibt
+    .NO_CORE = Dieser Browser konnte die Simulation nicht kompilieren. Dein Szenario bleibt
         erhalten.
+    .NO_WASM = Bivouac darf kein WebAssembly ausführen. Entweder ist es im Browser deaktiviert, oder
+        in der Content Security Policy des Servers fehlt 'wasm-unsafe-eval' in script-src.
+    .NO_WORKER = Bivouac darf keinen Web Worker starten. Die Content Security Policy des Servers
+        muss blob: in worker-src erlauben.
+    .NO_START = Die Simulation konnte nicht gestartet werden. Dein Szenario bleibt erhalten.
+    .SILENT = Die Simulation hat 20 Sekunden lang nicht reagiert und wurde deshalb neu gestartet.
+        Dein Szenario bleibt erhalten.
+    .E_MEMORY = Dieser Lauf braucht mehr als die 256 MB Speicher, die im Browser zur Verfügung
+        stehen. Dein Szenario bleibt erhalten, und du kannst es stattdessen mit dem Befehl bivouac
+        ausführen.
+    .CRASH = Die Simulation ist abgestürzt und wurde neu gestartet. Dein Szenario bleibt erhalten.
     .other = Der Lauf ist fehlgeschlagen: { $detail }. Dein Szenario bleibt erhalten.
-notice-change-undone =
-    Mit dieser Änderung braucht der Lauf mehr als die 256 MB Speicher, die eine Seite verwenden
-    darf. Deshalb ist dies der letzte Lauf, für den der Speicher reicht.
-notice-no-moment =
-    Dieser Lauf hat keinen Moment namens { $moment }. Er hat { $allowed } oder eine Zahl.
+notice-change-undone = Mit dieser Änderung bräuchte der Lauf mehr als die 256 MB Speicher, die im
+    Browser zur Verfügung stehen. Deshalb zeigt Bivouac wieder den letzten Lauf, der funktioniert
+    hat.
+notice-no-moment = In diesem Lauf gibt es keinen Zeitpunkt namens { $moment }. Verwende eine Zahl
+    oder einen dieser Namen: { $allowed }.
 
-file-drop = Ziehe ein Szenario, ein Programm, eine Lektion oder eine Kantenliste zum Öffnen
-    auf die Seite.
+file-drop = Ziehe ein Szenario, ein Programm, eine Lektion oder eine Kantenliste auf die Seite, um
+    die Datei zu öffnen.
 file-only-one = Du kannst nur eine Datei auf einmal öffnen.
-file-sandboxed =
-     Wenn es keine Datei gibt, öffne den Lauf in einem eigenen Fenster und versuche es noch einmal.
+file-sandboxed = Falls keine Datei heruntergeladen wurde, öffne den Lauf in einem eigenen Fenster
+    und versuche es noch einmal.
 file-too-long = { $name } ist zu groß. Erlaubt sind höchstens { $max } Byte.
-file-unreadable =
-    { $name } ist leer oder kein Text in UTF-8. Die Seite öffnet Szenarien (.bivouac), Programme
-    (.py), Lektionen (.md), Aufgaben (.toml) und Kantenlisten.
+file-unreadable = { $name } ist leer oder keine UTF-8-Textdatei. Bivouac öffnet Szenarien
+    (.bivouac), Programme (.py), Lektionen (.md), Aufgaben (.toml) und Kantenlisten.
 file-edges =
     .refused = Diese Datei lässt sich nicht als Kantenliste öffnen. { $reason }
-    .neighbours = Der vorige Algorithmus nimmt keine Kantenliste an, darum stimmen hier Nachbarn ab.
-    .removed = Diese Einstellungen des alten Netzes wurden entfernt: { $keys }.
+    .neighbours = Der bisherige Algorithmus kann keine Kantenliste verwenden, deshalb hat Bivouac
+        zur Abstimmung unter Nachbarn gewechselt.
+    .removed = Diese Einstellungen gehörten zum bisherigen Netz und wurden entfernt: { $keys }.
 file-open = Datei öffnen
 
 drafts-title = Deine Entwürfe

@@ -1,8 +1,9 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Fehlschlag suchen
-check-others = Mit deiner Wahl der fehlerhaften Knoten ging nichts schief, darum wählte die Suche selbst.
-check-folded = Weitere Schritte, die dazu geführt haben
+check-others = Mit den von dir gewählten fehlerhaften Knoten ist kein Lauf fehlgeschlagen, deshalb
+    hat die Suche andere ausprobiert.
+check-folded = Weitere Schritte, die zum Fehlschlag geführt haben
 check-model-n = Knoten (n)
 check-model-t_max = Fehlerhaft (t)
 check-model-f = Toleriert (f)
@@ -28,7 +29,7 @@ check-model-problem = Problem
 check-model-channels = Kanäle
     .reliable = zuverlässige Kanäle
     .fifo = FIFO-Kanäle
-    .lossy = Kanäle mit Verlust
+    .lossy = verlustbehaftete Kanäle
 check-model-signatures = Signaturen
     .off = aus
     .on = an

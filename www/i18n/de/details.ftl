@@ -1,4 +1,4 @@
-details-choice = Wessen Details gezeigt werden
+details-choice = Knoten, dessen Details angezeigt werden
     .number = Knoten
     .named = { CAPITALIZE($node) }, Nummer
 details-role =
@@ -9,13 +9,13 @@ details-role =
 details-neighbours = Nachbarn
     .some =
         { $count ->
-            [0] niemand
+            [0] keine
            *[other] { $names } (insgesamt { $count })
         }
 details-state = Zustand und Timer
-    .truncated = Dieser Lauf ist zu lang, um die Zustände bis hierher aufzuzeichnen.
+    .truncated = Dieser Lauf ist so lang, dass die Zustände nicht bis hierher aufgezeichnet wurden.
 details-timer = Timer „{ $name }“
-    .due = läuft ab in { $ms } ms
+    .due = läuft in { $ms } ms ab
 
 details-message =
     .round = Nachricht in Runde { $round }
@@ -25,29 +25,31 @@ details-message =
            *[2] Nachricht in Runde { $round }, Phase 2: Vorschläge
         }
     .kind = Art
-    .value = Sagt
-    .lie = Eine Lüge: müsste { $held } sagen, sagt { $value }.
-    .altered = Sie wurde unterwegs geändert. Ihr Absender sagte { $held }.
-    .injected = Sie wurde eingeschleust: Der Algorithmus hat sie nicht gesendet.
-    .truncated = Dieser Lauf ist zu lang, um die Felder aller Nachrichten aufzuzeichnen.
-details-times = Ihre Zeiten
+    .value = Inhalt
+    .lie = Das ist eine Lüge: Die Nachricht enthält { $value } statt { $held }.
+    .altered = Diese Nachricht wurde unterwegs verändert. Ursprünglich enthielt sie { $held }.
+    .injected = Diese Nachricht wurde eingeschleust und nicht vom Algorithmus gesendet.
+    .truncated = Dieser Lauf ist so lang, dass die Felder mancher Nachrichten nicht aufgezeichnet
+        wurden.
+details-times = Zeitlicher Ablauf
     .queued = Bereit zum Senden
     .departed = Gesendet
     .arrived = Angekommen
     .handled = Gelesen
 details-outcome =
-    .unsent = Sie ist noch nicht unterwegs.
-    .in-transit = Sie ist unterwegs { INFLECT($to, "zu") }.
-    .unread = Sie ist angekommen. { CAPITALIZE($to) } hat sie noch nicht gelesen.
-    .late = Diese Nachricht kam zu spät und zählte nicht.
-    .delivered = Sie wurde zugestellt.
-    .lost = Sie ging verloren.
-    .withheld = Sie wurde nie gesendet: Ihr Absender schweigt.
-    .cut = Der Lauf endete, bevor sie zugestellt wurde.
-    .refused = { CAPITALIZE($to) } ist nicht mit dem Absender verbunden und hat sie ignoriert.
-    .missed = { CAPITALIZE($to) } war offline und hat sie verpasst.
-    .rejected = { CAPITALIZE($to) } hat sie abgelehnt, weil sie nicht gültig ist.
-    .pending = Sie war noch unterwegs, als der Lauf endete.
+    .unsent = Die Nachricht wurde noch nicht gesendet.
+    .in-transit = Die Nachricht ist unterwegs { INFLECT($to, "zu") }.
+    .unread = Die Nachricht ist angekommen, aber { $to } hat sie noch nicht gelesen.
+    .late = Die Nachricht kam zu spät und wurde nicht gezählt.
+    .delivered = Die Nachricht wurde zugestellt.
+    .lost = Die Nachricht ging verloren.
+    .withheld = Die Nachricht wurde nie gesendet, weil der Absender schwieg.
+    .cut = Der Lauf endete, bevor die Nachricht zugestellt wurde.
+    .refused = { CAPITALIZE($to) } hat die Nachricht ignoriert, weil keine Verbindung zum Absender
+        besteht.
+    .missed = { CAPITALIZE($to) } war offline und hat die Nachricht verpasst.
+    .rejected = { CAPITALIZE($to) } hat die Nachricht als ungültig abgelehnt.
+    .pending = Die Nachricht war noch unterwegs, als der Lauf endete.
 
 reason-says =
     { $who } { $count ->
@@ -59,21 +61,21 @@ reason-lies =
         [one] hat
        *[other] haben
     } ihn belogen.
-reason-altered = Unterwegs geändert oder gefälscht wurde, was ihm { $who } zu sagen { $count ->
-        [one] schien
-       *[other] schienen
-    }.
-reason-input = Er hat mit { $value } begonnen.
+reason-altered = Was ihm { $who } scheinbar gesagt { $count ->
+        [one] hat
+       *[other] haben
+    }, wurde unterwegs verändert oder gefälscht.
+reason-input = Sein Startwert ist { $value }.
 reason-undecided = Er hat sich nicht entschieden.
-reason-faulty =
-    Er ist fehlerhaft. Darum zählt sein Wert nicht, und er kann anderen etwas anderes sagen.
-reason-crashed = Er ist ausgefallen und tut jetzt nichts.
+reason-faulty = Dieser Knoten ist fehlerhaft, deshalb zählt sein Wert nicht. Den anderen Knoten sagt
+    er möglicherweise etwas anderes.
+reason-crashed = Er ist ausgefallen und arbeitet nicht mehr.
 reason-program =
-    .decides = Er hat sich bei { $time } für { $value } entschieden.
-    .takes = Er hat bei { $time } den Wert { $value } angenommen.
-    .cause = Der Auslöser: { $event }
+    .decides = Er hat sich zum Zeitpunkt { $time } für { $value } entschieden.
+    .takes = Er hat zum Zeitpunkt { $time } den Wert { $value } angenommen.
+    .cause = Auslöser war dieses Ereignis: { $event }
     .timer = In diesem Moment lief sein Timer „{ $name }“ ab.
-details-conflict = Der Befehlshaber hat ungleiche Befehle geschickt.
+details-conflict = Der Befehlshaber hat zwei verschiedene Befehle geschickt.
 details-all-messages =
     { $all ->
         [one] 1 Nachricht

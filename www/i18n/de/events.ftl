@@ -12,24 +12,21 @@ event-late =
         { INFLECT($node, "zu") }. { details-outcome.late }
 event-miss =
     { CAPITALIZE($node) } war nicht erreichbar und verpasste eine Nachricht { INFLECT($peer, "von") }.
-event-reject =
-    { CAPITALIZE($node) } verwarf { $message } { INFLECT($peer, "von") }: Eine Signatur ist nicht
-    echt.
-event-withhold =
-    { CAPITALIZE($node) } sollte { INFLECT($peer, "dem") } { $content } sagen, sendete aber nichts.
+event-reject = { CAPITALIZE($node) } verwarf { $message } { INFLECT($peer, "von") }, weil eine
+    Signatur gefälscht war.
+event-withhold = { CAPITALIZE($node) } hätte { $content } an { INFLECT($peer, "den") } senden
+    sollen, sendete aber nichts.
 event-cut = Der Lauf endete, bevor { $message } von { $node } bei { $peer } ankam.
 event-silence = { CAPITALIZE($node) } bemerkte, dass { INFLECT($peer, "von") } keine Nachricht kam.
 event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
     .round = { CAPITALIZE($node) } entschied sich in Runde { $round } für { $value }.
-event-hold = { CAPITALIZE($node) } wechselte zu Wert { $value }.
-    .start = { CAPITALIZE($node) } begann mit Wert { $value }.
-    .round = { CAPITALIZE($node) } wechselte in Runde { $round } zu Wert { $value }.
-event-toss = { CAPITALIZE($node) } warf eine Münze und bekam { $value }.
-    .round =
-        { CAPITALIZE($node) } warf in Runde { $round } eine Münze und bekam { $value }.
-event-unanimous =
-    Nach Runde { $round } konnte kein ehrlicher Knoten wissen, dass alle { $value } hielten. Jeder
-    hört nur, was die anderen behaupten.
+event-hold = { CAPITALIZE($node) } wechselte zum Wert { $value }.
+    .start = { CAPITALIZE($node) } begann mit dem Wert { $value }.
+    .round = { CAPITALIZE($node) } wechselte in Runde { $round } zum Wert { $value }.
+event-toss = { CAPITALIZE($node) } warf eine Münze und erhielt { $value }.
+    .round = { CAPITALIZE($node) } warf in Runde { $round } eine Münze und erhielt { $value }.
+event-unanimous = Nach Runde { $round } konnte kein ehrlicher Knoten wissen, dass alle den Wert
+    { $value } hatten. Ein Knoten hört nur, was die anderen behaupten.
 
 event-offline = { CAPITALIZE($node) } ging offline.
 event-online = { CAPITALIZE($node) } ging wieder online.
@@ -39,7 +36,7 @@ event-restore = { CAPITALIZE($node) } wurde ehrlich.
 event-crash = { CAPITALIZE($node) } fiel aus.
 event-restart = { CAPITALIZE($node) } startete neu.
 event-partition = Eine Partition trennte diese Knoten vom Rest: { $side }.
-event-heal = Die getrennten Verbindungen wurden repariert.
+event-heal = Die unterbrochenen Verbindungen wurden wiederhergestellt.
 event-fire_early = Ein Timer { INFLECT($node, "von") } lief vorzeitig ab.
     .payload = Ein Timer { INFLECT($node, "von") } lief vorzeitig ab ({ $payload }).
 event-request = { CAPITALIZE($node) } erhielt eine Anfrage.
@@ -55,20 +52,19 @@ event-cut_link = { CAPITALIZE($node) } und { $peer } verloren ihre Verbindung.
 event-drop =
     Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde verworfen.
 event-delay = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde verzögert.
-event-alter =
-    Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde geändert: Sie sagte
-    dann { $value }.
+event-alter = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde zu
+    { $value } geändert.
     .payload =
         Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde
-        geändert: Sie sagte dann { $changed ->
+        geändert und lautete dann { $changed ->
             [true] { $value }, { $payload }
            *[false] { $payload }
         }.
 
-event-lie = Das ist eine Lüge: Er müsste { $held } sagen.
+event-lie = Das ist eine Lüge: Die Nachricht müsste { $held } lauten.
 event-signed = Die Nachricht ist signiert von { $signers }.
     .chain = { $earlier }, dann von { $next }
-event-fields = Auch in der Nachricht: { $fields }.
+event-fields = Die Nachricht enthält außerdem { $fields }.
 event-printed = { CAPITALIZE($node) } gab „{ $text }“ aus.
 
 event-itself = sich selbst
@@ -83,5 +79,5 @@ events-find = Ereignis suchen
     .next = Nächster Treffer
     .previous = Voriger Treffer
     .none = Nichts gefunden.
-    .unfinished =
-        Nichts in { $searched } Ereignissen gefunden. Drücke noch einmal, um weiterzusuchen.
+    .unfinished = Kein Treffer in den bisher durchsuchten { $searched } Ereignissen. Suche erneut,
+        um fortzufahren.

@@ -11,41 +11,42 @@ runs-status =
 runs-stop = Anhalten
 runs-again = Neu starten
 runs-adjusted =
-    { $setting }: an die Zahl der { $family ->
+    In jedem Lauf wird „{ $setting }“ an die Zahl der { $family ->
         [generals] Verräter
        *[other] fehlerhaften Knoten
     } angepasst.
-runs-left-out = In diesen Läufen fehlt: { $settings }.
-runs-schedule = Jeder Lauf wiederholt die von Hand gesetzten Fehler und Züge.
-runs-settings = Einstellungen dieser Läufe: { $settings }.
+runs-left-out = Diese Läufe ignorieren die folgenden Einstellungen: { $settings }.
+runs-schedule = Jeder Lauf enthält die von Hand gesetzten Fehler und Züge.
+runs-settings = Diese Läufe verwenden die folgenden Einstellungen: { $settings }.
     .fault-free = Für Läufe ohne fehlerhafte Knoten gilt stattdessen: { $settings }.
-runs-stage = Das aktuelle Szenario wird gesondert gemessen
-runs-strategy = { $who } in diesen Läufen: { $does }. Wenn sie etwas anderes tun, kann es schlechter ausgehen.
+runs-stage = Das aktuelle Szenario kommt im Diagramm nicht vor und wird deshalb gesondert gemessen
+runs-strategy = In diesen Läufen steht „{ $who }“ auf „{ $does }“. Andere Strategien können zu
+    schlechteren Ergebnissen führen.
 runs-placement =
-    .random = Jeder Lauf verteilt sie zufällig.
-    .last = Sie haben die höchsten Nummern.
+    .random = Die fehlerhaften Knoten werden in jedem Lauf zufällig gewählt.
+    .last = Fehlerhaft sind die Knoten mit den höchsten Nummern.
 runs-chart = Ergebnisse. Wähle eines, um seine Läufe zu sehen.
 runs-logarithmic = { $label } (logarithmische Skala)
 runs-legend =
-    .held = ✓ in allen Läufen erfüllt. Sonst: in wie vielen.
+    .held = ✓ in allen Läufen erfüllt. Die anderen Zellen zeigen, wie oft es erfüllt war.
     .unproven = ? in diesen Läufen erfüllt, aber der Korrektheitsbeweis gilt nicht für diese Einstellungen
     .interval = Die Striche zeigen das 95-%-Konfidenzintervall.
     .partial = ○ Läufe ohne Ergebnis fehlen im Mittelwert.
     .endless = ∞ kein Lauf endet
-    .vacuous = – nichts zu beurteilen
-    .error = ! ein Lauf hat einen Fehler
-    .bound = die Schranke: { $bound }
+    .vacuous = – entfällt
+    .error = ! ein Lauf endete mit einem Fehler
+    .bound = theoretische Schranke: { $bound }
     .open =
         { $isOmitted ->
-            [true] Ein grauer Balken zeigt den Anteil der unfertigen Läufe. Die Punkte lassen sie aus.
-           *[false] Ein blasser Balken zeigt die Läufe, die bei offenem Ergebnis endeten.
+            [true] Ein grauer Balken zeigt den Anteil der unfertigen Läufe, die in die Punkte nicht eingehen.
+           *[false] Ein blasser Balken zeigt die Läufe, die abgebrochen wurden, bevor das Ergebnis feststand.
         }
     .at-least =
         { $isOmitted ->
             [true] * ohne die unfertigen Läufe
-           *[false] ≥ einige Läufe endeten bei offenem Ergebnis
+           *[false] ≥ einige Läufe wurden abgebrochen, bevor das Ergebnis feststand
         }
-runs-beyond = Jenseits der Schranke: { $bound }
+runs-beyond = Außerhalb der theoretischen Schranke: { $bound }
 runs-setting-n = Knoten
 runs-setting-t = fehlerhafte Knoten
 runs-setting-loss = verlorene Nachrichten
@@ -61,11 +62,11 @@ runs-fact-messages = Nachrichten
 ## The runs of a cell, or of a question of a lesson.
 
 runs-heading = { $count } Läufe
-    .squares = { $count } Läufe. Wähle einen, um ihn zu sehen.
-    .bars = { $count } Läufe. Wähle einen Balken, um einen zu sehen.
+    .squares = { $count } Läufe. Wähle einen, um ihn anzusehen.
+    .bars = { $count } Läufe. Wähle einen Balken, um einen seiner Läufe anzusehen.
     .same = { $count } Läufe, alle mit demselben Ergebnis.
-    .shown = Das Bild zeigt einen dieser { $count } Läufe. Wähle einen anderen, um ihn zu sehen.
-runs-watch = Einen ansehen
+    .shown = Du siehst einen dieser { $count } Läufe. Wähle einen anderen, um ihn anzusehen.
+runs-watch = Einen Lauf ansehen
 runs-axis = Läufe
 runs-square = Lauf { $run }: { $result }
 runs-bar =
@@ -78,21 +79,21 @@ runs-value =
     .held = die Eigenschaft „{ $fact }“ ist erfüllt
     .violated = die Eigenschaft „{ $fact }“ ist verletzt
     .open = die Eigenschaft „{ $fact }“ ist noch offen
-    .vacuous = nichts zu beurteilen
-    .error = der Lauf hat einen Fehler
+    .vacuous = die Eigenschaft entfällt
+    .error = der Lauf endete mit einem Fehler
 runs-count = { $count } von { $all } Läufen
     .open =
-        { $result }; { $isOmitted ->
+        { $result } ({ $count } { $isOmitted ->
             [true] unfertig und nicht mitgezählt
            *[false] noch offen
-        }: { $count }
+        })
 runs-interval = 95-%-Konfidenzintervall: { $low } bis { $high }
 runs-statistic =
     .mean = { $fact }, im Mittel
-    .some = { $fact }, im Mittel der { $count } Läufe mit einem Ergebnis
+    .some = { $fact }, gemittelt über die { $count } Läufe mit einem Ergebnis
     .greatest = { $fact }, höchstens
 runs-none =
     .pending = Noch nicht berechnet.
     .impossible = Dieses Szenario ist nicht möglich oder zu groß
     .error = haben einen Fehler im Programm oder in einer Eigenschaft
-runs-formula = nach der Formel
+runs-formula = laut Formel

@@ -1,32 +1,33 @@
 ### Mistakes in the text of a lesson.
 
-lesson-problem-long = Der Text hat { $got } Zeichen. Eine Lektion darf höchstens { $most } haben.
-lesson-problem-deep-list = Diese Liste oder dieses Zitat ist zu tief verschachtelt. Das letzte
-    Zeichen dafür steht in Spalte { $got }. Erlaubt ist höchstens Spalte { $most }.
-lesson-problem-not-closed = Dieser Teil ist nicht abgeschlossen. Schreibe { $fence } in eine eigene
-    Zeile, wo er endet.
+lesson-problem-long = Diese Lektion ist { $got } Zeichen lang, erlaubt sind aber höchstens
+    { $most }.
+lesson-problem-deep-list = Diese Liste oder dieses Zitat ist zu tief verschachtelt. Die Markierung
+    steht in Spalte { $got }, erlaubt ist aber höchstens Spalte { $most }.
+lesson-problem-not-closed = Dieser Teil ist nicht abgeschlossen. Beende ihn mit { $fence } in einer
+    eigenen Zeile.
 lesson-problem-indented = Schreibe ::: an den Anfang der Zeile. Ein Teil kann nicht in einer Liste
     oder einem Zitat stehen.
-lesson-problem-inside = ::{ $name } steht in einer Liste, einem Zitat oder einem anderen Teil. Setze
-    es außerhalb davon an den Anfang einer Zeile.
+lesson-problem-inside = ::{ $name } darf nicht in einer Liste, einem Zitat oder einem anderen Teil
+    stehen. Setze es außerhalb davon an den Anfang einer Zeile.
 lesson-problem-address =
-    .link = Ein Link kann nicht zu „{ $got }“ führen. Erlaubt: eine Adresse, die mit https://, http://
-        oder mailto: beginnt.
-    .image = Ein Bild kann nicht von „{ $got }“ kommen. Erlaubt: PNG, JPEG, GIF oder WebP, im
-        Text gespeichert als data:image/png;base64,…
-lesson-problem-formula = Die Formel „{ $got }“ ist nicht lesbar ({ $reason }). Erlaubt: die Mathematik
-    von LaTeX. Schreibe \$ für ein Dollarzeichen.
+    .link = Der Link zu „{ $got }“ ist nicht erlaubt. Eine URL muss mit https://, http:// oder
+        mailto: beginnen.
+    .image = Von „{ $got }“ kann kein Bild geladen werden. Bilder müssen als PNG, JPEG, GIF oder
+        WebP in den Text eingebettet sein, etwa als data:image/png;base64,…
+lesson-problem-formula = Die Formel „{ $got }“ konnte nicht gelesen werden ({ $reason }). Formeln
+    werden in LaTeX-Syntax geschrieben. Für ein normales Dollarzeichen schreibe \$.
     .syntax = Syntaxfehler
-    .command = Eine Formel darf { $command } nicht enthalten. Erlaubt: die Mathematik von LaTeX, ohne
-        neue Befehle, Links, Labels, Bilder und einige seltene Befehle.
+    .command = Eine Formel darf { $command } nicht enthalten. Du kannst LaTeX-Formeln verwenden,
+        aber keine Befehlsdefinitionen, Links, Labels oder Bilder und einige seltene Befehle nicht.
     .characters = Diese Formel hat { $got } Zeichen. Erlaubt sind höchstens { $most }.
-    .depth = Die geschweiften Klammern dieser Formel sind { $got }-fach verschachtelt. Erlaubt:
-        höchstens { $most }-fach.
-lesson-problem-large-run = Dieser Lauf ist zu groß für eine Lektion. Nimm weniger Teilnehmer.
-lesson-problem-large-text = Der Text hat { $got } { lesson-problem-unit }. Erlaubt sind höchstens
-    { $most }. Lange Läufe und Bilder zählen nicht.
-lesson-problem-large-paragraph = Dieser Absatz hat { $got } { lesson-problem-unit }. Erlaubt sind
-    höchstens { $most }. Teile ihn mit einer Leerzeile.
+    .depth = Die geschweiften Klammern in dieser Formel sind { $got } Ebenen tief verschachtelt,
+        erlaubt sind aber höchstens { $most }.
+lesson-problem-large-run = Dieser Lauf ist zu groß für eine Lektion. Verwende weniger Teilnehmer.
+lesson-problem-large-text = Der Text enthält { $got } { lesson-problem-unit }, erlaubt sind aber
+    höchstens { $most }. Lange Szenarien und Bilder zählen nicht mit.
+lesson-problem-large-paragraph = Dieser Absatz enthält { $got } { lesson-problem-unit }, erlaubt
+    sind aber höchstens { $most }. Teile ihn mit einer Leerzeile.
 lesson-problem-unit =
     { $unit ->
         [characters] Zeichen
@@ -35,6 +36,7 @@ lesson-problem-unit =
        *[markup] der Zeichen * _ ` $ [ { "{" }
     }
 
-lesson-picture-not-shown = { $description } (Dieses Bild wird nicht gezeigt. Erlaubt sind PNG, JPEG, GIF
-    und WebP mit insgesamt höchstens { $most } Pixeln, wobei jedes Einzelbild einer Animation zählt.)
+lesson-picture-not-shown = { $description } (Dieses Bild kann nicht angezeigt werden. Erlaubt sind
+    PNG, JPEG, GIF und WebP mit insgesamt höchstens { $most } Pixeln, wobei jedes Einzelbild einer
+    Animation zählt.)
 lesson-line = Zeile { $line }

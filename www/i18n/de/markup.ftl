@@ -12,9 +12,9 @@ markup-needs = Bivouac braucht JavaScript, WebAssembly und Web Worker, um seine 
 markup-loading = Wird geladen…
 markup-load-failed = Ein Download ist fehlgeschlagen. Deine Arbeit bleibt erhalten. Wenn ein neuer
     Versuch nicht hilft, lade die Seite neu.
-markup-load-missing = Deine Arbeit bleibt erhalten, aber der Server hat eine Datei der Seite nicht
-    geliefert. Falls die Seite aktualisiert wurde, lade sie neu. Sonst muss diese Datei noch einmal
-    hochgeladen werden:
+markup-load-missing = Auf dem Server fehlt eine Datei, die Bivouac braucht. Deine Arbeit bleibt
+    erhalten. Falls die Website aktualisiert wurde, lade die Seite neu. Andernfalls muss diese Datei
+    noch einmal hochgeladen werden:
 markup-load-forbidden = Die Content Security Policy des Servers blockiert einen Download. Sie muss
     'self' in dieser Direktive erlauben:
 markup-retry = Noch einmal versuchen

@@ -8,16 +8,17 @@ control-delay = Laufzeit im Netz
 control-step =
     .less = { $label }: eins weniger
     .more = { $label }: eins mehr
-control-range = Von { $min } bis { $max }. Mehr geht unter „Alle Einstellungen“.
-control-clamped = { $label }: { $got } geht hier nicht, also gilt { $used }. { control-range }
+control-range = Hier sind { $min } bis { $max } möglich. Mehr erlaubt „Alle Einstellungen“.
+control-clamped = „{ $label }“ wurde auf { $used } gesetzt, weil { $got } außerhalb des Bereichs
+    liegt. { control-range }
 control-removed = Diese Änderung hat { $what } entfernt. Du kannst sie rückgängig machen.
     .setting = die Einstellung „{ $label }“
     .schedule =
         { $count ->
             [one] einen Eintrag
            *[other] { $count } Einträge
-        } des Fehlerplans
-control-followed = „{ $label }“ ist jetzt: { $value }.
+        } aus dem Fehlerplan
+control-followed = „{ $label }“ wurde auf „{ $value }“ geändert.
 control-swapped = Jetzt sind andere Knoten fehlerhaft.
 control-seed = Seed { $seed }
 control-another-run = Anderer Lauf
@@ -28,7 +29,7 @@ control-examples = Beispiele
 
 settings-title = Alle Einstellungen
 settings-text = Das Szenario als Text
-settings-repair = Die Einstellungen ändern
+settings-repair = Einstellungen ändern
 settings-run = Starten
 settings-run-again = Noch einmal starten
 settings-run-anyway = Trotzdem starten
@@ -44,19 +45,19 @@ settings-group =
     .seed = Zufall
     .label = Beschriftung
 
-cost-refused-exact =
-    Dieser Lauf braucht Platz für { $count } Nachrichten. Die Seite kann { $limit } berechnen.
-cost-refused-estimate =
-    Dieser Lauf braucht meist etwa { $count } Nachrichten. Die Seite kann { $limit } berechnen.
-cost-offers = Das würde gehen:
-cost-too-many = Das sind zu viele Nachrichten für diese Seite.
+cost-refused-exact = Dieser Lauf braucht bis zu { $count } Nachrichten, im Browser sind aber
+    höchstens { $limit } möglich.
+cost-refused-estimate = Dieser Lauf braucht meist etwa { $count } Nachrichten, im Browser sind aber
+    höchstens { $limit } möglich.
+cost-offers = Versuche stattdessen:
+cost-too-many = So viele Nachrichten lassen sich im Browser nicht simulieren.
 cost-slow = Das kann einige Sekunden dauern und viel Speicher brauchen.
 cost-exact =
     { $single ->
-        [true] Ohne Fehler sendet ein ganzer Lauf 1 Nachricht.
-       *[false] Ohne Fehler sendet ein ganzer Lauf { $count } Nachrichten.
+        [true] Ohne Fehler sendet ein vollständiger Lauf 1 Nachricht.
+       *[false] Ohne Fehler sendet ein vollständiger Lauf { $count } Nachrichten.
     }
-cost-estimate = Meist etwa { $count } Nachrichten.
+cost-estimate = Ein Lauf sendet meist etwa { $count } Nachrichten.
 cost-offer =
     { $single ->
         [true] { $setting } { $value }: 1 Nachricht
@@ -79,7 +80,8 @@ condition-depth =
     .holds = { condition-depth }, und dieser Lauf hat { $right }.
     .broken = { condition-depth }, aber dieser Lauf hat { $right }.
 condition-rule =
-    .broken = Der Korrektheitsbeweis für OM(m) gilt nicht für die Regel, bei der jede Nachricht zählt.
+    .broken = Der Korrektheitsbeweis für OM(m) gilt nicht für die Regel, die jede Nachricht als
+        Stimme zählt.
 condition-nodes = Der Korrektheitsbeweis setzt mindestens { $formula } = { $right } Knoten voraus
     .holds = { condition-nodes }, und dieser Lauf hat { $left }.
     .broken = { condition-nodes }, aber dieser Lauf hat nur { $left }.
@@ -99,10 +101,9 @@ condition-program =
        *[other] sind { $right } Knoten
     } fehlerhaft.
 condition-power =
-    .holds = Die ehrlichen Knoten haben die meiste Rechenleistung: { $left } zu { $below }.
-    .broken =
-        Die ehrlichen Knoten haben nicht die meiste Rechenleistung: { $left } zu { $below }. Die
-        fehlerhaften Knoten können die längste Kette machen.
+    .holds = Die ehrlichen Knoten haben die Mehrheit der Rechenleistung ({ $left } zu { $below }).
+    .broken = Die ehrlichen Knoten haben nicht die Mehrheit der Rechenleistung ({ $left } zu
+        { $below }), deshalb können die fehlerhaften Knoten die längste Kette bauen.
 condition-block-gap =
     .holds =
         Zwischen zwei Blöcken liegen { $leftMs } ms. Das ist mindestens das Zehnfache der längsten
@@ -120,17 +121,17 @@ param-tie = Nach einem Gleichstand
     .first = der Wert des Nachbarn mit der kleinsten Nummer
     .own = der eigene Wert
     .random = ein zufälliger Wert
-    .lowest = der erste Wert im Alphabet
+    .lowest = der alphabetisch erste Wert
 param-strategy = Fehlerhafte Knoten
     .tamper = fälschen die Hälfte der Zahlungen
     .honest = bleiben ehrlich
-    .stubborn = sagen immer ihren Startwert
-    .same = sagen immer einen zufälligen Wert
-    .random = sagen allen denselben zufälligen Wert
-    .equivocate = sagen jedem Knoten etwas anderes
-    .flip = sagen einen anderen Wert
-    .alternate = sagen jedem zweiten Knoten einen anderen Wert
-    .split = sagen geraden und ungeraden Knoten verschiedene Werte
+    .stubborn = senden immer ihren Startwert
+    .same = bleiben bei einem zufälligen Wert
+    .random = senden allen denselben zufälligen Wert
+    .equivocate = senden jedem einen eigenen Zufallswert
+    .flip = senden immer einen falschen Wert
+    .alternate = belügen jeden zweiten Knoten
+    .split = senden geraden und ungeraden Knoten verschiedene Werte
     .crash = fallen aus
     .silent = schweigen
     .course = bleiben bei einem Wert, schlagen aber zufällig vor
@@ -144,7 +145,7 @@ param-loss = Verlorene Nachrichten
 param-seed = Seed
 param-title = Titel
 param-names = Namen
-param-faulty = Ids der fehlerhaften Knoten
+param-faulty = IDs der fehlerhaften Knoten
 param-t = Zahl der fehlerhaften Knoten
 param-schedule = Fehlerplan
 param-signatures = Signaturen
@@ -162,31 +163,31 @@ param-requests = Ein Client sendet Befehle
     .off = nein
 param-until = Zeitlimit
 param-values = Werte
-param-inputs = Werte am Anfang
+param-inputs = Startwerte
 param-shares = Anteile der Werte
 param-f = Tolerierte Fehler (f)
 param-stop = Der Lauf endet
-    .agreed = wenn alle denselben Wert halten
+    .agreed = wenn alle denselben Wert haben
     .decided = wenn alle sich entschieden haben
     .quiet = wenn nichts mehr zu tun ist
-param-rounds = Höchstzahl der Runden
+param-rounds = Rundenlimit
 param-graph = Graph
-    .complete = alle mit allen verbunden
+    .complete = vollständig verbunden
     .ring = Ring
     .star = Stern
     .grid = Gitter
     .random = zufällig (Erdős–Rényi)
     .regular = zufällig, gleich viele Nachbarn
-param-p = Chance einer Verbindung
-param-degree = Nachbarn eines Knotens
+param-p = Verbindungswahrscheinlichkeit
+param-degree = Nachbarn pro Knoten
 param-edges = Liste der Verbindungen
 param-graph_seed = Seed des Graphen
 param-py = Programm
 param-clients = Clients
 param-commands = Befehle je Client
 param-operations = Operationen
-param-retry = Clients wiederholen
+param-retry = Clients wiederholen Anfragen
     .on = an
     .off = aus
 param-constants = Konstanten
-param-disk = Festplatten am Anfang
+param-disk = Anfangsinhalt der Festplatten

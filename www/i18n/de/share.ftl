@@ -9,17 +9,18 @@ share-part =
 share-digest = Läufe mit demselben Digest haben dieselben Ereignisse.
 share-copy = Kopieren
     .done = Kopiert
-share-copied = Der Link ist kopiert. Er öffnet diesen Lauf zu diesem Zeitpunkt.
+share-copied = Der Link wurde kopiert. Er öffnet diesen Lauf zu diesem Zeitpunkt.
 share-not-copied = Kopiere diesen Link. Er öffnet diesen Lauf zu diesem Zeitpunkt.
 share-link = Link
-share-local = Dieser Link funktioniert nur auf diesem Computer. Um mit anderen zu teilen, veröffentliche
-    die Seite auf einem Webserver, oder schicke ihnen den Lauf als Datei.
-share-long = Dieser Link hat { $count } Zeichen. Manche Mail- und Chatprogramme schneiden solche
-    Links ab. Du kannst stattdessen das Szenario als Datei senden.
+share-local = Dieser Link funktioniert nur auf diesem Computer. Um den Lauf mit anderen zu teilen,
+    veröffentliche Bivouac auf einem Webserver oder schicke ihnen den Lauf als Datei.
+share-long = Dieser Link ist { $count } Zeichen lang, deshalb schneiden ihn manche Mail- und
+    Chatprogramme ab. Du kannst das Szenario stattdessen als Datei senden.
 share-code = Der Link als QR-Code
-share-no-code = Dieser Link ist zu lang für einen QR-Code. Verwende den Link oder die Datei.
-share-too-long = Dieser Lauf ist zu lang für einen Link von { $max } Zeichen. Speichere ihn als
-    Datei. Ziehe die Datei auf die Seite, um sie wieder zu öffnen.
+share-no-code = Dieser Link ist zu lang für einen QR-Code. Teile stattdessen den Link selbst oder
+    eine Datei.
+share-too-long = Dieser Lauf passt nicht in einen Link mit höchstens { $max } Zeichen. Speichere ihn
+    stattdessen als Datei. Um ihn wieder zu öffnen, ziehe die Datei auf die Seite.
 share-title = Diesen Zeitpunkt teilen
 
 export-file =
@@ -32,19 +33,20 @@ export-figure = Abbildung
     .stage = Bild dieses Zeitpunkts
 export-without-answers = Ohne Lösungen, für eine Klausur
 export-question = aufgabe
-exam-obstacle = Diese Abbildung ergibt keine faire Aufgabe. Geeignet sind: Ausführungsgraph und Baum
-    der Berichte von OM(m), der Ausführungsgraph von SM(m), „Stimmen“ einer Mehrheitsabstimmung
-    und der Blockbaum.
-    .faults = Das ist keine faire Aufgabe: Das Ergebnis hängt von Fehlern, Verzögerungen oder
-        Grenzen ab, die die Abbildung nicht zeigt.
-    .size = Das ist keine faire Aufgabe: Die Abbildung würde zusammenfassen oder weglassen, was man
-        zum Lösen braucht. Bitte eine andere Abbildung oder einen kleineren Lauf wählen.
-export-no-figure = Dieser Lauf hat keine Abbildung „{ $view }“. Erlaubt: { $allowed }.
+exam-obstacle = Diese Abbildung eignet sich nicht als Klausuraufgabe. Geeignet sind der
+    Ausführungsgraph und der Baum der Berichte für OM(m), der Ausführungsgraph für SM(m), die
+    Tabelle „Stimmen“ einer Mehrheitsabstimmung und der Blockbaum.
+    .faults = Das wäre keine faire Aufgabe, weil das Ergebnis von Fehlern, Verzögerungen oder Limits
+        abhängt, die die Abbildung nicht zeigt.
+    .size = Das wäre keine faire Aufgabe, weil die Abbildung Details zusammenfassen oder weglassen
+        würde, die man zum Lösen braucht. Wähle eine andere Abbildung oder einen kleineren Lauf.
+export-no-figure = Für diesen Lauf gibt es keine Abbildung namens „{ $view }“. Verfügbar sind
+    { $allowed }.
 export-writing = Wird gespeichert…
 export-done = Gespeichert als { $file }.
 export-failed = Die Datei konnte nicht erstellt werden.
-export-no-png =
-    Dieser Browser lässt eine Seite nicht speichern, was sie gezeichnet hat. Bitte SVG wählen.
+export-no-png = Dieser Browser erlaubt es nicht, Zeichnungen als PNG zu speichern. Wähle stattdessen
+    SVG.
 
 embed-preview = Vorschau
 embed-guide = Mehr zum Einbetten (englisch)
@@ -57,11 +59,11 @@ embed-view = Ansicht
 embed-kind = Rahmen
     .site = lädt schnell
     .strict = streng, eine Datei
-embed-autoplay = Spielt von selbst
+embed-autoplay = Automatisch abspielen
     .off = nein
     .on = ja
 
 ## What a frame says about its parameters.
 
 frame-step-list = durch Kommas getrennte Schrittnummern wie 1,2,4
-frame-bad-value = { $key } kann nicht „{ $got }“ sein. Erlaubt: { $allowed }. { notice-ignored }
+frame-bad-value = { $key } kann nicht „{ $got }“ sein. Erlaubt sind { $allowed }. { notice-ignored }

@@ -1,7 +1,8 @@
 ## Space-time.
 
-spacetime-title = Raum-Zeit: eine Linie je Knoten und ein Pfeil je Nachricht
-spacetime-by = Zeit zeigen in
+spacetime-title = Raum-Zeit-Diagramm mit einer Linie für jeden Knoten und einem Pfeil für jede
+    Nachricht
+spacetime-by = Zeit anzeigen in
 spacetime-scale =
     .events = Ereignissen
     .rounds = Runden
@@ -9,12 +10,13 @@ spacetime-scale =
 spacetime-zoom-in = Vergrößern
 spacetime-zoom-out = Verkleinern
 spacetime-whole = Der ganze Lauf
-spacetime-keys = Auf und ab führen von Nachricht zu Nachricht. Plus und Minus ändern die Größe.
+spacetime-keys = Mit den Pfeiltasten nach oben und unten wechselst du zwischen den Nachrichten, mit
+    Plus und Minus zoomst du.
 spacetime-each =
     { $seen } von { $all } { $all ->
         [one] Nachricht
        *[other] Nachrichten
-    } gezeigt.
+    } angezeigt.
 spacetime-uneven = Die Zeit ist nicht maßstabsgetreu.
 spacetime-rejected = abgelehnt oder nicht zugestellt
 spacetime-late = verloren oder zu spät
@@ -34,18 +36,18 @@ spacetime-failures =
     .cut = zu spät
     .late = { stage-late }
     .refused = ignoriert
-    .missed = verpasst, Empfänger offline
-    .rejected = nicht gültig
+    .missed = verpasst: Empfänger offline
+    .rejected = ungültig
 spacetime-lie = müsste { $held } sagen, sagt { $value }
-spacetime-tally = gezählte Nachrichten, eigene eingeschlossen
+spacetime-tally = gezählte Nachrichten, einschließlich der eigenen
     .short = gezählte Nachrichten
-spacetime-epoch = Nummer von { $epoch }
-spacetime-block = ein Block, wo und wann er gefunden wird
-spacetime-quorum = genug
+spacetime-epoch = Nummer ({ $epoch })
+spacetime-block = wo und wann ein Block gefunden wurde
+spacetime-quorum = Quorum
 spacetime-round = Runde { $round }
-spacetime-no-messages =
-    Ein so großer Lauf zeichnet nur die Werte der Knoten auf, keine Nachrichten.
-spacetime-decided = hat { $value } entschieden
+spacetime-no-messages = Bei einem so großen Lauf werden nur die Werte der Knoten aufgezeichnet,
+    nicht die Nachrichten.
+spacetime-decided = hat sich für { $value } entschieden
 
 spacetime-client = Client
 spacetime-command = ein Befehl, von der Anfrage bis zur Antwort

@@ -1,15 +1,15 @@
 ## For screen readers. $generals is false where the nodes are peers.
 
 stage-label = Animation
-    .keys = Animation: Die Pfeiltasten wählen einen Knoten aus, Escape verlässt sie
+    .keys = Animation. Wähle mit den Pfeiltasten einen Knoten aus, und verlasse sie mit Escape.
 stage-node =
     .decided = entschieden: { $value }
-    .holds = hält { $value }
-    .empty = hält noch keinen Wert
+    .holds = hat den Wert { $value }
+    .empty = hat noch keinen Wert
     .queued =
         { $count ->
-            [one] { $count } wartet auf seinen Boten
-           *[other] { $count } warten auf seinen Boten
+            [one] { $count } Nachricht wartet auf seinen Boten
+           *[other] { $count } Nachrichten warten auf seinen Boten
         }
     .group =
         { $count ->
@@ -40,7 +40,7 @@ stage-missing = eine fehlende Nachricht
     .short = fehlt
 stage-cut = Verbindung getrennt
 stage-target = zum Ändern drücken
-stage-group = Partition: Eine Gruppe hört nur sich
+stage-group = Partition: Nachrichten bleiben in ihrer Gruppe
     .short = Partition
 stage-forged = gefälscht
 
@@ -70,9 +70,9 @@ stage-links =
        *[other] { $links } Verbindungen
     }
 stage-many =
-    .dots = { stage-messages } unterwegs, jede ist ein Punkt
-stage-many-links = { stage-links }: Wähle einen Knoten aus, um seine zu sehen
-stage-squares = { $count } Knoten, jeder ist ein Quadrat
+    .dots = { stage-messages } unterwegs, je ein Punkt
+stage-many-links = { stage-links }: Wähle einen Knoten, um seine Kanten zu sehen
+stage-squares = { $count } Knoten, je ein Quadrat
 stage-hidden =
     .links = nicht gezeichnet: { stage-links }
     .messages = nicht gezeichnet: { stage-messages }

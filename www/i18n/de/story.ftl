@@ -1,11 +1,10 @@
 narration-running = Der Lauf wird berechnet…
 narration-stopped = Du hast diesen Lauf angehalten. Du kannst ihn noch einmal starten.
-narration-failed =
-    Der Lauf konnte nicht gezeigt werden. Dein Szenario bleibt erhalten. Du kannst es noch einmal
-    versuchen.
-narration-invalid = Dieses Programm hat einen Fehler. Korrigiere ihn im Tab Code und starte es.
-narration-unreadable =
-    Dieser Link enthält kein Szenario, das die Seite öffnen kann.
+narration-failed = Der Lauf konnte nicht angezeigt werden. Dein Szenario bleibt erhalten, du kannst
+    es also noch einmal versuchen.
+narration-invalid = Dieses Programm enthält einen Fehler. Behebe ihn im Tab „Code“ und führe es dann
+    erneut aus.
+narration-unreadable = Dieser Link enthält kein Szenario, das Bivouac öffnen kann.
 narration-replay = Im Schnelldurchlauf zum neuen Ergebnis…
 narration-question = Der Lauf ist bereit. Beantworte die Frage, um ihn zu sehen.
 narration-progress = { $sent } von { details-all-messages } gesendet
@@ -24,7 +23,7 @@ story-honest =
         [true] korrekt
        *[false] ehrlich
     }
-story-inputs = Die ehrlichen Knoten fingen mit { $counts } an.
+story-inputs = Die Startwerte der ehrlichen Knoten waren { $counts }.
 story-moment =
     { $round ->
         [0] Start
@@ -32,7 +31,7 @@ story-moment =
     }
 story-begins = Der Lauf beginnt.
 story-messages =
-    Der ganze Lauf hat { $count ->
+    Der ganze Lauf umfasst { $count ->
         [one] 1 Nachricht
        *[other] { $count } Nachrichten
     }.
@@ -45,41 +44,43 @@ story-arrival =
         [rejected] {"."}
        *[other] , was nie ankam.
     }
-story-more = Dasselbe geschieht zwischen ihnen noch { $count }-mal.
-    .omitted = Von dieser Art fehlen hier noch { $count }.
+story-more = Dasselbe geschieht zwischen den beiden noch { $count }-mal.
+    .omitted =
+        Der Verlauf lässt { $count ->
+            [one] 1 weiteres Ereignis
+           *[other] { $count } weitere Ereignisse
+        } dieser Art aus.
     .lose = Im ganzen Lauf gehen { $count } Nachrichten verloren.
     .offline = Im ganzen Lauf geht { $count }-mal ein Knoten offline.
 story-assumption =
     { $count ->
-        [one] Nicht erfüllte Annahme:
-       *[other] Nicht erfüllte Annahmen:
+        [one] Dieser Lauf verletzt eine Annahme des Algorithmus:
+       *[other] Dieser Lauf verletzt mehrere Annahmen des Algorithmus:
     }
     .recursive_rule = Die Generäle müssen nach der Regel von OM entscheiden, statt jede Nachricht zu zählen.
     .few_traitors =
-        OM({ $m }) verträgt { $m ->
+        OM({ $m }) toleriert { $m ->
             [0] keinen Verräter
            *[other] höchstens { $m } Verräter
-        }, aber dieser Lauf kommt auf { $traitors }.
-    .generals_for_traitors =
-        { $traitors ->
-            [one] 1 Verräter erfordert
-           *[other] { $traitors } Verräter erfordern
-        } mindestens { $needed } Generäle.
+        }, aber bis zur Verletzung gab es { $traitors }.
+    .generals_for_traitors = Um { $traitors } Verräter zu tolerieren, sind mindestens { $needed }
+        Generäle nötig.
     .generals_for_depth = Gegen { $traitors } Verräter braucht OM({ $m }) mindestens { $needed } Generäle.
     .crash = Ein ausgefallener General zählt als Verräter.
-    .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber dieser Lauf kommt auf { $faulty }.
-    .enough_nodes = f = { $f } braucht mindestens { $needed } Knoten.
-    .derived_thresholds = Die Schwellen müssen aus n und f folgen, statt feste Zahlen zu sein.
-    .no_liars = Diese Variante verträgt nur Abstürze.
+    .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber bis zur Verletzung waren
+        es { $faulty }.
+    .enough_nodes = Für f = { $f } sind mindestens { $needed } Knoten nötig.
+    .derived_thresholds = Die Schwellenwerte müssen sich aus n und f ergeben, statt fest vorgegeben
+        zu sein.
+    .no_liars = Diese Variante toleriert nur Abstürze.
     .honest_majority = Ehrliche Miner müssen mehr als die Hälfte der Rechenleistung haben.
-    .rare_forks =
-        Forks müssen selten sein, mit nur einem Gewinner zugleich und im Mittel zehn Laufzeiten einer
-        Nachricht zwischen zwei Blöcken.
-    .random_winners = Der Zufall muss jeden Gewinner bestimmen.
-    .timely_blocks =
-        Jeder öffentliche Block muss alle ehrlichen Miner innerhalb der Zeit für einen Block erreichen.
-    .connected = Keine Verbindung darf fehlen oder getrennt sein.
-    .online = Niemand darf zeitweise offline sein.
+    .rare_forks = Forks müssen selten sein. Dazu darf es jeweils nur einen Gewinner geben, und
+        zwischen zwei Blöcken müssen im Mittel mindestens zehn Nachrichtenlaufzeiten liegen.
+    .random_winners = Jeder Gewinner muss zufällig bestimmt werden.
+    .timely_blocks = Jeder veröffentlichte Block muss alle ehrlichen Miner innerhalb eines
+        Blockintervalls erreichen.
+    .connected = Das Netz muss zusammenhängend bleiben, und keine Verbindung darf getrennt werden.
+    .online = Kein Teilnehmer darf zeitweise offline sein.
     .no_loss = Keine Nachricht darf verloren gehen.
     .authentic = Keine Nachricht darf unterwegs geändert oder gefälscht werden.
     .in_round = Die Nachrichten loyaler Generäle müssen in ihrer Runde ankommen.
@@ -96,6 +97,5 @@ story-agreed =
         [true] Alle { story-honest }en Knoten waren sich nach { story-rounds } einig: { $value }.
        *[false] Alle { story-honest }en Knoten sind sich einig: { $value }.
     }
-story-last-vote =
-    Stimmen die Knoten nacheinander ab, gilt die letzte Stimme eines Nachbarn, bis eine neue ankommt:
-    für immer, wenn er ausgefallen oder abgeschnitten bleibt.
+story-last-vote = Wenn die Knoten nacheinander abstimmen, zählt die letzte Stimme eines Nachbarn,
+    bis eine neue ankommt. Bleibt er ausgefallen oder abgeschnitten, zählt sie für immer.

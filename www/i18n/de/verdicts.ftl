@@ -17,35 +17,35 @@ verdict-violated = { CAPITALIZE($property) } ist verletzt
     .same_chain = Die Ketten sind verschieden
     .finality = Ein bestätigter Block war nicht endgültig
     .no_double_spend = Eine Münze wurde zweimal ausgegeben
-    .error = Das Programm hat einen Fehler
-    .property_error = Eine Eigenschaft hat einen Fehler
+    .error = Das Programm enthält einen Fehler
+    .property_error = Eine Eigenschaft enthält einen Fehler
 verdict-many =
     .held = { $count } Eigenschaften gelten
     .open = { $count } Eigenschaften
 verdict-here =
     { $verdict ->
-        [violated] Hier gilt das nicht.
-        [held] Hier stimmt das.
-        [vacuous] Von diesem Lauf verlangt das nichts.
-       *[other] Hier ist das noch offen.
+        [violated] In diesem Lauf ist das nicht erfüllt.
+        [held] In diesem Lauf ist das erfüllt.
+        [vacuous] Diese Anforderung betrifft diesen Lauf nicht.
+       *[other] Ob das in diesem Lauf erfüllt ist, steht noch nicht fest.
     }
-    .so-far = Bisher stimmt das.
+    .so-far = Bisher ist das erfüllt.
 
 property-generals-agreement = Keine zwei loyalen Leutnants entscheiden verschieden.
 property-generals-validity = Kein loyaler Leutnant entscheidet gegen den Befehl eines loyalen
     Befehlshabers.
-    .vacuous = Hier wurde der Befehlshaber zum Verräter oder fiel aus, oder kein loyaler Leutnant hat
-        sich entschieden.
-property-generals-termination = Jeder loyale Leutnant entscheidet sich, außer er fällt für immer
-    aus.
+    .vacuous = In diesem Lauf ist der Befehlshaber ein Verräter oder ausgefallen, oder kein loyaler
+        Leutnant hat sich entschieden.
+property-generals-termination = Jeder loyale Leutnant entscheidet sich, sofern er nicht dauerhaft
+    ausfällt.
 property-agreement =
     Keine zwei ehrlichen Knoten entscheiden verschieden, auch wenn einer später abstürzt.
 property-nonuniform-agreement = Keine zwei korrekten Knoten, die nie abstürzen, entscheiden
     verschieden.
-property-termination = Jeder korrekte Knoten, der sich entscheiden muss, tut es.
+property-termination = Jeder korrekte Knoten, der sich entscheiden muss, tut das irgendwann.
 property-all-or-none = Alle korrekten Knoten entscheiden sich. Ist Knoten 0 fehlerhaft oder stürzt
-    er je ab, tun es alle oder keiner.
-property-convergence = Am Ende halten alle korrekten Knoten denselben Wert.
+    er irgendwann ab, ist es auch zulässig, dass sich keiner von ihnen entscheidet.
+property-convergence = Am Ende haben alle korrekten Knoten denselben Wert.
 property-majority = Wenn sich die korrekten Knoten einigen, dann auf einen Wert, der unter ihnen am
     Anfang am häufigsten war.
 property-some_input = Wenn sich die korrekten Knoten einigen, dann auf einen Wert, mit dem einer von
@@ -57,33 +57,33 @@ property-all-unanimous = Wenn alle Knoten mit demselben Wert beginnen, entscheid
 property-any-value = Ehrliche Knoten entscheiden sich nur für einen Wert aus me.values oder einen
     angefragten Befehl.
 property-sender = Wenn Knoten 0 korrekt ist und nie abstürzt, entscheiden sich ehrliche Knoten nur
-    für den Wert, mit dem er beginnt.
-property-commit = Ehrliche Knoten wählen Commit nur, wenn sie alle mit dem Wert für Commit beginnen.
-    Fällt nichts aus, brechen sie dann nicht ab.
-property-election = Ehrliche Knoten entscheiden sich nur für eine Eingabe, und kein korrekter Knoten
-    hat eine größere.
-property-log-agreement = Ein ehrlicher Knoten verliert festgeschriebene Einträge nur bei einem
-    Absturz, und keine zwei schreiben am selben Index verschiedene Einträge fest.
+    für seine Eingabe.
+property-commit = Ehrliche Knoten wählen Commit nur, wenn sie alle mit dem Wert für „Commit“
+    beginnen. Ist das der Fall und tritt kein Fehler auf, brechen sie nicht ab.
+property-election = Die Entscheidung eines ehrlichen Knotens ist die Eingabe eines Knotens, und kein
+    korrekter Knoten hat eine größere Eingabe.
+property-log-agreement = Keine zwei ehrlichen Knoten schreiben am selben Index verschiedene Einträge
+    fest, und ein ehrlicher Knoten verliert festgeschriebene Einträge höchstens bei einem Absturz.
 property-requested = Ehrliche Knoten schreiben nur Befehle fest, die ein Client angefragt hat, oder
     None.
 property-log-termination = Alle korrekten Knoten schreiben jeden Befehl des Clients fest.
-property-linearizability = Jede Operation scheint in einem Moment zwischen ihrer Anfrage und ihrer
-    Antwort zu wirken.
+property-linearizability = Jede Operation scheint zu einem einzigen Zeitpunkt zwischen Anfrage und
+    Antwort wirksam zu werden.
 property-answered = Jeder Befehl eines Clients wird beantwortet.
 property-answered-if-reached = Ein Befehl wird beantwortet, wenn er einen korrekten Knoten erreicht,
     der nie abstürzt.
-property-delivery = Am Ende hat jeder korrekte Knoten jede Zahlung.
+property-delivery = Am Ende hat jeder korrekte Knoten jede Zahlung erhalten.
 property-payments-convergence = Am Ende haben keine zwei korrekten Knoten verschiedene Versionen
-    einer Zahlung.
-property-same-chain = Am Ende haben alle korrekten Miner die bestätigten Blöcke ihrer längsten
-    Kette, außer vielleicht deren neuesten Block. Nach diesem gemeinsamen Präfix dürfen sich ihre
-    Ketten unterscheiden.
-property-finality = Kein ehrlicher Miner gibt einen bestätigten Block auf, und keine zwei bestätigen
-    verschiedene Blöcke auf einer Höhe.
-property-no-double-spend = Nachdem ein ehrlicher Händler geliefert hat, bekommt seine Kette nie die
-    andere Version der Zahlung.
+    derselben Zahlung.
+property-same-chain = Am Ende haben alle korrekten Miner die bestätigten Blöcke der längsten ihrer
+    Ketten gemeinsam, außer vielleicht deren neuesten Block. Nach diesem gemeinsamen Präfix dürfen
+    sich ihre Ketten unterscheiden.
+property-finality = Kein ehrlicher Miner verwirft einen bestätigten Block, und keine zwei ehrlichen
+    Miner bestätigen verschiedene Blöcke auf derselben Höhe.
+property-no-double-spend = Sobald ein ehrlicher Händler die Ware geliefert hat, taucht die andere
+    Version der Zahlung nie in seiner Kette auf.
 property-python =
     { $kind ->
-        [always] Die Funktion { $name } ist in jedem Moment wahr.
+        [always] Die Funktion { $name } ist zu jedem Zeitpunkt wahr.
        *[eventually] Die Funktion { $name } ist am Ende wahr.
     }

@@ -29,7 +29,7 @@ view-events = Alle Ereignisse
 
 panel-tabs = Ansichten des Laufs
 panel-enlarge = Vergrößern
-panel-no-run = Es gibt keinen Lauf, den die Seite zeigen kann.
+panel-no-run = Es gibt keinen Lauf zum Anzeigen.
 
 ## Undo and redo.
 
@@ -39,20 +39,21 @@ history-redo = Wiederholen
 ## Two runs side by side.
 
 comparison-toggle = Vergleichen
-comparison-moment = Du siehst beide Läufe im selben Moment. Änderungen, Details und Diagramme gehören zum zweiten.
+comparison-moment = Du siehst beide Läufe zum selben Zeitpunkt. Deine Änderungen, der Tab „Details“
+    und die Diagramme beziehen sich auf den zweiten Lauf.
 comparison-side =
     .before = Vorher
     .after = Nachher
 comparison-ended = { $name } · zu Ende bei { $time }
     .untimed = { $name } · zu Ende
-comparison-same = Dieselben Einstellungen
+comparison-same = Gleiche Einstellungen
 comparison-setting = { $fact }: { $value }
 comparison-none = keine
 comparison-input = { $node } beginnt mit { $value }
 comparison-only =
-    Nur hier{ $key ->
-        [edges] , Kanten
-       *[other] {""}
+    { $key ->
+        [edges] Kanten nur in diesem Lauf
+       *[other] Nur in diesem Lauf
     }: { $items }{ $more ->
         [0] {""}
        *[other] ; und { $more } weitere

@@ -1,10 +1,10 @@
 ## The header and its menu.
 
 header-frame-open-title = Open this run in its own window
-header-frame-open = Open whole page
+header-frame-open = Open full page
 header-more = More
 header-theme = Colours
-    .auto = as the system
+    .auto = system setting
     .light = light
     .dark = dark
 header-language = Language
@@ -15,9 +15,9 @@ header-algorithm = Algorithms
 header-others = More algorithms
     .short = More
 header-group =
-    .replication = In real systems
-    .liars = Against liars
-    .crashes = Against crashes and lost messages
+    .replication = Used in real systems
+    .liars = Tolerating liars
+    .crashes = Tolerating crashes and lost messages
     .rest = Others
 header-open =
     .lessons = Learn
@@ -34,21 +34,21 @@ keyboard-action =
     .next = Next event
     .previous = Previous event
     .play = Play or pause
-    .forward = Play to the next entry of the Story or the next round
-    .back = Back to the previous one
-    .skip = Jump to the next one
-    .blank = Black screen
+    .forward = Play to the next Story entry or round
+    .back = Go back to the previous entry or round
+    .skip = Jump to the next entry or round
+    .blank = Blank the screen
     .fullscreen = Full screen
-    .start = To the start
-    .end = To the end
+    .start = Go to the start
+    .end = Go to the end
     .slower = Slower
     .faster = Faster
     .tab = Open a tab
     .undo = Undo a change
     .redo = Redo a change
     .share = Share
-    .help = This list
-    .escape = Close, or select nothing
+    .help = Show this list
+    .escape = Close, or clear the selection
     .settings = All settings
 keyboard-key =
     .Ctrl = Ctrl
@@ -64,58 +64,54 @@ keyboard-key =
 
 ## Notices above the run.
 
-notice-link-too-long = This link has more than { $max } characters. The page did not open it.
-notice-ignored = The page ignores it.
-notice-fallback = The page uses { $value }.
+notice-link-too-long = This link could not be opened, because it is longer than { $max } characters.
+notice-ignored = Bivouac ignores this setting.
+notice-fallback = Bivouac uses { $value } instead.
 notice-edited-link = This link was edited or cut off, so it may not show the run that was shared.
 notice-other-digest = This run differs from the one that was shared. Either its settings were
-    edited, or it was made with another version of Bivouac.
-notice-no-move = Repeat one to take it back.
-notice-outdated-edit = Your last action was not applied, because the change before it removed what
-    the action was about.
-notice-report-copied = The report is copied.
+    edited, or it was created with a different version of Bivouac.
+notice-no-move = You have no moves left. To take back a move, make the same move again.
+notice-outdated-edit = Your last action was not applied, because it referred to something that the
+    previous change had removed.
+notice-report-copied = The report has been copied.
 notice-report = Error report
 notice-copy-report = Copy the report
-notice-stalled = The simulation has not answered for 5 seconds.
+notice-stalled = The simulation has not responded for 5 seconds.
 notice-stop = Stop
 notice-keep-waiting = Keep waiting
 notice-dismiss = Close
 notice-program-failed = { $node } stopped with an error at { $time }.
 notice-failure =
-    .NO_CORE = This browser could not compile the simulation. Your scenario is kept.
-    .NO_WASM =
-        This page is not allowed to run WebAssembly. Either the browser has it switched off, or the
-        host's content security policy lacks 'wasm-unsafe-eval' in script-src.
-    .NO_WORKER =
-        This page is not allowed to start a web worker. The host's content security policy must allow
-        blob: in worker-src.
-    .NO_START = The simulation did not start. Your scenario is kept.
-    .SILENT =
-        The simulation did not answer for 20 seconds. The page started it again. Your scenario is
-        kept.
-    .E_MEMORY =
-        This run needs more than the 256 MB of memory that a page may use. Your scenario is kept.
-        You can run it with the bivouac command.
-    .CRASH = The simulation crashed. The page started it again. Your scenario is kept.
-    .other = The run failed: { $detail }. Your scenario is kept.
-notice-change-undone =
-    With this change, the run needs more than the 256 MB of memory that a page may use. So this is
-    the last run that fits.
-notice-no-moment = This run has no moment called { $moment }. It has { $allowed }, or a number.
+    .NO_CORE = This browser could not compile the simulation. Your scenario has been kept.
+    .NO_WASM = Bivouac is not allowed to run WebAssembly. Either it is disabled in this browser, or
+        the host's content security policy does not include 'wasm-unsafe-eval' in script-src.
+    .NO_WORKER = Bivouac is not allowed to start a web worker. The host's content security policy
+        must allow blob: in worker-src.
+    .NO_START = The simulation did not start. Your scenario has been kept.
+    .SILENT = The simulation did not respond for 20 seconds, so it was restarted. Your scenario has
+        been kept.
+    .E_MEMORY = This run needs more than the 256 MB of memory available in the browser. Your
+        scenario has been kept, and you can run it with the bivouac command instead.
+    .CRASH = The simulation crashed and was restarted. Your scenario has been kept.
+    .other = The run failed: { $detail }. Your scenario has been kept.
+notice-change-undone = With this change, the run would need more than the 256 MB of memory available
+    in the browser, so Bivouac has gone back to the last run that worked.
+notice-no-moment = This run has no moment called { $moment }. Use a number or one of these names:
+    { $allowed }.
 
 ## Opening and saving files.
 
 file-drop = Drop a scenario, a program, a lesson or an edge list anywhere on the page to open it.
 file-only-one = You can only open one file at a time.
-file-sandboxed =  If there is no file, open the run in its own window and try again.
-file-too-long = { $name } is too large. A file may have at most { $max } bytes.
-file-unreadable =
-    { $name } is empty or is not text in UTF-8. The page opens scenarios (.bivouac), programs (.py),
-    lessons (.md), assignments (.toml) and edge lists.
+file-sandboxed = If no file was downloaded, open the run in its own window and try again.
+file-too-long = { $name } is too large. The maximum file size is { $max } bytes.
+file-unreadable = { $name } is empty or is not a UTF-8 text file. Bivouac can open scenarios
+    (.bivouac), programs (.py), lessons (.md), assignments (.toml) and edge lists.
 file-edges =
     .refused = This file cannot be opened as an edge list. { $reason }
-    .neighbours = The previous algorithm takes no edge list, so this is a vote among neighbours.
-    .removed = These settings of the old network were removed: { $keys }.
+    .neighbours = The previous algorithm cannot use an edge list, so Bivouac has switched to a vote
+        among neighbours.
+    .removed = These settings belonged to the previous network and were removed: { $keys }.
 file-open = Open a file
 
 ## What the browser stores for the reader.

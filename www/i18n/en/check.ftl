@@ -1,8 +1,8 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Find a run that fails
-check-others = Nothing failed with your choice of faulty nodes, so the search went on with its own.
-check-folded = Further steps that led to it
+check-others = No run failed with the faulty nodes that you chose, so the search tried other ones.
+check-folded = Other steps that led to the failure
 check-model-n = Nodes (n)
 check-model-t_max = Faulty (t)
 check-model-f = Tolerated (f)
@@ -24,7 +24,7 @@ check-model-problem = Problem
     .election = leader election
     .log = replicated log
     .store = key-value store
-    .custom = own properties
+    .custom = custom properties
 check-model-channels = Channels
     .reliable = reliable channels
     .fifo = FIFO channels

@@ -1,6 +1,6 @@
 ## A node.
 
-details-choice = Whose details to show
+details-choice = Node to show details for
     .number = Node
     .named = { CAPITALIZE($node) }, id
 details-role =
@@ -11,11 +11,11 @@ details-role =
 details-neighbours = Neighbours
     .some =
         { $count ->
-            [0] nobody
-           *[other] { $names } ({ $count } in all)
+            [0] none
+           *[other] { $names } ({ $count } in total)
         }
 details-state = State and timers
-    .truncated = This run is too long to record the states up to this moment.
+    .truncated = This run is so long that the states were not recorded up to this point.
 details-timer = Timer “{ $name }”
     .due = fires in { $ms } ms
 
@@ -30,28 +30,28 @@ details-message =
         }
     .kind = Kind
     .value = Says
-    .lie = A lie: should say { $held }, says { $value }.
-    .altered = It was changed on its way. Its sender said { $held }.
-    .injected = It was injected: the algorithm did not send it.
-    .truncated = This run is too long to record the fields of all messages.
-details-times = Its times
+    .lie = This is a lie: it says { $value } instead of { $held }.
+    .altered = This message was changed in transit. It originally said { $held }.
+    .injected = This message was injected, not sent by the algorithm.
+    .truncated = This run is so long that the fields of some messages were not recorded.
+details-times = Timing
     .queued = Ready to send
     .departed = Sent
     .arrived = Arrived
     .handled = Read
 details-outcome =
-    .unsent = It has not set out yet.
-    .in-transit = It is on its way to { $to }.
-    .unread = It has arrived. { CAPITALIZE($to) } has not read it yet.
-    .late = That message came too late, and did not count.
-    .delivered = It was delivered.
-    .lost = It was lost.
-    .withheld = It was never sent: its sender is silent.
-    .cut = The run ended before it was delivered.
-    .refused = { CAPITALIZE($to) } is not connected to the sender and ignored it.
-    .missed = { CAPITALIZE($to) } was offline and missed it.
-    .rejected = { CAPITALIZE($to) } rejected it, because it is not valid.
-    .pending = It was still on its way when the run ended.
+    .unsent = The message has not been sent yet.
+    .in-transit = The message is on its way to { $to }.
+    .unread = The message has arrived, but { $to } has not read it yet.
+    .late = The message arrived too late to be counted.
+    .delivered = The message was delivered.
+    .lost = The message was lost.
+    .withheld = The message was never sent, because the sender stayed silent.
+    .cut = The run ended before the message was delivered.
+    .refused = { CAPITALIZE($to) } ignored the message, because it is not connected to the sender.
+    .missed = { CAPITALIZE($to) } was offline and missed the message.
+    .rejected = { CAPITALIZE($to) } rejected the message as invalid.
+    .pending = The message was still on its way when the run ended.
 
 ## Why a node has its value. $who names one node or several.
 
@@ -65,15 +65,16 @@ reason-lies =
         [one] has
        *[other] have
     } lied to it.
-reason-altered = What it got from { $who } was changed or forged on its way.
-reason-input = It has started with { $value }.
+reason-altered = What it received from { $who } was changed or forged in transit.
+reason-input = Its initial value is { $value }.
 reason-undecided = It has not decided.
-reason-faulty = It is faulty, so its value does not count, and it may tell others something else.
-reason-crashed = It has crashed, and does nothing now.
+reason-faulty = This node is faulty, so its value does not count. It may tell the other nodes
+    something different.
+reason-crashed = It has crashed and is no longer running.
 reason-program =
-    .decides = It has decided { $value } at { $time }.
-    .takes = It has taken the value { $value } at { $time }.
-    .cause = The cause: { $event }
+    .decides = It decided { $value } at { $time }.
+    .takes = It adopted the value { $value } at { $time }.
+    .cause = This was triggered by the following event: { $event }
     .timer = Its timer “{ $name }” fired at that moment.
 details-conflict = The commander has sent two different orders.
 details-all-messages =

@@ -5,7 +5,7 @@
 
 event-send = { CAPITALIZE($node) } told { $peer }: { $value }.
     .named = { CAPITALIZE($node) } sent { $content } to { $peer }.
-event-depart = { CAPITALIZE($message) } from { $node } set out to { $peer }.
+event-depart = { CAPITALIZE($message) } from { $node } set out for { $peer }.
 event-arrive = { CAPITALIZE($node) } heard { $content } from { $peer }.
 event-lose = { CAPITALIZE($message) } from { $node } to { $peer } was lost.
 event-late =
@@ -14,21 +14,20 @@ event-late =
         An extra message from { $peer } reached { $node } after round { $round } had ended.
         { details-outcome.late }
 event-miss = { CAPITALIZE($node) } was down and missed a message from { $peer }.
-event-reject =
-    { CAPITALIZE($node) } rejected { $message } from { $peer }: a signature is not genuine.
-event-withhold = { CAPITALIZE($node) } should have told { $peer } { $content }, but sent nothing.
-event-cut = The run ended before { $message } from { $node } arrived at { $peer }.
+event-reject = { CAPITALIZE($node) } rejected { $message } from { $peer }, because a signature was
+    forged.
+event-withhold = { CAPITALIZE($node) } should have sent { $content } to { $peer }, but sent nothing.
+event-cut = The run ended before { $message } from { $node } reached { $peer }.
 event-silence = { CAPITALIZE($node) } noticed that no message came from { $peer }.
 event-decide = { CAPITALIZE($node) } decided { $value }.
     .round = { CAPITALIZE($node) } decided { $value } in round { $round }.
-event-hold = { CAPITALIZE($node) } changed to value { $value }.
-    .start = { CAPITALIZE($node) } started with value { $value }.
-    .round = { CAPITALIZE($node) } changed to value { $value } in round { $round }.
-event-toss = { CAPITALIZE($node) } tossed a coin, and got { $value }.
-    .round = { CAPITALIZE($node) } tossed a coin in round { $round }, and got { $value }.
-event-unanimous =
-    After round { $round }, no honest node could know that all held { $value }. Each hears only what
-    the others claim.
+event-hold = { CAPITALIZE($node) } changed its value to { $value }.
+    .start = { CAPITALIZE($node) } started with the value { $value }.
+    .round = { CAPITALIZE($node) } changed its value to { $value } in round { $round }.
+event-toss = { CAPITALIZE($node) } tossed a coin and got { $value }.
+    .round = { CAPITALIZE($node) } tossed a coin in round { $round } and got { $value }.
+event-unanimous = After round { $round }, no honest node could know that they all held { $value }. A
+    node only hears what the others claim.
 
 ## Gossip and blockchains.
 
@@ -41,12 +40,12 @@ event-corrupt = { CAPITALIZE($node) } became faulty.
 event-restore = { CAPITALIZE($node) } became honest.
 event-crash = { CAPITALIZE($node) } crashed.
 event-restart = { CAPITALIZE($node) } restarted.
-event-partition = A partition separated { $side } from all others.
-event-heal = The connections that were cut were repaired.
-event-fire_early = A timer of { $node } fired early.
-    .payload = A timer of { $node } fired early ({ $payload }).
-event-request = { CAPITALIZE($node) } got a request.
-    .payload = { CAPITALIZE($node) } got a request ({ $payload }).
+event-partition = A partition separated { $side } from the other nodes.
+event-heal = The broken connections were repaired.
+event-fire_early = A timer on { $node } fired early.
+    .payload = A timer on { $node } fired early ({ $payload }).
+event-request = { CAPITALIZE($node) } received a request.
+    .payload = { CAPITALIZE($node) } received a request ({ $payload }).
 event-duplicate = The message from { $node } to { $peer } was duplicated.
 event-inject = A message from { $node } to { $peer } was injected.
     .payload = A message from { $node } to { $peer } was injected ({ $payload }).
@@ -55,17 +54,17 @@ event-drop = The message from { $node } to { $peer } was dropped.
 event-delay = The message from { $node } to { $peer } was delayed.
 event-alter = The message from { $node } to { $peer } was changed to { $value }.
     .payload =
-        The message from { $node } to { $peer } was changed: it said { $changed ->
+        The message from { $node } to { $peer } was changed to { $changed ->
             [true] { $value }, { $payload }
            *[false] { $payload }
         }.
 
 ## Sentences that follow that of an event.
 
-event-lie = This is a lie: it should say { $held }.
+event-lie = This is a lie: the message should say { $held }.
 event-signed = The message is signed by { $signers }.
     .chain = { $earlier }, then by { $next }
-event-fields = Also in the message: { $fields }.
+event-fields = The message also contains { $fields }.
 event-printed = { CAPITALIZE($node) } printed “{ $text }”.
 
 ## The arguments of the sentences above.
@@ -85,4 +84,4 @@ events-find = Find an event
     .next = Next match
     .previous = Previous match
     .none = Nothing found.
-    .unfinished = Nothing found in { $searched } events. Press again to continue.
+    .unfinished = No match in the { $searched } events searched so far. Search again to continue.

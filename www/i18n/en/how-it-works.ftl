@@ -4,7 +4,7 @@
 algorithm-page = How it works
     .guarantees = What it guarantees
     .aims = What it should guarantee
-    .assumptions = What it needs
+    .assumptions = What it assumes
     .here = In this run
     .steps = Steps
     .now = This step is happening now
@@ -13,17 +13,17 @@ algorithm-page = How it works
     .glossary = Open the glossary
 
 about-program = { core-algorithms.program }
-    .summary = Every node runs the program that you write. The messages, the faulty nodes and the
-        network are those of the other algorithms.
+    .summary = Every node runs the program that you write. Messages, faulty nodes and the network
+        work in the same way as for the built-in algorithms.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
-    .guarantee-2 = [validity:Validity]: The honest nodes decide a value that is allowed. The verdict
-        below the animation explains the rule of this run.
+    .guarantee-2 = [validity:Validity]: Honest nodes decide only values that the problem allows. The
+        verdict below the animation explains which rule applies to this run.
     .guarantee-3 = [termination:Termination]: Every correct node decides.
-    .guarantee-4 = This page judges whether a run keeps these promises. It cannot prove that every
-        run does.
-    .assumption-1 = A faulty node runs the program, too. But it can send another value than the
-        program says, or nothing.
+    .guarantee-4 = Bivouac checks whether these properties hold in a given run. It cannot prove that
+        they hold in every run.
+    .assumption-1 = A faulty node also runs the program, but it may send different values from those
+        that the program specifies, or nothing at all.
     .assumption-2 = Nobody can change a signed value without being noticed.
-    .step-tell = A node sends a message: send or broadcast.
-    .step-choose = A node holds another value, or tosses a coin: me.value and toss.
-    .step-stop = A node decides: decide.
+    .step-tell = A node sends a message with send or broadcast.
+    .step-choose = A node changes its value by setting me.value, or tosses a coin with toss.
+    .step-stop = A node makes its decision by calling decide.

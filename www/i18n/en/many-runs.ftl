@@ -11,41 +11,42 @@ runs-status =
 runs-stop = Stop
 runs-again = Start again
 runs-adjusted =
-    { $setting }: adjusted to the number of { $family ->
+    In each run, “{ $setting }” is adjusted to the number of { $family ->
         [generals] traitors
        *[other] faulty nodes
     }.
-runs-left-out = These runs leave out: { $settings }.
-runs-schedule = Each run repeats the faults and moves that were set by hand.
-runs-settings = Settings of these runs: { $settings }.
+runs-left-out = These runs ignore the following settings: { $settings }.
+runs-schedule = Every run includes the faults and moves that were set by hand.
+runs-settings = These runs use the following settings: { $settings }.
     .fault-free = Runs without faulty nodes use these settings instead: { $settings }.
-runs-stage = The current scenario is measured separately
-runs-strategy = { $who } in these runs: { $does }. If they do something else, the results can be worse.
+runs-stage = The current scenario is not in the chart, so it is measured separately
+runs-strategy = In these runs, “{ $who }” is set to “{ $does }”. Other strategies may give worse
+    results.
 runs-placement =
-    .random = Each run places them at random.
-    .last = They have the highest numbers.
+    .random = The faulty nodes are chosen at random in each run.
+    .last = The faulty nodes are those with the highest numbers.
 runs-chart = Results. Choose one to see its runs.
 runs-logarithmic = { $label } (logarithmic scale)
 runs-legend =
-    .held = ✓ held in all runs. Otherwise: in how many it held.
+    .held = ✓ held in all runs. Other cells show how often it held.
     .unproven = ? held in these runs, but the correctness proof does not cover these settings
     .interval = The lines show the 95 % confidence interval.
-    .partial = ○ The average leaves out runs without a result.
+    .partial = ○ The average excludes runs without a result.
     .endless = ∞ no run ends
-    .vacuous = – nothing to judge
-    .error = ! a run has an error
-    .bound = the bound: { $bound }
+    .vacuous = – does not apply
+    .error = ! a run ended with an error
+    .bound = theoretical bound: { $bound }
     .open =
         { $isOmitted ->
-            [true] A grey bar shows the share of unfinished runs. The points leave them out.
-           *[false] A pale bar shows the runs that were cut off while the result was open.
+            [true] A grey bar shows the share of unfinished runs, which the points exclude.
+           *[false] A pale bar shows the runs that were stopped before the result was known.
         }
     .at-least =
         { $isOmitted ->
-            [true] * leaves out unfinished runs
-           *[false] ≥ some runs were cut off while the result was open
+            [true] * excludes unfinished runs
+           *[false] ≥ some runs were stopped before the result was known
         }
-runs-beyond = Beyond the bound: { $bound }
+runs-beyond = Outside the theoretical bound: { $bound }
 runs-setting-n = nodes
 runs-setting-t = faulty nodes
 runs-setting-loss = lost messages
@@ -62,10 +63,10 @@ runs-fact-messages = messages
 
 runs-heading = { $count } runs
     .squares = { $count } runs. Choose one to watch it.
-    .bars = { $count } runs. Choose a bar to watch one.
+    .bars = { $count } runs. Choose a bar to watch one of its runs.
     .same = { $count } runs, all with the same result.
-    .shown = The picture shows one of these { $count } runs. Choose another to watch it.
-runs-watch = Watch one
+    .shown = You are looking at one of these { $count } runs. Choose another to watch it.
+runs-watch = Watch a run
 runs-axis = runs
 runs-square = Run { $run }: { $result }
 runs-bar =
@@ -78,21 +79,21 @@ runs-value =
     .held = the property “{ $fact }” holds
     .violated = the property “{ $fact }” is violated
     .open = the property “{ $fact }” is still open
-    .vacuous = nothing to judge
-    .error = the run has an error
+    .vacuous = the property does not apply
+    .error = the run ended with an error
 runs-count = { $count } of { $all } runs
     .open =
-        { $result }; { $isOmitted ->
+        { $result } ({ $count } { $isOmitted ->
             [true] unfinished and not counted
            *[false] still open
-        }: { $count }
+        })
 runs-interval = 95 % confidence interval: { $low } to { $high }
 runs-statistic =
     .mean = { $fact }, on average
-    .some = { $fact }, on average in the { $count } runs with a result
+    .some = { $fact }, averaged over the { $count } runs with a result
     .greatest = { $fact }, at most
 runs-none =
     .pending = Not computed yet.
-    .impossible = This scenario is not possible, or too large
+    .impossible = This scenario is impossible or too large
     .error = have an error in the program or in a property
-runs-formula = by the formula
+runs-formula = according to the formula

@@ -2,7 +2,7 @@
 
 markup-title = Bivouac: Byzantine generals, step by step
 markup-skip = Skip to the timeline
-markup-controls = Settings of the run
+markup-controls = Run settings
 markup-run = The run
 markup-actions = Actions
 markup-panel = Details
@@ -10,7 +10,11 @@ markup-worlds = Runs side by side
 markup-lesson = Lesson
 markup-needs = Bivouac needs JavaScript, WebAssembly and web workers to compute its runs.
 markup-loading = Loading…
-markup-load-failed = A download failed. Your work is kept. If trying again does not help, reload the page.
-markup-load-missing = Your work is kept, but the host did not send a file of the page. If the site was updated, reload the page. Otherwise its owner must upload this file again:
-markup-load-forbidden = The host's content security policy blocks a download. Its owner must allow 'self' in this directive:
+markup-load-failed = A download failed. Your work has been kept. If trying again does not help,
+    reload the page.
+markup-load-missing = A file that Bivouac needs is missing from the server. Your work has been kept.
+    If the site was updated, reload the page. Otherwise, the site's owner must upload this file
+    again:
+markup-load-forbidden = The host's content security policy blocked a download. The site's owner must
+    allow 'self' in this directive:
 markup-retry = Try again

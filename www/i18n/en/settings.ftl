@@ -8,17 +8,18 @@ control-delay = Network delay
 control-step =
     .less = { $label }: one fewer
     .more = { $label }: one more
-control-range = From { $min } to { $max }. All settings allows more.
-control-clamped = { $label }: { $got } is out of range, so it is { $used }. { control-range }
+control-range = The range here is { $min } to { $max }. “All settings” offers a wider range.
+control-clamped = “{ $label }” was set to { $used }, because { $got } is out of range.
+    { control-range }
 control-removed = This change removed { $what }. You can undo it.
     .setting = the setting “{ $label }”
     .schedule =
         { $count ->
             [one] one entry
            *[other] { $count } entries
-        } of the fault schedule
-control-followed = “{ $label }” is now: { $value }.
-control-swapped = Other nodes are faulty now.
+        } from the fault schedule
+control-followed = “{ $label }” was changed to “{ $value }”.
+control-swapped = A different set of nodes is now faulty.
 control-seed = Seed { $seed }
 control-another-run = Another run
 control-more = More controls
@@ -41,23 +42,24 @@ settings-group =
     .network = Network
     .model = Model
     .fault = Other faults
-    .seed = Chance
+    .seed = Randomness
     .label = Labels
 
 ## How many messages a run needs.
 
-cost-refused-exact = This run needs room for { $count } messages. The page can compute { $limit }.
-cost-refused-estimate =
-    This run usually needs about { $count } messages. The page can compute { $limit }.
-cost-offers = This would work:
-cost-too-many = These are too many messages for this page.
-cost-slow = This may take some seconds and much memory.
+cost-refused-exact = This run needs up to { $count } messages, but the limit in the browser is
+    { $limit }.
+cost-refused-estimate = This run usually needs about { $count } messages, but the limit in the
+    browser is { $limit }.
+cost-offers = Try this instead:
+cost-too-many = That is too many messages to simulate in the browser.
+cost-slow = This may take several seconds and use a lot of memory.
 cost-exact =
     { $single ->
         [true] Without faults, a complete run sends 1 message.
        *[false] Without faults, a complete run sends { $count } messages.
     }
-cost-estimate = Usually about { $count } messages.
+cost-estimate = A run usually sends about { $count } messages.
 cost-offer =
     { $single ->
         [true] { $setting } { $value }: 1 message
@@ -83,7 +85,8 @@ condition-depth =
     .holds = { condition-depth }, and this run has { $right }.
     .broken = { condition-depth }, but this run has { $right }.
 condition-rule =
-    .broken = The correctness proof of OM(m) does not cover the rule in which every message counts.
+    .broken = The correctness proof of OM(m) does not cover the rule that counts every message as a
+        vote.
 condition-nodes =
     The correctness proof requires at least { $formula } = { $right } { $right ->
         [one] node
@@ -99,25 +102,22 @@ condition-faults =
     .holds = { condition-faults }, and this run has { $right }.
     .broken = { condition-faults }, but this run has { $right }.
 condition-program =
-    The program should tolerate { $left ->
+    The program is meant to tolerate { $left ->
         [one] 1 faulty node
        *[other] { $left } faulty nodes
-    } (f). In this run { $right ->
+    } (f). In this run, { $right ->
         [one] 1 node is
        *[other] { $right } nodes are
     } faulty.
 condition-power =
-    .holds = The honest nodes have most of the computing power: { $left } to { $below }.
-    .broken =
-        The honest nodes do not have most of the computing power: { $left } to { $below }. The
-        faulty nodes can make the longest chain.
+    .holds = The honest nodes have the majority of the hash power ({ $left } against { $below }).
+    .broken = The honest nodes do not have the majority of the hash power ({ $left } against
+        { $below }), so the faulty nodes can build the longest chain.
 condition-block-gap =
-    .holds =
-        There are { $leftMs } ms between two blocks. That is at least ten times the longest delay
-        ({ $rightMs } ms).
-    .broken =
-        There are only { $leftMs } ms between two blocks. That is less than ten times the longest
-        delay ({ $rightMs } ms), so forks may be frequent.
+    .holds = The time between blocks is { $leftMs } ms, which is at least ten times the longest
+        message delay ({ $rightMs } ms).
+    .broken = The time between blocks is only { $leftMs } ms. That is less than ten times the
+        longest message delay ({ $rightMs } ms), so forks may be frequent.
 
 ## The name of each setting, and of its options. A family may have param-FAMILY-KEY.
 
@@ -127,20 +127,20 @@ param-rule = Votes needed
     .plurality = more than any other
     .two_thirds = two thirds
 param-tie = After a tie
-    .first = the value of the neighbour with the lowest number
+    .first = the value of the lowest-numbered neighbour
     .own = the node’s own value
     .random = a random value
     .lowest = the first value in the alphabet
 param-strategy = Faulty nodes
     .tamper = forge half of the payments
     .honest = stay honest
-    .stubborn = always say their starting value
-    .same = always say one random value
-    .random = tell all the same random value
-    .equivocate = tell every node something else
-    .flip = say another value
-    .alternate = say another value to every second node
-    .split = tell even and odd nodes different values
+    .stubborn = always send their initial value
+    .same = stick to one random value
+    .random = send everyone the same random value
+    .equivocate = send each node a separate random value
+    .flip = always send a wrong value
+    .alternate = lie to every second node
+    .split = send even and odd nodes different values
     .crash = crash
     .silent = stay silent
     .course = keep one value, but propose at random
@@ -172,31 +172,31 @@ param-requests = A client sends commands
     .off = no
 param-until = Time limit
 param-values = Values
-param-inputs = Values at the start
-param-shares = Shares of the values
+param-inputs = Initial values
+param-shares = Share of each value
 param-f = Tolerated faults (f)
 param-stop = The run ends
-    .agreed = when all hold one value
-    .decided = when all have decided
+    .agreed = when all nodes hold the same value
+    .decided = when all nodes have decided
     .quiet = when nothing is left to do
-param-rounds = Most rounds
+param-rounds = Round limit
 param-graph = Graph
-    .complete = all connected to all
+    .complete = fully connected
     .ring = ring
     .star = star
     .grid = grid
     .random = random (Erdős–Rényi)
     .regular = random, same number of neighbours
-param-p = Chance of a connection
-param-degree = Neighbours of a node
+param-p = Connection probability
+param-degree = Neighbours per node
 param-edges = List of connections
 param-graph_seed = Seed of the graph
 param-py = Program
 param-clients = Clients
-param-commands = Commands of each client
+param-commands = Commands per client
 param-operations = Operations
 param-retry = Clients retry
     .on = on
     .off = off
 param-constants = Constants
-param-disk = Disks at the start
+param-disk = Initial disk contents

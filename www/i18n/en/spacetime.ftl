@@ -1,6 +1,6 @@
 ## Space-time.
 
-spacetime-title = Space-time: one line for each node, and one arrow for each message
+spacetime-title = Space-time diagram, with a line for each node and an arrow for each message
 spacetime-by = Show time in
 spacetime-scale =
     .events = events
@@ -9,7 +9,8 @@ spacetime-scale =
 spacetime-zoom-in = Zoom in
 spacetime-zoom-out = Zoom out
 spacetime-whole = The whole run
-spacetime-keys = Up and down go from message to message. Plus and minus change the size.
+spacetime-keys = Use the up and down arrow keys to move between messages, and plus and minus to
+    zoom.
 spacetime-each =
     { $seen } of { $all } { $all ->
         [one] message
@@ -34,19 +35,19 @@ spacetime-failures =
     .cut = too late
     .late = { stage-late }
     .refused = ignored
-    .missed = missed, its receiver is offline
-    .rejected = not valid
+    .missed = missed: receiver offline
+    .rejected = invalid
 spacetime-lie = should say { $held }, says { $value }
-spacetime-tally = messages that a node has counted, its own included
+spacetime-tally = messages counted by a node, including its own
     .short = messages counted
-spacetime-epoch = number of the { $epoch }
-spacetime-block = a block, where and when it is mined
-spacetime-quorum = enough
+spacetime-epoch = { $epoch } number
+spacetime-block = where and when a block was mined
+spacetime-quorum = quorum
 spacetime-round = round { $round }
-spacetime-no-messages = So large a run records only the values of the nodes, and no messages.
+spacetime-no-messages = For a run this large, only the nodes’ values are recorded, not the messages.
 spacetime-decided = has decided { $value }
 
 spacetime-client = client
-spacetime-command = a command, from its request to its answer
+spacetime-command = a command, from request to reply
     .short = command
 spacetime-violating = part of the violation

@@ -1,12 +1,16 @@
 ## For screen readers.
 
 stage-label = Animation
-    .keys = Animation: the arrow keys select a node, Escape leaves it
+    .keys = Animation. Use the arrow keys to select a node, and Escape to leave.
 stage-node =
     .decided = decided: { $value }
     .holds = holds { $value }
-    .empty = holds no value yet
-    .queued = { $count } waiting for its messenger
+    .empty = has no value yet
+    .queued =
+        { $count ->
+            [one] { $count } message
+           *[other] { $count } messages
+        } waiting for its messenger
     .group =
         { $count ->
             [one] isolated
@@ -25,7 +29,7 @@ stage-offline = offline
 stage-decided = decided
 stage-lie = a lie: not what the node should say
     .short = a lie
-stage-false = a lie, or changed on its way
+stage-false = a lie, or changed in transit
     .short = a lie, or changed
 stage-conflict = two different orders
 stage-conflict-or-lie = a lie, or two different orders
@@ -35,8 +39,8 @@ stage-conflict-or-false = a lie, two different orders, or changed
 stage-missing = a missing message
     .short = missing
 stage-cut = connection cut
-stage-target = press to change
-stage-group = partition: a group hears only itself
+stage-target = press one to change it
+stage-group = partition: messages stay within each group
     .short = partition
 stage-forged = forged
 
@@ -66,8 +70,8 @@ stage-links =
        *[other] { $links } connections
     }
 stage-many =
-    .dots = { stage-messages } on the way, one dot each
-stage-many-links = { stage-links }: select a node to see its own
+    .dots = { stage-messages } in transit, one dot each
+stage-many-links = { stage-links }: select a node to see its links
 stage-squares = { $count } nodes, one square each
 stage-hidden =
     .links = not drawn: { stage-links }

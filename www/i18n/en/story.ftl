@@ -2,16 +2,15 @@
 
 narration-running = The run is being computed…
 narration-stopped = You stopped this run. You can run it again.
-narration-failed = The run could not be shown. Your scenario is kept. You can try again.
-narration-invalid = This program has an error. Correct it in the tab Code, and run it.
-narration-unreadable =
-    This link contains no scenario that the page can open.
+narration-failed = The run could not be shown. Your scenario has been kept, so you can try again.
+narration-invalid = This program contains an error. Fix it in the Code tab, then run it again.
+narration-unreadable = This link does not contain a scenario that Bivouac can open.
 narration-replay = Fast-forwarding to the new result…
 narration-question = The run is ready. Answer the question to see it.
 narration-progress = { $sent } of { details-all-messages } sent
     .open = { details-all-messages } sent
     .layout = Arranging the network
-narration-long = This may take some seconds and much memory.
+narration-long = This may take several seconds and use a lot of memory.
 
 ## The entries of a story. $counts is a list such as “A ×3 · B ×2”, and $nodes is node-list.
 
@@ -30,7 +29,7 @@ story-honest =
         [true] correct
        *[false] honest
     }
-story-inputs = The honest nodes held { $counts } at first.
+story-inputs = The initial values of the honest nodes were { $counts }.
 story-moment =
     { $round ->
         [0] start
@@ -38,7 +37,7 @@ story-moment =
     }
 story-begins = The run begins.
 story-messages =
-    The whole run has { $count ->
+    The whole run uses { $count ->
         [one] 1 message
        *[other] { $count } messages
     }.
@@ -51,46 +50,56 @@ story-arrival =
         [rejected] {"."}
        *[other] , which never arrived.
     }
-story-more = The same happens to { $count } more between them.
-    .omitted = The Story leaves out { $count } more of this kind.
+story-more =
+    The same happens to { $count ->
+        [one] 1 more message
+       *[other] { $count } more messages
+    } between them.
+    .omitted =
+        The Story omits { $count ->
+            [one] 1 more event
+           *[other] { $count } more events
+        } of this kind.
     .lose = In the whole run, { $count } messages are lost.
     .offline = In the whole run, nodes go offline { $count } times.
 story-assumption =
     { $count ->
-        [one] Unmet assumption:
-       *[other] Unmet assumptions:
+        [one] This run breaks one of the algorithm’s assumptions:
+       *[other] This run breaks several of the algorithm’s assumptions:
     }
-    .recursive_rule = The generals must decide by the rule of OM, not count every message.
+    .recursive_rule = The generals must decide by the rule of OM instead of counting every message.
     .few_traitors =
         OM({ $m }) tolerates { $m ->
-            [0] no traitor
+            [0] no traitors
             [one] at most 1 traitor
            *[other] at most { $m } traitors
-        }, but this run reaches { $traitors }.
+        }, but this run had { $traitors } by the time it failed.
     .generals_for_traitors =
-        { $traitors ->
-            [one] 1 traitor needs
-           *[other] { $traitors } traitors need
-        } at least { $needed } generals.
+        Tolerating { $traitors ->
+            [one] 1 traitor
+           *[other] { $traitors } traitors
+        } requires at least { $needed } generals.
     .generals_for_depth =
         OM({ $m }) needs at least { $needed } generals to tolerate { $traitors ->
             [one] 1 traitor
            *[other] { $traitors } traitors
         }.
     .crash = A crashed general counts as a traitor.
-    .few_faulty = At most f = { $f } nodes may be faulty, but this run reaches { $faulty }.
-    .enough_nodes = f = { $f } needs at least { $needed } nodes.
-    .derived_thresholds = The thresholds must follow from n and f, not be fixed numbers.
+    .few_faulty = At most f = { $f } nodes may be faulty, but this run had { $faulty } by the time
+        it failed.
+    .enough_nodes = With f = { $f }, at least { $needed } nodes are required.
+    .derived_thresholds = The thresholds must be derived from n and f instead of being fixed
+        numbers.
     .no_liars = This variant tolerates only crashes.
-    .honest_majority = Honest miners must have more than half of the computing power.
-    .rare_forks =
-        Forks must be rare, with one winner at a time and on average ten message delays between blocks.
-    .random_winners = Chance must choose every winner.
-    .timely_blocks = Each public block must reach all honest miners within the time for a block.
-    .connected = No connection may be missing or cut.
-    .online = Nobody may be offline for a while.
+    .honest_majority = Honest miners must have more than half of the hash power.
+    .rare_forks = Forks must be rare, which requires one winner at a time and an average of at least
+        ten message delays between blocks.
+    .random_winners = Every winner must be chosen at random.
+    .timely_blocks = Every published block must reach all honest miners within one block interval.
+    .connected = The network must stay connected, and no connection may be cut.
+    .online = No participant may go offline temporarily.
     .no_loss = No message may be lost.
-    .authentic = No message may be changed or forged on its way.
+    .authentic = No message may be changed or forged in transit.
     .in_round = A loyal general’s messages must arrive within their round.
     .timely = All messages must arrive before the time limit.
 story-decided = The honest nodes have decided: { $counts }.
@@ -105,6 +114,5 @@ story-agreed =
         [true] All { story-honest } nodes agreed on { $value } after { story-rounds }.
        *[false] All { story-honest } nodes agree on { $value }.
     }
-story-last-vote =
-    When nodes vote one by one, a neighbour’s last vote stays valid until a new one arrives: for ever,
-    if that neighbour stays crashed or cut off.
+story-last-vote = When nodes vote one by one, a neighbour’s last vote counts until a new one
+    arrives. If that neighbour stays crashed or cut off, its vote counts for ever.

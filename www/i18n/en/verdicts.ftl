@@ -27,56 +27,61 @@ verdict-many =
     .open = { $count } properties
 verdict-here =
     { $verdict ->
-        [held] Here this is true.
-        [violated] Here this is false.
-        [vacuous] It demands nothing of this run.
-       *[other] Here this is still open.
+        [held] This holds in the current run.
+        [violated] This does not hold in the current run.
+        [vacuous] This requirement does not apply to the current run.
+       *[other] It is not yet known whether this holds in the current run.
     }
-    .so-far = So far this is true.
+    .so-far = This has held so far.
 
 ## The definitions of the properties. An attribute takes the place of verdict-here.
 
 property-generals-agreement = No two loyal lieutenants decide differently.
 property-generals-validity = No loyal lieutenant decides against a loyal commander’s order.
-    .vacuous = Here the commander has betrayed or crashed, or no loyal lieutenant has decided.
-property-generals-termination = Every loyal lieutenant decides, unless it crashes for good.
+    .vacuous = In this run, the commander is a traitor or has crashed, or no loyal lieutenant has
+        decided.
+property-generals-termination = Every loyal lieutenant decides, unless it crashes permanently.
 property-agreement = No two honest nodes decide differently, even if one of them crashes later.
 property-nonuniform-agreement = No two correct nodes that never crash decide differently.
-property-termination = Every correct node that has to decide does so.
-property-all-or-none = All correct nodes decide. If node 0 is faulty or ever crashes, all of them
-    decide or none does.
-property-convergence = In the end all correct nodes hold the same value.
-property-majority = If the correct nodes converge, then on a value that was most common among them
-    at the start.
-property-some_input = If the correct nodes converge, then on a value that one of them started with.
-property-unanimous = If all honest nodes start with the same value, no honest node decides another.
-property-all-unanimous = If all nodes start with the same value, no honest node decides another.
-property-any-value = Honest nodes decide only one of me.values, or a requested command.
-property-sender = If node 0 is correct and never crashes, honest nodes decide only the value that it
-    starts with.
-property-commit = Honest nodes commit only if they all start with the value for commit. If nothing
-    fails, they then do not abort.
-property-election = Honest nodes decide only an input, and no correct node has a larger one.
-property-log-agreement = An honest node loses committed entries only in a crash, and no two commit
-    different entries at the same index.
+property-termination = Every correct node that is required to decide eventually does so.
+property-all-or-none = All correct nodes decide. However, if node 0 is faulty or ever crashes, it is
+    also acceptable that none of them decides.
+property-convergence = In the end, all correct nodes hold the same value.
+property-majority = If the correct nodes converge, they do so on a value that was the most common
+    among them at the start.
+property-some_input = If the correct nodes converge, they do so on a value that one of them started
+    with.
+property-unanimous = If all honest nodes start with the same value, no honest node decides a
+    different one.
+property-all-unanimous = If all nodes start with the same value, no honest node decides a different
+    one.
+property-any-value = Honest nodes decide only a value from me.values or a command that was
+    requested.
+property-sender = If node 0 is correct and never crashes, honest nodes decide only node 0’s input.
+property-commit = Honest nodes commit only if they all start with the value that means “commit”. If
+    they all do and nothing fails, they do not abort.
+property-election = An honest node’s decision is the input of some node, and no correct node has a
+    larger input.
+property-log-agreement = No two honest nodes commit different entries at the same index, and an
+    honest node never loses a committed entry unless it crashes.
 property-requested = Honest nodes commit only commands that a client has requested, or None.
-property-log-termination = All correct nodes commit every command of the client.
-property-linearizability = Each operation seems to take effect at one moment between its request
-    and its answer.
-property-answered = Every command of a client is answered.
-property-answered-if-reached = A command gets a reply if it reaches a correct node that never
+property-log-termination = All correct nodes commit every command that the client sends.
+property-linearizability = Each operation appears to take effect at a single instant between its
+    request and its reply.
+property-answered = Every command from a client receives a reply.
+property-answered-if-reached = A command receives a reply if it reaches a correct node that never
     crashes.
-property-delivery = In the end every correct node has every payment.
-property-payments-convergence = In the end no two correct nodes have different versions of a
+property-delivery = In the end, every correct node has received every payment.
+property-payments-convergence = In the end, no two correct nodes hold different versions of the same
     payment.
-property-same-chain = In the end all correct miners have the confirmed blocks of their longest
-    chain, except perhaps its newest block. Their chains may differ after this common prefix.
-property-finality = No honest miner gives up a confirmed block, and no two confirm different blocks
-    at one height.
-property-no-double-spend = After an honest merchant has shipped, its chain never gets the other
-    version of the payment.
+property-same-chain = In the end, all correct miners share the confirmed blocks of the longest chain
+    among them, except perhaps its newest block. Their chains may differ after this common prefix.
+property-finality = No honest miner abandons a confirmed block, and no two honest miners confirm
+    different blocks at the same height.
+property-no-double-spend = Once an honest merchant has shipped the goods, the other version of the
+    payment never appears in its chain.
 property-python =
     { $kind ->
-        [always] The function { $name } is true at every moment.
-       *[eventually] The function { $name } is true in the end.
+        [always] The function { $name } returns true at all times.
+       *[eventually] The function { $name } returns true in the end.
     }

@@ -39,20 +39,21 @@ history-redo = Redo
 ## Two runs side by side.
 
 comparison-toggle = Compare
-comparison-moment = Both runs are shown at the same moment. Changes, Details and diagrams belong to the second.
+comparison-moment = Both runs are shown at the same moment. Your changes, the Details tab and the
+    diagrams apply to the second run.
 comparison-side =
     .before = Before
     .after = After
 comparison-ended = { $name } · ended at { $time }
     .untimed = { $name } · ended
-comparison-same = The same settings
+comparison-same = Same settings
 comparison-setting = { $fact }: { $value }
 comparison-none = none
 comparison-input = { $node } starts with { $value }
 comparison-only =
-    Only here{ $key ->
-        [edges] , edges
-       *[other] {""}
+    { $key ->
+        [edges] Edges only in this run
+       *[other] Only in this run
     }: { $items }{ $more ->
         [0] {""}
        *[other] ; and { $more } more

@@ -2,11 +2,11 @@
 
 homework-about = Das SCORM-Paket enthält alles, was für diese Lektion nötig ist. Moodle stellt es bereit und hält fest, wer sie
     abgeschlossen hat.
-homework-save = Das Paket speichern
-homework-guide = Die Schritte in Moodle
+homework-save = Paket speichern
+homework-guide = Einrichtung in Moodle
 homework-saved = Gespeichert als { $file } ({ $size } MiB).
-homework-needs-site = Diese Kopie der Seite kann kein Paket erstellen. Öffne die Lektion auf einer veröffentlichten Seite mit der Datei
-    embed.html oder mit dem Befehl „bivouac open“.
+homework-needs-site = Diese Kopie von Bivouac kann kein Paket erstellen. Öffne die Lektion auf einer
+    veröffentlichten Website, die embed.html enthält, oder verwende den Befehl „bivouac open“.
 
 ## The status line above the lesson. It says which steps are missing, and then what has happened to the progress.
 
@@ -17,7 +17,7 @@ homework-status =
     .sent = Dein Ergebnis wurde an die Lernplattform gesendet.
     .changed = Die Lektion wurde geändert, deshalb beginnst du von vorn.
     .unsent = Dein Fortschritt hat die Lernplattform vielleicht nicht erreicht. Lass diese Seite offen, bis die Warnung verschwindet.
-    .copy = Falls sie bleibt, öffne diese Aktivität später noch einmal im selben Browser.
+    .copy = Falls die Warnung bleibt, öffne diese Aktivität später noch einmal im selben Browser.
     .doubtful = Dein Ergebnis hat die Lernplattform vielleicht nicht erreicht. Um es erneut zu senden, verlasse diese Aktivität und öffne
         sie im selben Browser noch einmal.
     .missing = Offene Schritte:

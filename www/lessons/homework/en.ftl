@@ -2,10 +2,10 @@
 
 homework-about = The SCORM package contains everything needed to run this lesson. Moodle hosts it and records who has completed it.
 homework-save = Save the package
-homework-guide = The steps in Moodle
+homework-guide = How to set it up in Moodle
 homework-saved = Saved as { $file } ({ $size } MiB).
-homework-needs-site = This copy of the page cannot make a package. Open the lesson on a published site that has the file
-    embed.html, or with the command “bivouac open”.
+homework-needs-site = This copy of Bivouac cannot create a package. Open the lesson on a published
+    site that includes embed.html, or use the command “bivouac open”.
 
 ## The status line above the lesson. It says which steps are missing, and then what has happened to the progress.
 
@@ -16,8 +16,8 @@ homework-status =
     .sent = Your result has been sent to the course platform.
     .changed = The lesson has changed, so you are starting again.
     .unsent = Your progress may not have reached the course platform. Keep this page open until this warning disappears.
-    .copy = If it stays, open this activity again later in the same browser.
+    .copy = If the warning stays, open this activity again later in the same browser.
     .doubtful = Your result may not have reached the course platform. To resend it, exit this activity and open it again in the same browser.
-    .missing = Steps to do:
-    .complete = You have done all the tasks.
+    .missing = Remaining steps:
+    .complete = You have completed all the tasks.
     .recorded = According to the course platform, you have completed this activity.

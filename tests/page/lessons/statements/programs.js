@@ -378,8 +378,8 @@ export const PROGRAMS = [
       'A check that finds nothing is no proof, however many runs it tries',
       ...about(
         'about-program',
-        'This page judges whether a run keeps these promises',
-        'It cannot prove that every run does',
+        'Bivouac checks whether these properties hold in a given run',
+        'It cannot prove that they hold in every run',
       ),
     ],
     source: 'Dijkstra (1970). runs.test.js has a program whose defect 100 tries miss',

@@ -45,7 +45,7 @@ const definitions = [
       }),
   ),
   sentence(
-    'If all {honest |}nodes start with the same value, no honest node decides another.',
+    'If all {honest |}nodes start with the same value, no honest node decides a different one.',
     (context, onlyHonest) => {
       const { run, tick } = context;
       /** @param {number} at */
@@ -58,7 +58,7 @@ const definitions = [
       });
     },
   ),
-  sentence('Every correct node that has to decide does so.', (context) => {
+  sentence('Every correct node that is required to decide eventually does so.', (context) => {
     const { run, tick } = context;
     const nodes = correctSoFar(run, tick);
     const holds = nodes.every((node) => decisionAt(run, tick, node));
@@ -123,24 +123,24 @@ const hasByzantine = (run) =>
 
 const assumptions = [
   sentence(
-    'f = {number} needs at least {number} nodes.',
+    'With f = {number}, at least {number} nodes are required.',
     ({ run }, f, needed) => f === Number(run.settings.f) && needed === nodesNeeded(run),
   ),
   sentence(
-    'At most f = {number} nodes may be faulty, but this run reaches {number}.',
+    'At most f = {number} nodes may be faulty, but this run had {number} by the time it failed.',
     ({ run }, f, count) =>
       f === Number(run.settings.f) && count === untilViolation(run).faulty.length,
   ),
   ...assumptionOracles(['ben-or'], {
     'This variant tolerates only crashes.': (run) =>
       run.settings.variant === 'crash' && hasByzantine(run),
-    'The thresholds must follow from n and f, not be fixed numbers.': (run) =>
+    'The thresholds must be derived from n and f instead of being fixed numbers.': (run) =>
       run.settings.variant === 'course',
   }),
   fact('a violation lists the bounds that the run exceeds', ({ story }, run, expect) => {
     const { text } = story[story.length - 1];
     const isViolated = run.report.violations.length > 0;
-    expect(/needs at least/.test(text), isViolated && run.nodes.length < nodesNeeded(run));
+    expect(/nodes are required/.test(text), isViolated && run.nodes.length < nodesNeeded(run));
     expect(
       /may be faulty/.test(text),
       isViolated && untilViolation(run).faulty.length > Number(run.settings.f),

@@ -45,7 +45,7 @@ const sentences = [
     'If too few propose one, it tosses a coin.',
   ),
   sentence(
-    '{node} tossed a coin in round {number}, and got {value}.',
+    '{node} tossed a coin in round {number} and got {value}.',
     (context, node, round, value) => happened(context, 'toss', { node, round, value }),
   ),
   sentence('{node} decided {value} in round {number}.', (context, node, value, round) =>

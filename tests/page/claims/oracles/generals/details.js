@@ -127,18 +127,20 @@ const reason = [
       sendersOf(general, ({ isLie }) => isLie),
     ),
   ),
-  aboutGeneral('What it got from {nodes} was changed or forged on its way.', (general, nodes) =>
-    areNodes(
-      nodes,
-      sendersOf(general, (one) => falsehoodOf(one) === ', changed'),
-    ),
+  aboutGeneral(
+    'What it received from {nodes} was changed or forged in transit.',
+    (general, nodes) =>
+      areNodes(
+        nodes,
+        sendersOf(general, (one) => falsehoodOf(one) === ', changed'),
+      ),
   ),
   aboutGeneral(
     'It is a traitor, so it need not act on this, and it may tell others something else.',
     ({ run, tick, node }) => run.isByzantine(tick, node),
   ),
   aboutGeneral(
-    '[Waiting for its messenger: {number} message[s|]|{number} waiting for its messenger[,|]]',
+    '[Waiting for its messenger: {number} message[s|]|{number} message[s|] waiting for its messenger[,|]]',
     ({ run, tick, node }, count, described) => queueOf(run, tick, node) === (count ?? described),
   ),
   ...labels('A branch is what one general has told the others.'),

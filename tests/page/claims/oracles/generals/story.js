@@ -350,13 +350,13 @@ const end = [
 
 const assumptions = [
   ...assumptionOracles(['om', 'sm'], {
-    'The generals must decide by the rule of OM, not count every message.': isFlat,
+    'The generals must decide by the rule of OM instead of counting every message.': isFlat,
     'All messages must arrive before the time limit.': (run) =>
       run.all('cut').length > 0 ||
       (isLockstep(run) && 1000 * parseFloat(run.settings.until) <= depthOf(run) * roundLength(run)),
   }),
   sentence(
-    '{number} traitor[ needs|s need] at least {number} generals.',
+    'Tolerating {number} traitor[s|] requires at least {number} generals.',
     ({ run }, traitors, needed) =>
       traitors === traitorsOf(run) && needed === 3 * traitors + 1 && run.nodes.length < needed,
   ),
@@ -369,7 +369,7 @@ const assumptions = [
       run.nodes.length < needed,
   ),
   sentence(
-    '{OM|SM}({number}) tolerates [no|at most {number}] traitor[s|], but this run reaches {number}.',
+    '{OM|SM}({number}) tolerates [no|at most {number}] traitor[s|], but this run [had|reaches] {number}[ by the time it failed|].',
     ({ run }, ...[name, m, tolerated = 0, traitors]) =>
       name.toLowerCase() === run.algorithm &&
       m === depthOf(run) &&
@@ -377,14 +377,14 @@ const assumptions = [
       traitors === traitorsOf(run) &&
       traitors > m,
   ),
-  sentence('That message came too late, and did not count.', ({ run, tick, row, message }) => {
+  sentence('The message arrived too late to be counted.', ({ run, tick, row, message }) => {
     const id = row === undefined ? message : run.events[row].message;
     if (id === undefined) return run.messages.some(({ isLate, ended }) => isLate && ended === tick);
     return run.messages[id].isLate && run.messages[id].ended <= tick;
   }),
   fact('the Story reports a late message', ({ story }, run, expect) =>
     expect(
-      story.some(({ text }) => text.includes('too late, and')),
+      story.some(({ text }) => text.includes('too late to be counted')),
       run.messages.some(({ isLate }) => isLate),
     ),
   ),
@@ -435,7 +435,7 @@ const definitions = [
       ),
   ),
   sentence(
-    'Every loyal lieutenant decides, unless it crashes for good.',
+    'Every loyal lieutenant decides, unless it crashes permanently.',
     ({ run, tick, verdict }) =>
       verdict !== 'held' ||
       loyalLieutenants(run, tick).every(
@@ -443,7 +443,7 @@ const definitions = [
       ),
   ),
   sentence(
-    'Here the commander has betrayed or crashed, or no loyal lieutenant has decided.',
+    'In this run, the commander is a traitor or has crashed, or no loyal lieutenant has decided.',
     ({ run, tick }) =>
       run.everChosen.includes(COMMANDER) ||
       run.all('crash').some(({ node }) => node === COMMANDER) ||

@@ -6,7 +6,7 @@ import { correctSoFar, fitsVerdict, propertiesIn } from '../shared/verdicts.js';
 import { letterOf, versionsAt } from './payments.js';
 
 export const oracles = [
-  sentence('In the end every correct node has every payment.', (context) => {
+  sentence('In the end, every correct node has received every payment.', (context) => {
     const nodes = correctSoFar(context.run, context.tick);
     const versions = versionsAt(context.run, context.tick, nodes);
     return fitsVerdict(context, {
@@ -14,14 +14,17 @@ export const oracles = [
       applies: versions.length > 0 && nodes.length > 0,
     });
   }),
-  sentence('In the end no two correct nodes have different versions of a payment.', (context) => {
-    const { run, tick } = context;
-    const versions = versionsAt(run, tick, correctSoFar(run, tick));
-    return fitsVerdict(context, {
-      holds: versions.every((held) => new Set(held).size <= 1),
-      applies: versions.flat().length > 0,
-    });
-  }),
+  sentence(
+    'In the end, no two correct nodes hold different versions of the same payment.',
+    (context) => {
+      const { run, tick } = context;
+      const versions = versionsAt(run, tick, correctSoFar(run, tick));
+      return fitsVerdict(context, {
+        holds: versions.every((held) => new Set(held).size <= 1),
+        applies: versions.flat().length > 0,
+      });
+    },
+  ),
   sentence('These correct nodes are missing a payment: {ids}.', ({ run, tick }, ids) =>
     run.all('produce').some((_, payment) => {
       const lacking = run.correct.filter((node) => !versionsAt(run, tick, [node])[payment][0]);

@@ -50,9 +50,9 @@ function hasLateBlock(run) {
 }
 
 export const oracles = assumptionOracles(['lottery'], {
-  'Honest miners must have more than half of the computing power.': lacksMajority,
-  'Forks must be rare, with one winner at a time and on average ten message delays between blocks.':
+  'Honest miners must have more than half of the hash power.': lacksMajority,
+  'Forks must be rare, which requires one winner at a time and an average of at least ten message delays between blocks.':
     hasFrequentForks,
-  'Each public block must reach all honest miners within the time for a block.': hasLateBlock,
-  'Chance must choose every winner.': (run) => run.all('win').length > 0,
+  'Every published block must reach all honest miners within one block interval.': hasLateBlock,
+  'Every winner must be chosen at random.': (run) => run.all('win').length > 0,
 });

@@ -48,7 +48,7 @@ const isSpentTwice = (run, tick) =>
 
 export const oracles = [
   claim(
-    'In the end all correct miners have the confirmed blocks of their longest chain, except perhaps its newest block.',
+    'In the end, all correct miners share the confirmed blocks of the longest chain among them, except perhaps its newest block.',
     ({ run, lottery, tick, verdict }) => {
       const heads = faultless(run).map((node) => lottery.head(tick, node));
       // The newest block does not count, because it may still be on its way.
@@ -61,7 +61,7 @@ export const oracles = [
   ),
   ...labels('Their chains may differ after this common prefix.'),
   claim(
-    'No honest miner gives up a confirmed block, and no two confirm different blocks at one height.',
+    'No honest miner abandons a confirmed block, and no two honest miners confirm different blocks at the same height.',
     ({ run, lottery, tick, verdict }) => {
       const confirmed = chainsOf(run, tick, faultless(run)).map((head) =>
         confirmedIn(lottery, head),
@@ -71,7 +71,7 @@ export const oracles = [
     },
   ),
   claim(
-    'After an honest merchant has shipped, its chain never gets the other version of the payment.',
+    'Once an honest merchant has shipped the goods, the other version of the payment never appears in its chain.',
     ({ run, lottery, tick, verdict }) =>
       verdict !== 'held' || !(faultless(run).includes(lottery.merchant) && isSpentTwice(run, tick)),
   ),

@@ -120,7 +120,7 @@ const messages = [
   ),
   message('reject', '{to} rejected {content} from {from}, because it is not valid.'),
   message('withhold', '{from} should have sent {to} {content}, but sent nothing.'),
-  message('cut', 'The run ended before {content} from {from} arrived at {to}.'),
+  message('cut', 'The run ended before {content} from {from} reached {to}.'),
   message(
     'handle',
     '{to} read {content} from {from}[, {time} after it arrived|].',
@@ -217,7 +217,7 @@ const chains = [
   ),
   event('corrupt', '{node} became an attacker.'),
   event('restore', '{node} became honest.'),
-  event('request', '{node} got a request.'),
+  event('request', '{node} received a request.'),
 ];
 
 export const oracles = [...messages, ...payments, ...chains];

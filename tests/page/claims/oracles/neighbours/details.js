@@ -137,7 +137,7 @@ const reasons = [
     return decision && decision === valueAt(run, tick, node);
   }),
   sentence(
-    '[It is a liar: it may tell others something else, and need not agree|It is faulty, so its value does not count, and it may tell others something else].',
+    '[It is a liar: it may tell others something else, and need not agree|This node is faulty, so its value does not count. It may tell the other nodes something different].',
     ({ run, tick, node = -1 }) => run.isByzantine(tick, node),
   ),
   sentence('So large a run records only the values of the nodes.', ({ run }) =>
@@ -213,7 +213,7 @@ const descriptions = [
   sentence('holds {value}[,|]', ({ run, tick, node = -1 }, value) => {
     return valueAt(run, tick, node) === value;
   }),
-  sentence('holds no value yet[,|]', ({ run, tick, node = -1 }) => !valueAt(run, tick, node)),
+  sentence('has no value yet[,|]', ({ run, tick, node = -1 }) => !valueAt(run, tick, node)),
   sentence('decided: {value}[,|]', ({ run, tick, node = -1 }, value) => {
     return decisionAt(run, tick, node) === value;
   }),

@@ -27,7 +27,7 @@ export const oracles = [
       run.faulty.length > 0,
   ),
   sentence(
-    'When nodes vote one by one, a neighbour’s last vote stays valid until a new one arrives: for ever, if that neighbour stays crashed or cut off.',
+    'When nodes vote one by one, a neighbour’s last vote counts until a new one arrives. If that neighbour stays crashed or cut off, its vote counts for ever.',
     // `turnsOf` counts the latest vote of each neighbour, however old. Most faults hit the first nodes.
     ({ run }) =>
       !isSync(run) &&
@@ -37,6 +37,6 @@ export const oracles = [
   ),
   fact('the Story says if the vote of a crashed node stays valid', ({ story }, run, expect) => {
     if (run.all('crash').length > 0)
-      expect(/last vote stays valid/.test(story[story.length - 1].text), !isSync(run));
+      expect(/last vote counts/.test(story[story.length - 1].text), !isSync(run));
   }),
 ];

@@ -55,7 +55,7 @@ const isViolated = ({ run, tick }, property) =>
 
 /** The sentences that Ben-Or has, too. */
 export const ofAllVotes = [
-  sentence(`The ${GROUP} held {counts} at first.`, ({ run }, group, counts) => {
+  sentence(`The initial values of the ${GROUP} were {counts}.`, ({ run }, group, counts) => {
     const started = run.all('hold').filter(({ round }) => round === 0);
     const nodes = groupAt(run, -1, group);
     const inputs = started.filter(({ node }) => nodes.includes(node)).map(({ value }) => value);
@@ -147,13 +147,16 @@ const rounds = [
 ];
 
 const events = [
-  sentence('{node} started with value {value}.', (context, node, value) => {
+  sentence('{node} started with the value {value}.', (context, node, value) => {
     return hasHappened(context, 'hold', node, value) && context.run.inputs[node] === value;
   }),
-  sentence('{node} changed to value {value} in round {number}.', (context, node, value, round) => {
-    const { run, tick } = context;
-    return hasHappened(context, 'hold', node, value) && round === Math.max(1, roundAt(run, tick));
-  }),
+  sentence(
+    '{node} changed its value to {value} in round {number}.',
+    (context, node, value, round) => {
+      const { run, tick } = context;
+      return hasHappened(context, 'hold', node, value) && round === Math.max(1, roundAt(run, tick));
+    },
+  ),
   sentence('{node} decided {value} in round {number}.', (context, node, value, round) => {
     const { run, tick } = context;
     return hasHappened(context, 'decide', node, value) && round === Math.max(1, roundAt(run, tick));
@@ -247,13 +250,13 @@ const ending = [
 ];
 
 const definitions = [
-  sentence('In the end all correct nodes hold the same value.', (context) => {
+  sentence('In the end, all correct nodes hold the same value.', (context) => {
     const { run, tick } = context;
     const values = new Set(correctSoFar(run, tick).map((node) => valueAt(run, tick, node)));
     return fitsVerdict(context, { holds: values.size <= 1, applies: values.size > 0 });
   }),
   sentence(
-    'If the correct nodes converge, then on a value that was most common among them at the start.',
+    'If the correct nodes converge, they do so on a value that was the most common among them at the start.',
     (context) => {
       const { run, tick } = context;
       const nodes = correctSoFar(run, tick);
@@ -266,7 +269,7 @@ const definitions = [
     },
   ),
   sentence(
-    'If the correct nodes converge, then on a value that one of them started with.',
+    'If the correct nodes converge, they do so on a value that one of them started with.',
     (context) => {
       const { run, tick } = context;
       const nodes = correctSoFar(run, tick);

@@ -49,7 +49,7 @@ const neighboursOf = ({ run }, node) =>
 
 export const oracles = [
   // In a legend, a role is about no node, and says that the run has such a node.
-  sentence('{Crashed|It has crashed, and does nothing now.}', ({ run, tick, node }) =>
+  sentence('{Crashed|It has crashed and is no longer running.}', ({ run, tick, node }) =>
     node === undefined ? run.all('crash').length > 0 : run.isCrashed(tick, node),
   ),
   sentence(
@@ -64,7 +64,7 @@ export const oracles = [
     ({ run, tick, node = -1, view }) =>
       run.settings.strategy === 'crash' && (view === 'legend' || run.followsStrategy(tick, node)),
   ),
-  sentence('Neighbours: {[\\d, ]+?}[ …|] ({number} in all)', (context, list, count) => {
+  sentence('Neighbours: {[\\d, ]+?}[ …|] ({number} in total)', (context, list, count) => {
     const all = neighboursOf(context, Number(context.node));
     return (
       all.length === count &&
@@ -72,7 +72,7 @@ export const oracles = [
     );
   }),
   sentence(
-    'Neighbours: nobody',
+    'Neighbours: none',
     (context) => neighboursOf(context, Number(context.node)).length === 0,
   ),
 
@@ -80,18 +80,18 @@ export const oracles = [
   aboutMessage('Message in round {number}', ({ round }, _, said) => round === said),
   aboutMessage('Says: {value}', ({ value }, _, said) => value === said),
   aboutMessage(
-    'A lie: should say {value}, says {value}.',
-    (message, _, held, value) => message.isLie && message.held === held && message.value === value,
+    'This is a lie: it says {value} instead of {value}.',
+    (message, _, value, held) => message.isLie && message.held === held && message.value === value,
   ),
   aboutMessage(
-    'It was changed on its way. Its sender said {value}.',
+    'This message was changed in transit. It originally said {value}.',
     ({ isLie, held, value }, _, said) => !isLie && held === said && value !== held,
   ),
-  aboutMessage('It was injected: the algorithm did not send it.', ({ faults }) =>
+  aboutMessage('This message was injected, not sent by the algorithm.', ({ faults }) =>
     faults.includes('inject'),
   ),
   aboutMessage('Kind: {word}', ({ kind }, _, said) => kind === said),
-  ...labels('Its times'),
+  ...labels('Timing'),
   aboutMessage('Ready to send: {time}', ({ events }, _, time) => isTime(time, events[0].tick)),
   aboutMessage('Sent: {time}', ({ departed }, _, time) => isTime(time, departed)),
   aboutMessage('Arrived: {time}', ({ events }, _, time) =>
@@ -105,27 +105,27 @@ export const oracles = [
     return last && ['arrive', 'handle', 'reject'].includes(last.kind) && isTime(time, last.tick);
   }),
   aboutMessage(
-    'It has not set out yet.',
+    'The message has not been sent yet.',
     ({ departed, events }, { tick }) =>
       tick < departed && !events.some((one) => one.tick <= tick && OUTCOMES.includes(one.kind)),
   ),
   aboutMessage(
-    'It is on its way to {node}.',
+    'The message is on its way to {node}.',
     ({ departed, ended, to }, { tick }, node) => departed <= tick && tick < ended && node === to,
   ),
   aboutMessage(
-    'It has arrived. {node} has not read it yet.',
+    'The message has arrived, but {node} has not read it yet.',
     ({ events, ended, to }, { tick }, node) =>
       node === to && ended <= tick && tick < events[events.length - 1].tick,
   ),
   aboutMessage(
-    'It was delivered.',
+    'The message was delivered.',
     ({ outcome, events, isLate }, { tick }) =>
       !isLate && ['arrive', 'handle'].includes(outcome) && events[events.length - 1].tick <= tick,
   ),
-  outcome('It was lost.', 'lose'),
-  outcome('It was never sent: its sender is silent.', 'withhold'),
-  outcome('The run ended before it was delivered.', 'cut'),
-  outcome('{node} was offline and missed it.', 'miss'),
-  outcome('{node} rejected it, because it is not valid.', 'reject'),
+  outcome('The message was lost.', 'lose'),
+  outcome('The message was never sent, because the sender stayed silent.', 'withhold'),
+  outcome('The run ended before the message was delivered.', 'cut'),
+  outcome('{node} was offline and missed the message.', 'miss'),
+  outcome('{node} rejected the message as invalid.', 'reject'),
 ];

@@ -78,8 +78,8 @@ export const oracles = [
   ofNode('{node} became faulty.', 'corrupt'),
   ofNode('{node} went offline.', 'offline'),
   ofNode('{node} came back online.', 'online'),
-  ofNode('A timer of {node} fired early[ ({text})|].', 'fire_early'),
-  sentence('A partition separated {nodes} from all others.', (context, side) =>
+  ofNode('A timer on {node} fired early[ ({text})|].', 'fire_early'),
+  sentence('A partition separated {nodes} from the other nodes.', (context, side) =>
     happened(
       context,
       'partition',
@@ -94,7 +94,7 @@ export const oracles = [
       for (const noun of ['general', 'node', 'miner', 'client'])
         for (const id of idsCalled(noun, text)) expect(noun === 'client', !(id in run.nodes), text);
   }),
-  sentence('The connections that were cut were repaired.', (context) =>
+  sentence('The broken connections were repaired.', (context) =>
     happened(context, 'heal', {}, ({ row }) =>
       context.run.all('partition', 'cut_link').some((cut) => cut.row < row),
     ),
@@ -112,17 +112,17 @@ export const oracles = [
     happened(context, 'arrive', { node, peer, value }),
   ),
   sentence(
-    '{node} should have told {node} {value}, but sent nothing.',
-    (context, node, peer, held) => happened(context, 'withhold', { node, peer, held }),
+    '{node} should have sent {value} to {node}, but sent nothing.',
+    (context, node, held, peer) => happened(context, 'withhold', { node, peer, held }),
   ),
   sentence('The commander sent nothing to {node}.', (context, peer) =>
     happened(context, 'withhold', { node: 0, peer }),
   ),
-  ofMessage('The message {value} from {node} set out to {node}.', 'depart'),
+  ofMessage('The message {value} from {node} set out for {node}.', 'depart'),
   ofMessage('The message {value} from {node} to {node} was lost.', 'lose'),
-  ofMessage('The run ended before the message {value} from {node} arrived at {node}.', 'cut'),
+  ofMessage('The run ended before the message {value} from {node} reached {node}.', 'cut'),
   sentence(
-    'This is a lie: it should say {value}.',
+    'This is a lie: the message should say {value}.',
     ({ run, event }, held) => run.messages[event?.message]?.isLie && event.held === held,
   ),
 ];

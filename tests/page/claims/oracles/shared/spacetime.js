@@ -195,8 +195,8 @@ function labelsOf(message) {
     lose: 'lost',
     cut: 'too late',
     refuse: 'ignored',
-    miss: 'missed, its receiver is offline',
-    reject: 'not valid',
+    miss: 'missed: receiver offline',
+    reject: 'invalid',
   }[message.isLate ? 'cut' : message.outcome];
   const path = stopsOf(message).join(' › ');
   const content = value ? `${path}: ${value}` : path;

@@ -133,7 +133,7 @@ export const oracles = [
   sentence('offline[,|]', ({ run, tick, node }) =>
     node === undefined ? run.all('offline').length > 0 : run.isDown(tick, node),
   ),
-  ...labels('press to change'),
+  ...labels('press one to change it'),
   sentence('too late', (context) => isLabelled(context, ({ isLate }) => isLate)),
   sentence('{\\w+(?: › \\d+)+}{:|}', (context, text, hasMore) => {
     const stops = String(stopsIn(text, context.run));
@@ -161,20 +161,20 @@ export const oracles = [
   sentence('missing', ({ run, tick }) => run.upTo(tick, 'withhold').length > 0),
 
   sentence(
-    '[{number} message[s|] on the way, one dot each|not drawn: {number} messages]',
+    '[{number} message[s|] in transit, one dot each|not drawn: {number} messages]',
     ({ run, tick }, dots, hidden) => run.inFlight(tick).length === (dots ?? hidden),
   ),
   sentence('a lie[: not what the node should say|]', ({ run }) => {
     const untrue = run.messages.filter((one) => isFalse(one) && one.departed < Infinity);
     return untrue.length > 0 && untrue.every(({ isLie }) => isLie);
   }),
-  sentence('a lie, or changed on its way', ({ run }) => run.messages.some(isFalse)),
+  sentence('a lie, or changed in transit', ({ run }) => run.messages.some(isFalse)),
   sentence('a missing message', ({ run }) => run.all('withhold').length > 0),
   sentence('connection cut', ({ run, tick }) =>
     run.upTo(tick, 'cut_link').some(({ node, peer }) => run.areSeparated(tick, node, peer)),
   ),
   sentence(
-    'partition: a group hears only itself',
+    'partition: messages stay within each group',
     ({ run, tick }) => run.upTo(tick, 'partition', 'heal').at(-1)?.kind === 'partition',
   ),
 

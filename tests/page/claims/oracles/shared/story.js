@@ -60,13 +60,14 @@ function isConnected({ edges, nodes }) {
  * @type {Assumptions}
  */
 const NETWORK_ASSUMPTIONS = {
-  'No connection may be missing or cut.': (run) =>
+  'The network must stay connected, and no connection may be cut.': (run) =>
     !isConnected(run) || run.all('partition', 'cut_link').length > 0,
-  'Nobody may be offline for a while.': (run) => ofHonest(run, 'offline', 'restart').length > 0,
+  'No participant may go offline temporarily.': (run) =>
+    ofHonest(run, 'offline', 'restart').length > 0,
   'No message may be lost.': (run) =>
     Number(run.settings.miss) > 0 ||
     ofHonest(run, 'drop', ...(Number(run.settings.loss) > 0 ? ['lose'] : [])).length > 0,
-  'No message may be changed or forged on its way.': (run) =>
+  'No message may be changed or forged in transit.': (run) =>
     ofHonest(run, 'alter', 'inject').length > 0,
 };
 
@@ -172,14 +173,17 @@ export const oracles = [
     '{node} lied: it told {node} {value} instead of {value}[, which never arrived|].',
     (context, ...said) => isLieReported(context, said),
   ),
-  sentence('The same happens to {number} more between them.', ({ run, event }, count) => {
-    const alike = run
-      .all(event.kind)
-      .filter(({ node, peer }) => node === event.node && peer === event.peer);
-    return alike.filter((one) => one.kind !== 'alter' || !isLie(run, one)).length === count + 1;
-  }),
   sentence(
-    'The Story leaves out {number} more of this kind.',
+    'The same happens to {number} more message[s|] between them.',
+    ({ run, event }, count) => {
+      const alike = run
+        .all(event.kind)
+        .filter(({ node, peer }) => node === event.node && peer === event.peer);
+      return alike.filter((one) => one.kind !== 'alter' || !isLie(run, one)).length === count + 1;
+    },
+  ),
+  sentence(
+    'The Story omits {number} more event[s|] of this kind.',
     ({ run, event }, count) =>
       run.all(event.kind).filter(({ row }) => row > event.row).length === count,
   ),
@@ -213,11 +217,11 @@ export const oracles = [
     ['blocks', 'race'].some((code) => endsAt(context, code)),
   ),
   sentence(
-    'The whole run has {number} message[s|].',
+    'The whole run uses {number} message[s|].',
     ({ run }, count) => run.all('send').length === count,
   ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
-  ...labels('Unmet assumption[s|]:'),
+  ...labels('This run breaks [one|several] of the algorithm’s assumptions:'),
   ...assumptionOracles(['om', 'sm', 'ben-or'], NETWORK_ASSUMPTIONS),
 
   fact('a headline is one sentence of at most 100 characters', ({ passages }, _, expect) => {

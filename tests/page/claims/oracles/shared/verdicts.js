@@ -111,12 +111,15 @@ export const oracles = [
     );
   }),
   sentence(
-    'Here this is true.',
+    'This holds in the current run.',
     ({ run, tick, verdict }) => verdict === 'held' && tick === run.end,
   ),
-  sentence('So far this is true.', ({ verdict }) => verdict === 'held'),
-  sentence('Here this is still open.', ({ verdict }) => verdict === 'open'),
-  ...labels('It demands nothing of this run.'),
+  sentence('This has held so far.', ({ verdict }) => verdict === 'held'),
+  sentence(
+    'It is not yet known whether this holds in the current run.',
+    ({ verdict }) => verdict === 'open',
+  ),
+  ...labels('This requirement does not apply to the current run.'),
 
   fact('the Story reports every violation at its moment', ({ story }, run, expect) => {
     for (const { property, ms } of run.report.violations) {
