@@ -23,7 +23,7 @@ story-honest =
         [true] korrekt
        *[false] ehrlich
     }
-story-inputs = Die Startwerte der ehrlichen Knoten waren { $counts }.
+story-inputs = Die ehrlichen Knoten hatten { $counts } als Startwerte.
 story-moment =
     { $round ->
         [0] Start

@@ -29,7 +29,7 @@ story-honest =
         [true] correct
        *[false] honest
     }
-story-inputs = The initial values of the honest nodes were { $counts }.
+story-inputs = The honest nodes had { $counts } as their initial values.
 story-moment =
     { $round ->
         [0] start

@@ -55,7 +55,7 @@ const isViolated = ({ run, tick }, property) =>
 
 /** The sentences that Ben-Or has, too. */
 export const ofAllVotes = [
-  sentence(`The initial values of the ${GROUP} were {counts}.`, ({ run }, group, counts) => {
+  sentence(`The ${GROUP} had {counts} as their initial values.`, ({ run }, group, counts) => {
     const started = run.all('hold').filter(({ round }) => round === 0);
     const nodes = groupAt(run, -1, group);
     const inputs = started.filter(({ node }) => nodes.includes(node)).map(({ value }) => value);
