@@ -56,7 +56,7 @@ test('(4, 2) has the notebook’s 15 messages in 3 rounds, its names and its cou
     'the lies',
   );
   assert.match(texts[0], /C L T1 T2$/);
-  assert.equal(texts[3], 'L T1 T2 heard in all A 1 2 2 5 R 4 3 3 10 decides retreat');
+  assert.equal(texts[3], 'L T1 T2 total heard A 1 2 2 5 R 4 3 3 10 decides retreat');
 });
 
 test('(9, 3) is a matrix for each round, with the notebook’s counts', () => {
@@ -102,7 +102,7 @@ test('among 30 and among 100 generals, the traitors and their lies are shown', (
       Array.from(red, (hit) => +hit[1]),
       [7, n - 1],
     );
-    assert.equal(texts[3].includes('only 40 of 100 generals'), n === 100);
+    assert.equal(texts[3].includes('showing 40 of 100 generals'), n === 100);
   }
 });
 

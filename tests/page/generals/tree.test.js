@@ -172,7 +172,7 @@ test('the table of all generals has the counts, and the decisions of both rules'
 
 test('a scenario that is too large to run has the same table', () => {
   const words = wordsOf(forecastTable(parse('v=2&alg=om&n=15&t=10').parsed));
-  assert.match(words, /No message was sent.* 1 16 \/ 1,359,245,470 R R /);
+  assert.match(words, /without simulating any messages.* 1 16 \/ 1,359,245,470 R R /);
 });
 
 test('Details is about the selected node, or else about the first loyal lieutenant', () => {

@@ -1,16 +1,16 @@
 ## Many runs.
 
-runs-question-generals = Wie viele Generäle halten wie viele Verräter aus?
-    .depth = Wie viele Generäle vertragen mit { $name }({ $m }) wie viele Verräter?
+runs-question-generals = Wie viele Verräter toleriert eine Armee einer bestimmten Größe?
+    .depth = Wie viele Verräter toleriert eine Armee einer bestimmten Größe mit { $name }({ $m })?
 runs-question-loss = Wie oft einigen sich die Generäle, wenn Boten verloren gehen?
 runs-setting-generals = Generäle
 runs-setting-traitors = Verräter
-runs-setting-m = m, mit m Verrätern unter 3m + 1
-runs-fact-heard_attack = Nachrichten „Angriff“
-runs-fact-heard_retreat = Nachrichten „Rückzug“
-runs-bound-n-3t-1 = mehr als drei Generäle je Verräter, der vertragen werden soll
+runs-setting-m = m (m Verräter unter 3m + 1 Generälen)
+runs-fact-heard_attack = „Angriff“-Nachrichten
+runs-fact-heard_retreat = „Rückzug“-Nachrichten
+runs-bound-n-3t-1 = mehr als dreimal so viele Generäle wie Verräter
 runs-bound-n-2t-m-1 = mehr als 2t + m Generäle für t Verräter bei Tiefe m
-runs-bound-rule-recursive = der Satz gilt nur für die Regel von OM(m)
+runs-bound-rule-recursive = der Satz gilt nur für die Entscheidungsregel von OM(m)
 runs-bound-m-traitors = höchstens m Verräter bei Tiefe m
 
 ## The controls above the stage.
@@ -31,38 +31,40 @@ control-rule = Regel
             [0] Armeen ohne Verräter
             [one] höchstens einen Verräter
            *[other] höchstens { $m } Verräter
-        } gedacht.
+        } ausgelegt.
     .offer = { $name }({ $m }) mit { $n } Generälen verwenden
-generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit die Zahl der Verräter bleibt.
-generals-check-others = Mit deiner Wahl der Verräter ging nichts schief, darum wählte die Suche selbst.
+generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit die Zahl der Verräter
+    gleich bleibt.
+generals-check-others = Mit den von dir gewählten Verrätern fand die Suche keine Verletzung, deshalb
+    hat sie andere Generäle als Verräter ausprobiert.
 control-messengers = Boten
 
 ## The names of settings.
 
 param-generals-n = Generäle
 param-generals-t = Zahl der Verräter
-param-generals-faulty = Ids der Verräter
+param-generals-faulty = IDs der Verräter
 param-generals-order =
     .attack = Angriff
     .retreat = Rückzug
     .random = zufällig
-param-generals-rule = Entscheiden durch
+param-generals-rule = Entscheidungsregel
     .recursive = OM
     .flat = jede Nachricht zählt
 param-generals-tie =
     .retreat = Rückzug
-    .first = der gehörte Befehl
+    .first = dem erhaltenen Befehl folgen
 param-om-strategy = Verräter sagen
     .retreat = immer Rückzug
     .attack = immer Angriff
     .flip = das Gegenteil
-    .alternate = Ungeraden das Gegenteil
-    .alternate_even = Geraden das Gegenteil
-    .split = der Hälfte Angriff
-    .equivocate = jedem irgendetwas
-    .random = einen zufälligen Befehl
+    .alternate = ungeraden IDs das Gegenteil
+    .alternate_even = geraden IDs das Gegenteil
+    .split = einer Hälfte Angriff
+    .equivocate = jedem etwas Zufälliges
+    .random = allen dasselbe, zufällig
     .silent = nichts
-    .honest = nur gewählte Lügen
+    .honest = nur von dir gewählte Lügen
 param-generals-messengers =
     .own = einer je General
     .each = einer je Nachricht
@@ -71,14 +73,14 @@ param-generals-messengers =
 ## These replace sentences of the same id without “generals-”.
 
 generals-stage-label =
-    .keys = Animation: Die Pfeiltasten wählen einen General aus, Escape verlässt sie
+    .keys = Animation. Wähle mit den Pfeiltasten einen General aus, und verlasse sie mit Escape.
 generals-stage-node =
     .holds = Befehl: { $value }
     .empty = hat keinen Befehl
 generals-stage-byzantine = Verräter
 generals-stage-lie = eine Lüge
 generals-details-outcome =
-    .cut = Sie kam zu spät: Die Zeit war abgelaufen.
+    .cut = Sie kam nicht vor Ablauf des Zeitlimits an.
 generals-fault-edited =
     .corrupt = { CAPITALIZE($node) } wird zum Verräter
     .restore = { CAPITALIZE($node) } wird loyal
@@ -106,14 +108,13 @@ generals-name-run =
 generals-violation =
     .disagreement =
         { CAPITALIZE($first) } entschied sich für { $one }, aber { $last } für { $other }.
-    .not_order =
-        Der Befehlshaber war loyal und wollte { $other }, aber { $first } entschied sich für
-        { $one }.
+    .not_order = Der Befehlshaber war loyal und befahl { $other }, aber { $first } entschied sich
+        für { $one }.
     .undecided = { CAPITALIZE($first) } hat sich nicht entschieden.
 generals-world =
     .agreement =
         { $verdict ->
-            [held] Die loyalen Generäle tun dasselbe.
+            [held] Die loyalen Leutnants sind einig.
            *[other] Einer greift an, einer zieht ab.
         }
     .validity =
@@ -124,12 +125,13 @@ generals-world =
 generals-event-send = { CAPITALIZE($node) } befahl { INFLECT($peer, "dem") }: { $value }.
     .relay = { CAPITALIZE($node) } sagte { INFLECT($peer, "dem") }: „{ CAPITALIZE($claim) }“.
     .long =
-        { CAPITALIZE($node) } sagte { INFLECT($peer, "dem") }: { $value }. Der ganze Bericht:
-        „{ CAPITALIZE($claim) }“.
+        { CAPITALIZE($node) } sagte { INFLECT($peer, "dem") }: { $value }. Der vollständige Bericht
+        lautete: „{ CAPITALIZE($claim) }“.
     .named = { event-send.named }
-generals-event-depart = Ein Bote ritt { INFLECT($node, "von") } { INFLECT($peer, "zu") } mit { $value }.
+generals-event-depart = Ein Bote ritt mit der Nachricht „{ $value }“ { INFLECT($node, "von") }
+    { INFLECT($peer, "zu") }.
 generals-event-arrive = { event-arrive }
-    .long = { event-arrive } Der ganze Bericht: „{ CAPITALIZE($claim) }“.
+    .long = { event-arrive } Der vollständige Bericht lautete: „{ CAPITALIZE($claim) }“.
     .relay = { CAPITALIZE($node) } hörte { INFLECT($peer, "von") }: „{ CAPITALIZE($claim) }“.
 generals-event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
     .commander = { CAPITALIZE($node) } wählte { $value }.
@@ -138,7 +140,7 @@ generals-event-withhold = { event-withhold }
 generals-event-cut = Eine Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } kam zu spät.
 generals-event-corrupt = { CAPITALIZE($node) } wurde zum Verräter.
 generals-event-restore =
-    { CAPITALIZE($node) } wurde loyal, zählt für die Urteile aber weiter als Verräter.
+    { CAPITALIZE($node) } wurde loyal, zählt für die Urteile aber weiterhin als Verräter.
 generals-view-diagram = Ausführungsgraph
 
 ## Sentences that only generals have.
@@ -147,26 +149,29 @@ generals-details-role =
     .honest = Loyal
     .faulty = Verräter
 details-general =
-    .chain = Mit ihren Signaturen
+    .chain = Signierte Nachricht
     .forged = Gefälschte Signatur
-    .queue = Warten auf seinen Boten
-    .path = Ihr Pfad
+    .queue = Warten auf den Boten
+    .path = Pfad
 counts-title = Alle Generäle
 counts-column =
     .general = General
     .heard = Gehört: Angriff / Rückzug
     .flat = Wenn jede Nachricht zählt
-    .recursive = Nach OM(m)
+    .recursive = Mit OM(m)
 counts-total = Summe
-counts-forecast = Eine Formel liefert dieses Ergebnis. Es wurde keine Nachricht gesendet.
+counts-forecast = Dieses Ergebnis wurde mit einer Formel berechnet, ohne Nachrichten zu simulieren.
     .lemma =
-        Es wurde keine Nachricht gesendet. Nur { $paths } { $paths ->
-            [one] Weg kann
-           *[other] Wege können
-        } ändern, was die loyalen Generäle entscheiden (Lemma 1). So kann die Seite das Ergebnis
-        berechnen.
+        Dieses Ergebnis wurde berechnet, ohne Nachrichten zu simulieren. Das ist möglich, weil nur
+        { $paths } { $paths ->
+            [one] Pfad
+           *[other] Pfade
+        } die Entscheidung der loyalen Leutnants beeinflussen { $paths ->
+            [one] kann
+           *[other] können
+        } (Lemma 1).
 inbox-title = Posteingang
-tree-vote = Stimme für { $node }: { $value }.
+tree-vote = Für { INFLECT($node, "den") } wird die Stimme { $value } gezählt.
 tree-hidden =
     { $count ->
         [one] Die letzte Runde wird gezählt, aber nicht gezeichnet.
@@ -180,7 +185,7 @@ graph-commander = B
     .legend = B: Befehlshaber
 sm-graph-commander =
     .legend = 0: Befehlshaber
-graph-title = Ausführungsgraph: Die Pfeiltasten wählen Nachrichten
+graph-title = Ausführungsgraph. Wähle Nachrichten mit den Pfeiltasten aus.
 graph-hint = Wähle einen Pfeil oder ein Feld, um seine Nachrichten zu sehen.
 graph-round = Runde { $number }
     .says =
@@ -204,69 +209,77 @@ graph-from = von
 graph-to = an { $name }
 graph-column =
     .orders = gültige Befehle
-    .same = für alle dieselbe Stimme
+    .same = alle zählen dieselbe Stimme
     .different = verschiedene Stimmen
     .subject = zählt diese Stimme für General
-    .heard = alles Gehörte
+    .heard = gehört, gesamt
     .votes = Stimmen
     .majority = je Zeile gilt die Mehrheit
-    .own = vom Befehlshaber (sonst R)
+    .own = Befehl von B (R, falls er fehlt)
     .decision = Entschluss
-    .legend = Stimme: was der General der Zeile für den der Spalte zählt
+    .legend = Jede Zeile zeigt die Stimmen, die ein Leutnant zählt.
 graph-lost = kam nicht rechtzeitig an
     .rejected =
         { $count ->
             [1] { stage-rejected }
            *[other] { stage-rejected } oder { graph-lost }
         }
-graph-some = nur { $count } von { $n } Generälen
+graph-some = { $count } von { $n } Generälen gezeigt
 graph-message =
     .rejected = { $path }: { $value }, { stage-rejected }
     .honest = { $path }: { $value }
     .false = { $path }: { $value }, { $remark }
     .lost = { $path }: { graph-lost }
-exam-unfinished = Das ist noch keine faire Aufgabe, denn es fehlen Nachrichten. Bitte ans Ende des Laufs gehen.
+exam-unfinished = Diese Aufgabe ist noch nicht lösbar, weil Nachrichten fehlen. Gehe ans Ende des
+    Laufs.
 exam-oral =
-    Ergänze jede fehlende Entscheidung. { $rule ->
-        [flat] Ein loyaler Leutnant folgt der Mehrheit aller Nachrichten, die ihn erreicht haben. { $tie ->
-            [first] Bei Gleichstand gilt die Nachricht des Befehlshabers, und ohne sie Rückzug.
+    Ergänze die fehlenden Entscheidungen. { $rule ->
+        [flat] Ein loyaler Leutnant folgt der Mehrheit aller Nachrichten, die ihn erreicht haben.
+            { $tie ->
+            [first] Bei Gleichstand folgt er der Nachricht des Befehlshabers. Fehlt sie, zieht er
+                sich zurück.
            *[retreat] Ein Gleichstand zählt als Rückzug.
         }
-       *[recursive] Loyale Leutnants bilden Mehrheiten wie in OM({ $m }). Ein Gleichstand oder eine fehlende Nachricht zählt als Rückzug.
+       *[recursive] Loyale Leutnants bilden Mehrheiten wie in OM({ $m }). Ein Gleichstand oder eine
+            fehlende Nachricht zählt als Rückzug.
     }
-exam-signed = Ergänze jede fehlende Entscheidung. Wie in SM({ $m }) befolgt ein loyaler Leutnant seinen einzigen gültigen
-    Befehl, sonst zieht er sich zurück. Die Zahlen hinter einem Befehl sind seine Unterzeichner.
-    Verräter können nur für Verräter unterschreiben.
-worksheet-om = Diese Abfrage braucht alg=om mit m={ $m }, die rekursive Regel und höchstens { $most } Generäle.
-    .general = General { $node } ist kein loyaler Leutnant. Erlaubt: { $allowed }.
+exam-signed = Ergänze die fehlenden Entscheidungen. Hat ein loyaler Leutnant in SM({ $m }) genau
+    einen gültigen Befehl, befolgt er ihn. Andernfalls zieht er sich zurück. Die Zahlen hinter einem
+    Befehl geben an, wer ihn signiert hat. Verräter können füreinander signieren, aber nicht für
+    einen loyalen General.
+worksheet-om = Diese Abfrage erfordert alg=om mit m={ $m }, die rekursive Regel und höchstens
+    { $most } Generäle.
+    .general = General { $node } ist kein loyaler Leutnant. Zur Wahl stehen: { $allowed }.
 worksheet-question =
-    .decision = Was entscheidet { $node }?
-    .branch = Welche Stimme ergibt der Ast von { $node }?
-    .result = Und was entscheidet { $node }?
+    .decision = Wie entscheidet sich { $node }?
+    .branch = Welche Stimme ergibt sich aus dem Zweig für { $node }?
+    .result = Wie entscheidet sich { $node } also?
 worksheet-facts =
-    .decision = Die Nachrichten an { $node }, nach Absender. { $votes }.
-    .branch = Die Berichte im Ast von { $node }, nach Absender. { $votes }.
-    .result = Der Befehl und die Stimme jedes Asts. { $votes }.
+    .decision = Dies sind die Nachrichten an { $node }, nach Absender geordnet. { $votes }.
+    .branch = Dies sind die Berichte im Zweig für { $node }, nach Absender geordnet. { $votes }.
+    .result = Dies sind der Befehl des Befehlshabers und die Stimmen aus den Zweigen. { $votes }.
 worksheet-majority =
     { $kind ->
-        [branch] Der Ast hat
-       *[other] Mit dem Befehl des Befehlshabers sind es
+        [branch] Der Zweig enthält
+       *[other] Zusammen mit dem Befehl des Befehlshabers sind es
     } { $a } × { $attack } und { $r } × { $retreat }{ $missing ->
         [0] {""}
        *[other] {" "}(davon { $missing } fehlend)
-    }: { $isTie ->
-        [true] Gleichstand zählt als
-       *[false] Die Mehrheit ist
+    }. { $isTie ->
+        [true] Ein Gleichstand zählt als
+       *[false] Die Mehrheit ist also
     } { $answer }.
 tree-title = Der Baum der Nachrichten.
-tree-branch = Ast
+tree-branch = Zweig
     .all = alle
 tree-source = von { $node }
     .relayed = von { $node } über { $relay }
-tree-legend =
-    Ein Blatt ist eine Nachricht. Jeder andere Kreis ist die Mehrheit derer rechts von ihm.
-    .flat = Jeder Kreis ist eine Nachricht, mit der Nummer ihres Absenders. Jede ist eine Stimme.
-    .branch = Jeder Ast ist ein kleinerer Lauf. Seine Mehrheit ist eine Stimme.
+tree-legend = Jedes Blatt ist eine Nachricht. Jeder andere Kreis zeigt die Mehrheit der Kreise
+    rechts von ihm.
+    .flat = Jeder Kreis ist eine Nachricht und trägt die Nummer des Absenders. Jede Nachricht zählt
+        als eine Stimme.
+    .branch = Jeder Zweig ist ein kleinerer Lauf des Algorithmus, dessen Mehrheit als eine Stimme
+        zählt.
     .majority =
         { $m ->
             [2] die Mehrheit seiner Berichte
@@ -293,26 +306,26 @@ follow-switch = Wessen Nachrichten zu sehen sind
     .all = Alle
 follow-each = Jeder Leutnant führt eine solche Tabelle.
     .short = Jeder Leutnant hat seine Tabelle.
-follow-title = welchen Befehl jeder erhalten haben will
+follow-title = welchen Befehl jeder angeblich erhalten hat
     .short = Befehl laut General
     .rows = berichtet von
     .claim = der Befehl, den { $node } angeblich erhalten hat
 follow-order = der Befehl des Befehlshabers
     .short = der Befehl
 follow-majority = Mehrheit jeder Spalte (R bei Gleichstand)
-    .short = Mehrheit (bei Patt R)
+    .short = Mehrheit (Gleichstand: R)
 follow-votes = eine Stimme je General
     .short = je eine Stimme
 follow-flat = Jede Nachricht ist eine Stimme.
     .short = Jede Nachricht zählt.
 follow-count = { $a } für Angriff, { $r } für Rückzug
     .short = { $a } × A, { $r } × R
-follow-waiting = noch unentschieden
+follow-waiting = keine Entscheidung
 follow-cell =
     .unknown = noch nicht bekannt
     .majority = Mehrheit aller Kopien des Berichts
 follow-lie = richtig wäre { $held }
-    .flip = { CAPITALIZE($correction) }. Zum Ändern drücken.
+    .flip = { CAPITALIZE($correction) }. Drücke, damit der Verräter das Gegenteil sagt.
 follow-missing = fehlt, zählt als Rückzug
 follow-first-hand = aus erster Hand
 follow-load = Anzahl der Berichte
@@ -327,22 +340,26 @@ follow-omitted =
 worlds-lie = Lüge
 worlds-triangle =
     { $size ->
-        [1] Ein Befehlshaber und zwei Generäle.
-       *[other] Drei Gruppen zu je { $size } spielen einen Befehlshaber und zwei Generäle.
-    } Ihre Posteingänge folgen.
-worlds-no-rule = Ein Verräter folgt keiner Regel.
+        [1] Es gibt einen Befehlshaber und zwei Leutnants.
+       *[other] Drei Gruppen aus je { $size } Generälen spielen einen Befehlshaber und zwei
+            Leutnants.
+    } Es folgen ihre Posteingänge.
+worlds-no-rule = Ein Verräter kann alles tun.
 worlds-acts-as = als { $role }
 worlds-same = derselbe Posteingang
     .why =
         { $count ->
             [one] { CAPITALIZE($node) } kann
-           *[other] Sie können
+           *[other] Diese Generäle können
         } Welt { $one } und Welt { $other } nicht unterscheiden.
     .must =
-        In Welt { $one } ist { $order ->
-            [a] Angriff
-           *[r] Rückzug
-        } Pflicht, also auch in Welt { $other }.
+        In Welt { $one } { $count ->
+            [one] muss er
+           *[other] müssen sie
+        } { $order ->
+            [a] angreifen
+           *[r] sich zurückziehen
+        }, also auch in Welt { $other }.
     .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
 inbox-of = Posteingang von { $node }
 inbox-votes = Stimmen: { $a } × { $attack }, { $r } × { $retreat }
@@ -356,8 +373,8 @@ event-claim = { $node } sagte { $value }
 
 lesson-picture-generals = Posteingang
 
-generals-reason-faulty =
-    Er ist ein Verräter. Darum muss er sich nicht daran halten und kann anderen etwas anderes sagen.
+generals-reason-faulty = Als Verräter muss er sich nicht daran halten und kann den anderen etwas
+    anderes sagen.
 reason-so = Also entscheidet er sich für { $value }.
 reason-branches =
     { $count ->
@@ -366,28 +383,29 @@ reason-branches =
     } { $names }
     .many = { $count } Zweige
 reason-om =
-    .commander = Er ist der Befehlshaber und wählt den Befehl selbst: { $value }.
-    .traitor = Er ist der Befehlshaber. Ein Verräter hat keinen wahren Befehl: Er schickt, was er will.
+    .commander = Als Befehlshaber wählt er den Befehl selbst: { $value }.
+    .traitor = Der Befehlshaber ist ein Verräter. Er hat deshalb keinen echten Befehl und kann
+        senden, was er will.
     .order = Er hat den Befehl { $value } erhalten.
     .waits =
         Bisher { $count ->
             [one] hat ihn 1 Nachricht
            *[other] haben ihn { $count } Nachrichten
-        } pünktlich erreicht.
+        } rechtzeitig erreicht.
     .silent =
         { CAPITALIZE($who) } { $count ->
-            [one] war nicht zu hören. Das zählt
-           *[other] waren nicht zu hören. Jeder zählt
-        } als Rückzug.
-    .branch =
-        Ein Zweig ist das, was ein General den anderen gesagt hat. Seine Stimme ist
-        { tree-legend.majority }.
+            [one] war nicht zu hören, was als Rückzug zählt
+           *[other] waren nicht zu hören, was jeweils als Rückzug zählt
+        }.
+    .branch = Ein Zweig enthält alle Berichte darüber, was ein General den anderen gesagt hat. Seine
+        Stimme ist { tree-legend.majority }.
     .flat = Er zählt jeden Bericht als eine Stimme.
     .votes = Das ergibt { $a } für { $attack } und { $r } für { $retreat }.
-    .tie = Gleichstand bedeutet Rückzug.
+    .tie = Ein Gleichstand zählt als Rückzug.
     .tie-order = Bei Gleichstand folgt er dem Befehl, den er erhalten hat.
-reason-receipt = Er folgt der letzten Nachricht, auf die er wartet: der aus Runde { $round }.
-    .arrived = Diese Nachricht ist angekommen und sagt { $value }.
+reason-receipt = Seine Entscheidung hängt von der letzten Nachricht ab, die er erwartet. Sie wird in
+    Runde { $round } gesendet.
+    .arrived = Diese Nachricht ist angekommen und lautet { $value }.
     .missing = Diese Nachricht ist nicht angekommen.
 
 generals-node-list = die Generäle { $list }
@@ -406,73 +424,75 @@ generals-story-lie =
     { CAPITALIZE($node) } log: Er sollte { $held } weitergeben, sagte { INFLECT($peer, "dem") } aber
     { $value }{ story-arrival }
     .about =
-        { CAPITALIZE($node) } belog { INFLECT($peer, "den") } über den Befehl von { INFLECT($subject, "dem") }: Er sagte
-        { $value } statt { $held }.{ $outcome ->
+        { CAPITALIZE($node) } belog { INFLECT($peer, "den") } darüber, was { $subject } gesagt
+        hatte: Er meldete { $value } statt { $held }.{ $outcome ->
             [delivered] {""}
             [late] {" "}Die Lüge kam zu spät an.
            *[other] {" "}Die Lüge kam nie an.
         }
 generals-story-decided = Die loyalen Generäle haben sich entschieden: { $counts }.
 om-story-decided = Die loyalen Leutnants haben sich entschieden: { $counts }.
-story-computed = Eine Rechnung zeigt das Ende: { $a } × { $attack }, { $r } × { $retreat }.
-om-story-generals =
-    Der Befehlshaber hat einen Befehl: Entscheiden die loyalen Generäle gleich?
+story-computed = Das berechnete Ergebnis ist { $a } × { $attack } und { $r } × { $retreat }.
+om-story-generals = Werden sich die loyalen Leutnants einig, wenn der Befehlshaber einen Befehl gibt?
 om-story-wrong =
-    .agreement = Zwei loyale Generäle entschieden sich verschieden.
-    .validity = Ein loyaler General entschied sich gegen den Befehl des loyalen Befehlshabers.
-story-generals = Entscheiden die loyalen Generäle am Ende gleich?
+    .agreement = Die loyalen Leutnants entschieden sich unterschiedlich.
+    .validity = Mindestens ein loyaler Leutnant folgte dem Befehl des loyalen Befehlshabers nicht.
+story-generals = Werden die loyalen Generäle dieselbe Entscheidung treffen?
     .status =
         { $count } von { $all } loyalen Leutnants { $count ->
             [one] hat
            *[other] haben
         } sich entschieden.
-    .quiet = Diese Runde hat keine Nachrichten.
+    .quiet = In dieser Runde werden keine Nachrichten gesendet.
     .bound =
         Hier ging nichts schief, aber gegen { $traitors } Verräter braucht dieser Algorithmus mehr { $name ->
             [few_traitors] Runden
            *[other] Generäle
         }.
-    .nobody = Kein Leutnant ist loyal und in Betrieb geblieben.
+    .nobody = Alle Leutnants waren Verräter oder sind ausgefallen.
     .agreed =
         { $commander ->
-            [obeyed] Die loyalen Generäle entscheiden sich für { $value }, wie der Befehlshaber wollte.
-            [disobeyed] Die loyalen Leutnants entscheiden sich für { $value }.
-                Die Übereinstimmung betrifft nur die Leutnants.
-            [traitor] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber war ein
-                Verräter.
-            [turned] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber wurde im
-                Lauf zum Verräter.
-            [crashed] Die loyalen Generäle entscheiden sich für { $value }. Der Befehlshaber ist
+            [obeyed] Die loyalen Leutnants entschieden sich wie befohlen für { $value }.
+            [disobeyed] Die loyalen Leutnants entschieden sich für { $value }. Übereinstimmung
+                verlangt nur, dass sie untereinander einig sind, nicht mit dem Befehlshaber.
+            [traitor] Die loyalen Leutnants entschieden sich für { $value }. Der Befehlshaber war
+                ein Verräter.
+            [turned] Die loyalen Leutnants entschieden sich für { $value }. Der Befehlshaber wurde
+                während des Laufs zum Verräter.
+            [crashed] Die loyalen Leutnants entschieden sich für { $value }. Der Befehlshaber ist
                 ausgefallen.
-           *[none] Die loyalen Generäle entscheiden sich für { $value }.
+           *[none] Die loyalen Generäle entschieden sich für { $value }.
         }
 story-order = Der Befehlshaber schickte an { $nodes } den Befehl { $value }.
     .all = Der Befehlshaber befahl allen { $value }.
     .split = Der Befehlshaber gab verschiedene Befehle.
-    .part = An { $nodes }: { $value }.
+    .part = An { $nodes } ging der Befehl { $value }.
 story-relay =
     { $round ->
-        [2] Runde 2: Die Generäle geben ihre Befehle weiter.
-        [3] Runde 3: Die Generäle geben die Berichte weiter.
+        [2] Runde 2: Die Leutnants geben die erhaltenen Befehle weiter.
+        [3] Runde 3: Die Leutnants geben die erhaltenen Berichte weiter.
        *[other] Runde { $round } beginnt.
     }
     .followed =
         { $round ->
-            [2] Runde 2: Die Generäle sagen { INFLECT($node, "dem") } und einander, welchen Befehl sie erhalten haben.
-           *[other] Runde { $round }: Die Generäle sagen { INFLECT($node, "dem") } und einander, was sie in Runde { $previous } gehört haben.
+            [2] Runde 2: Die Leutnants sagen { INFLECT($node, "dem") } und einander, welchen Befehl
+                sie erhalten haben.
+           *[other] Runde { $round }: Die Leutnants sagen { INFLECT($node, "dem") } und einander,
+                was sie in Runde { $previous } gehört haben.
         }
-    .overlap = Die Generäle geben alles so bald wie möglich weiter, also können sich die Runden überlappen.
+    .overlap = Die Leutnants geben alles so früh wie möglich weiter, daher können sich die Runden
+        überlappen.
 story-vote =
-    { CAPITALIZE($node) } zählte { $a } für { $attack } und { $r } für { $retreat }, { $isTie ->
-        [true] einen Gleichstand, also
-       *[false] also
-    } wählte er { $value }.
+    { CAPITALIZE($node) } zählte { $a } für { $attack } und { $r } für { $retreat }{ $isTie ->
+        [true] {" "}(Gleichstand)
+       *[false] {""}
+    } und entschied sich daher für { $value }.
     .missing =
         { $count ->
             [one] 1 fehlender Bericht zählt
            *[other] { $count } fehlende Berichte zählen
         } als Rückzug.
-    .no-order = Es kam kein Befehl an, also zählt { $node } ihn als { $retreat }.
+    .no-order = Es kam kein Befehl an, was { $node } als { $retreat } zählt.
 
 ## Signed messages
 
@@ -481,12 +501,13 @@ stage-signature = Signatur
 stage-forgery = abgelehnte Fälschung
     .rejected = hat eine Fälschung abgelehnt
 stage-set = V: angenommene Befehle
-    .shapes = neben dem Zelt: angenommene Befehle
+    .shapes = Formen am Zelt: angenommene Befehle
 sm-event-send = { CAPITALIZE($node) } schickte { $chain } an { INFLECT($peer, "den") }.
-sm-event-arrive = { CAPITALIZE($node) } erhielt { $chain }, mit gültigen Signaturen.
+sm-event-arrive = { CAPITALIZE($node) } erhielt { $chain } mit gültigen Signaturen.
 event-add_order = { CAPITALIZE($node) } nahm { $value } in seine Menge V auf.
 generals-event-reject =
-    { CAPITALIZE($node) } lehnte eine Nachricht { INFLECT($peer, "von") } ab, die vor ihrer Runde kam.
+    { CAPITALIZE($node) } lehnte eine Nachricht { INFLECT($peer, "von") } ab, weil sie vor Beginn
+    ihrer Runde ankam.
     .unexplained = { CAPITALIZE($node) } lehnte { $chain } ab.
     .forged =
         { CAPITALIZE($node) } lehnte { $chain } ab, denn die Signatur { INFLECT($signer, "von") } ist
@@ -499,8 +520,8 @@ reason-sm =
     .decided =
         { $count ->
             [0] Ohne Befehl entscheidet er sich für { $value }.
-            [1] Er befolgt diesen einen Befehl und entscheidet sich für { $value }.
-           *[other] Er kann nicht beide befolgen und entscheidet sich für { $value }.
+            [1] Er befolgt diesen Befehl und entscheidet sich für { $value }.
+           *[other] Er kann nicht beide befolgen und entscheidet sich daher für { $value }.
         }
 sm-story-generals = { om-story-generals }
 sm-story-decided = { om-story-decided }
@@ -512,30 +533,30 @@ sm-story-order = Der Befehlshaber signierte den Befehl { $value } und schickte i
     .split = Der Befehlshaber signierte zwei verschiedene Befehle.
 sm-story-relay =
     { $round ->
-        [2] Runde 2: Generäle mit einem neuen Befehl signieren ihn und geben ihn weiter.
+        [2] Runde 2: Wer einen neuen Befehl erhalten hat, signiert ihn und gibt ihn weiter.
        *[other] Runde { $round } beginnt.
     }
 story-signed =
     .collusion =
         { CAPITALIZE($node) } nahm die Lüge { $chain } an, denn Verräter können füreinander signieren.
     .proof =
-        { CAPITALIZE($node) } hat zwei signierte Befehle, was beweist, dass der Befehlshaber ein
-        Verräter { $isTraitor ->
+        { CAPITALIZE($node) } hat zwei widersprüchliche signierte Befehle: Der Befehlshaber
+        { $isTraitor ->
             [true] ist
            *[false] war
-        }.
+        } also ein Verräter.
     .choice =
         { CAPITALIZE($node) } hatte { $count ->
             [0] keinen Befehl angenommen
             [1] genau einen Befehl angenommen
            *[other] zwei widersprüchliche Befehle
-        }, also wählte er { $value }.
+        }, also entschied er sich für { $value }.
 sm-story-assumption =
     .few_traitors =
-        SM({ $m }) verträgt { $m ->
-            [0] keinen Verräter
+        SM({ $m }) toleriert { $m ->
+            [0] keine Verräter
            *[other] höchstens { $m } Verräter
-        }, aber dieser Lauf kommt auf { $traitors }.
+        }, aber in diesem Lauf gibt es { $traitors }.
 
 ## The names of settings and of their values
 
@@ -545,62 +566,68 @@ param-order = Befehl
 ## How it works. A word in brackets links to the glossary.
 
 about-om = { core-algorithms.om }
-    .summary = Der [commander:Befehlshaber] gibt einen Befehl. Die anderen Generäle sagen einander,
-        was sie gehört haben. Sind genug loyal, überstimmen sie die Lügen.
-    .guarantee-1 = [agreement:Übereinstimmung]: Alle loyalen Generäle entscheiden gleich.
-    .guarantee-2 = [validity:Gültigkeit]: Die loyalen Generäle gehorchen einem loyalen Befehlshaber.
-    .guarantee-3 = [termination:Terminierung]: Jeder loyale General entscheidet sich. Das dauert m +
-        1 [round:Runden].
+    .summary = Der [commander:Befehlshaber] gibt einen Befehl, und die anderen Generäle, die
+        Leutnants, berichten einander, was sie gehört haben. Sind genug von ihnen loyal, überstimmen
+        sie die Verräter.
+    .guarantee-1 = [agreement:Übereinstimmung]: Alle loyalen Leutnants treffen dieselbe Entscheidung.
+    .guarantee-2 = [validity:Gültigkeit]: Ist der Befehlshaber loyal, befolgt jeder loyale Leutnant
+        seinen Befehl.
+    .guarantee-3 = [termination:Terminierung]: Jeder loyale Leutnant entscheidet sich nach m + 1 [round:Runden].
     .assumption-1 = Es gibt höchstens m [traitor:Verräter] und mindestens 3m + 1 [general:Generäle].
-        Bei nur t < m Verrätern reichen 2t + m + 1 Generäle.
-    .assumption-2 = Jede Nachricht kommt an. Der Empfänger weiß, wer sie gesendet hat. Der Empfänger
-        bemerkt eine [silence:fehlende Nachricht].
-    .step-order = Schritt 1. Der Befehlshaber sendet seinen Befehl an jeden anderen General.
-    .step-relay = Schritt 2. Jeder General gibt m Runden lang weiter, was er gehört hat, und zwar an
-        alle, bei denen diese Nachricht noch nicht war. Wer nichts gehört hat, gibt „Rückzug“
-        weiter.
-    .step-fold = Schritt 3. Jeder General nimmt auf jeder Stufe die [majority:Mehrheit], von den
-        längsten [path:Pfaden] zurück bis zum Befehl. Die letzte Mehrheit ist seine Entscheidung.
-        Ein [tie:Gleichstand] bedeutet Rückzug. OM gibt jedem General eine Stimme, egal wie oft eine
-        Nachricht weitergegeben wird.
-    .step-count = Die andere Regel ist, [flat:jede Nachricht als Stimme zu zählen]. Mit ihr können
-        zwei Verräter die loyalen Generäle entzweien, egal wie viele es sind.
+        Ist die tatsächliche Zahl t der Verräter kleiner als m, reichen 2t + m + 1 Generäle.
+    .assumption-2 = Jede gesendete Nachricht kommt an, und der Empfänger weiß, von wem sie stammt.
+        Außerdem kann ein General eine [silence:fehlende Nachricht] erkennen.
+    .step-order = Schritt 1. Der Befehlshaber sendet seinen Befehl an jeden Leutnant.
+    .step-relay = Schritt 2. In jeder der nächsten m Runden gibt jeder Leutnant jede gerade
+        erhaltene Nachricht an alle weiter, die sie noch nicht durchlaufen hat. Fehlt eine
+        Nachricht, gibt er stattdessen „Rückzug“ weiter.
+    .step-fold = Schritt 3. Jeder Leutnant bildet Ebene für Ebene die [majority:Mehrheit], von den
+        längsten [path:Pfaden] zurück bis zum Befehl. Die letzte Mehrheit ist seine Entscheidung,
+        wobei ein [tie:Gleichstand] als Rückzug zählt. So hat jeder General eine Stimme, egal wie
+        oft seine Nachricht weitergegeben wurde.
+    .step-count = Die alternative Regel, [flat:jede Nachricht als Stimme zu zählen], ist nicht
+        sicher: Zwei Verräter können die loyalen Leutnants entzweien, egal wie groß die Armee ist.
 
 about-sm = { core-algorithms.sm }
-    .summary = Der [commander:Befehlshaber] signiert seinen Befehl, und jeder General, der ihn
-        weitergibt, signiert ihn auch. Angriff:0:2 ist der Befehl zum Angriff, signiert vom
-        Befehlshaber (0) und dann von General 2. Ein Verräter kann den Befehl eines loyalen
-        Befehlshabers verschweigen, aber nicht ändern.
+    .summary = Der [commander:Befehlshaber] signiert seinen Befehl, und jeder Leutnant, der ihn
+        weitergibt, fügt seine eigene Signatur hinzu. Zum Beispiel ist Angriff:0:2 der Befehl zum
+        Angriff, signiert erst vom Befehlshaber (0) und dann von General 2. Ein Verräter kann den
+        Befehl eines loyalen Befehlshabers verschweigen, aber nicht ändern.
     .guarantee-1 = { about-om.guarantee-1 }
     .guarantee-2 = { about-om.guarantee-2 }
     .guarantee-3 = { about-om.guarantee-3 }
-    .assumption-1 = Es gibt höchstens m [traitor:Verräter], unter beliebig vielen [general:Generälen].
+    .assumption-1 = Es gibt höchstens m [traitor:Verräter]. Die Zahl der [general:Generäle] spielt
+        keine Rolle.
     .assumption-2 = Niemand kann die Signatur eines loyalen Generals fälschen, und jeder kann sie
-        prüfen. Verräter können füreinander signieren. Diese Seite merkt sich, wer was signiert hat;
-        sie berechnet keine echten Signaturen.
+        prüfen. Verräter können füreinander signieren. Bivouac merkt sich nur, wer was signiert hat,
+        und berechnet keine echten Signaturen.
     .assumption-3 = Jede Nachricht kommt in ihrer [round:Runde] an.
-    .step-sign = Schritt 1. Der Befehlshaber signiert seinen Befehl und sendet ihn an jeden anderen
-        General.
-    .step-verify = Schritt 2. Ein General prüft die Signaturen: In Runde r braucht eine Nachricht r
-        gültige. Er sammelt die Befehle gültiger Nachrichten in einer Menge V.
-    .step-countersign = Ist ein Befehl neu und haben ihn außer dem Befehlshaber weniger als m
-        Generäle signiert, so signiert der General ihn und sendet ihn an alle übrigen.
-    .step-choose = Schritt 3. Nach Runde m + 1 befolgt jeder General den einzigen Befehl in V.
-        Enthält V beide Befehle oder keinen, zieht er sich zurück.
+    .step-sign = Schritt 1. Der Befehlshaber signiert seinen Befehl und sendet ihn an jeden Leutnant.
+    .step-verify = Schritt 2. Jeder Leutnant prüft die Nachrichten, die er erhält: In Runde r muss
+        eine Nachricht r gültige Signaturen tragen. Die Befehle aus gültigen Nachrichten sammelt er
+        in einer Menge V.
+    .step-countersign = Ist ein Befehl für einen Leutnant neu und haben ihn weniger als m Leutnants
+        signiert, fügt er seine Signatur hinzu und sendet ihn an alle, die ihn noch nicht signiert
+        haben.
+    .step-choose = Schritt 3. Nach Runde m + 1 entscheidet sich jeder Leutnant. Enthält V genau
+        einen Befehl, befolgt er ihn. Enthält V beide Befehle oder keinen, zieht er sich zurück.
 
-question-three-m = 3m Generäle sind zu wenige. Warum sind sie sich manchmal trotzdem einig?
-    .answer = Wenn m Verräter immer „Rückzug“ sagen, ziehen sich alle loyalen Leutnants zurück und
-        sind sich also einig. Wenn der Befehl aber „Angriff“ ist, gehorchen sie nicht. Mit anderen
-        Lügen können zwei oder mehr Verräter auch die Übereinstimmung verletzen.
-    .see = 3m Generäle scheitern sehen
+question-three-m = Wenn 3m Generäle zu wenige sind, warum einigen sie sich manchmal trotzdem?
+    .answer = Wenn die m Verräter immer „Rückzug“ sagen, ziehen sich alle loyalen Leutnants zurück
+        und sind sich also einig. Lautete der Befehl aber „Angriff“, haben sie ihn nicht befolgt,
+        und die Gültigkeit ist verletzt. Mit anderen Lügen können zwei oder mehr Verräter auch die
+        Übereinstimmung verletzen.
+    .see = Sehen, wie 3m Generäle scheitern
 
 question-counting = Warum reicht es nicht, jede Nachricht als Stimme zu zählen?
-    .answer = Eine Lüge wird immer wieder weitergegeben, und jede Kopie zählt als neue Stimme. OM
-        gibt jedem General eine Stimme, egal wie oft eine Nachricht weitergegeben wird.
-    .see = Diese Zählung scheitern sehen
+    .answer = Weil eine Lüge immer wieder weitergegeben wird und jede Kopie als weitere Stimme
+        zählen würde. OM gibt jedem General nur eine Stimme, egal wie oft seine Nachricht
+        weitergegeben wird.
+    .see = Sehen, wie diese Regel scheitert
 
 question-finished = Woher wissen die Generäle, wann sie fertig sind?
-    .answer = Sie zählen Runden. Nach m + 1 Runden ist jede Nachricht angekommen, oder sie kommt
-        nie. Ein echtes System braucht dafür ein Zeitlimit. Im Gleichschritt hat jede Runde eine feste
-        Länge. Sonst endet ein Lauf auf dieser Seite, wenn keine Nachricht mehr unterwegs ist.
-    .see = Die letzte Nachricht ankommen sehen
+    .answer = Sie zählen die Runden. Nach m + 1 Runden ist jede Nachricht entweder angekommen oder
+        kommt nie mehr an. Ein echtes System braucht ein Zeitlimit, um das zu erkennen. Reiten die
+        Boten im Gleichschritt, hat jede Runde eine feste Länge. Andernfalls beendet Bivouac den
+        Lauf, sobald keine Nachricht mehr unterwegs ist.
+    .see = Sehen, wie die letzte Nachricht ankommt

@@ -1,16 +1,16 @@
 ## Many runs.
 
-runs-question-generals = How many generals tolerate how many traitors?
-    .depth = How many generals tolerate how many traitors with { $name }({ $m })?
+runs-question-generals = How many traitors can an army of a given size tolerate?
+    .depth = How many traitors can an army of a given size tolerate with { $name }({ $m })?
 runs-question-loss = How often do the generals agree if messengers get lost?
 runs-setting-generals = generals
 runs-setting-traitors = traitors
-runs-setting-m = m, with m traitors among 3m + 1
-runs-fact-heard_attack = messages “attack”
-runs-fact-heard_retreat = messages “retreat”
-runs-bound-n-3t-1 = more than three generals for each traitor to tolerate
+runs-setting-m = m (m traitors among 3m + 1 generals)
+runs-fact-heard_attack = “attack” messages
+runs-fact-heard_retreat = “retreat” messages
+runs-bound-n-3t-1 = more than three times as many generals as traitors
 runs-bound-n-2t-m-1 = more than 2t + m generals to tolerate t traitors at depth m
-runs-bound-rule-recursive = the theorem is only about the rule of OM(m)
+runs-bound-rule-recursive = the theorem applies only to the decision rule of OM(m)
 runs-bound-m-traitors = at most m traitors at depth m
 
 ## The controls above the stage.
@@ -27,42 +27,43 @@ control-messages = Messages
 control-rule = Rule
     .flat = every message counts
     .exceeded =
-        { $name }({ $m }) is meant for { $m ->
+        { $name }({ $m }) is designed for { $m ->
             [0] armies without traitors
             [one] at most one traitor
            *[other] at most { $m } traitors
         }.
     .offer = Use { $name }({ $m }) with { $n } generals
-generals-control-swapped = Another general has changed sides, so that the number of traitors stays.
-generals-check-others = Nothing failed with your choice of traitors, so the search went on with its own.
+generals-control-swapped = Another general has changed sides to keep the number of traitors the same.
+generals-check-others = The search found no violation with the traitors you chose, so it tried other
+    generals as traitors.
 control-messengers = Messengers
 
 ## The names of settings.
 
 param-generals-n = Generals
 param-generals-t = Number of traitors
-param-generals-faulty = Ids of the traitors
+param-generals-faulty = Traitor IDs
 param-generals-order =
     .attack = attack
     .retreat = retreat
     .random = random
-param-generals-rule = Decide with
+param-generals-rule = Decision rule
     .recursive = OM
     .flat = every message counts
 param-generals-tie =
     .retreat = retreat
-    .first = the order that it heard
+    .first = follow the order received
 param-om-strategy = Traitors say
     .retreat = always retreat
     .attack = always attack
     .flip = the opposite
-    .alternate = the opposite to odd ids
-    .alternate_even = the opposite to even ids
-    .split = attack to half
-    .equivocate = anything to anybody
-    .random = one random order
+    .alternate = the opposite to odd IDs
+    .alternate_even = the opposite to even IDs
+    .split = attack to half of them
+    .equivocate = a random order to each
+    .random = one random order to all
     .silent = nothing
-    .honest = only chosen lies
+    .honest = only the lies you choose
 param-generals-messengers =
     .own = one per general
     .each = one per message
@@ -71,14 +72,14 @@ param-generals-messengers =
 ## These replace sentences of the same id without “generals-”.
 
 generals-stage-label =
-    .keys = Animation: the arrow keys select a general, Escape leaves it
+    .keys = Animation. Use the arrow keys to select a general, and Escape to leave.
 generals-stage-node =
     .holds = order: { $value }
     .empty = has no order
 generals-stage-byzantine = traitor
 generals-stage-lie = a lie
 generals-details-outcome =
-    .cut = It came too late: the time limit was over.
+    .cut = It did not arrive before the time limit.
 generals-fault-edited =
     .corrupt = { CAPITALIZE($node) } becomes a traitor
     .restore = { CAPITALIZE($node) } becomes loyal
@@ -106,12 +107,13 @@ generals-name-run =
     }
 generals-violation =
     .disagreement = { CAPITALIZE($first) } decided to { $one }, but { $last } decided to { $other }.
-    .not_order = The commander was loyal and wanted to { $other }, but { $first } decided to { $one }.
+    .not_order = The commander was loyal and gave the order to { $other }, but { $first } decided to
+        { $one }.
     .undecided = { CAPITALIZE($first) } has not decided.
 generals-world =
     .agreement =
         { $verdict ->
-            [held] The loyal generals do the same.
+            [held] The loyal lieutenants agree.
            *[other] One attacks, another retreats.
         }
     .validity =
@@ -121,11 +123,11 @@ generals-world =
         }
 generals-event-send = { CAPITALIZE($node) } ordered { $peer } to { $value }.
     .relay = { CAPITALIZE($node) } told { $peer }: “{ CAPITALIZE($claim) }”.
-    .long = { event-send } The whole report: “{ CAPITALIZE($claim) }”.
+    .long = { event-send } The full report was: “{ CAPITALIZE($claim) }”.
     .named = { event-send.named }
-generals-event-depart = A messenger set out from { $node } to { $peer } with { $value }.
+generals-event-depart = A messenger set out from { $node } to { $peer } with the message “{ $value }”.
 generals-event-arrive = { event-arrive }
-    .long = { event-arrive } The whole report: “{ CAPITALIZE($claim) }”.
+    .long = { event-arrive } The full report was: “{ CAPITALIZE($claim) }”.
     .relay = { CAPITALIZE($node) } heard from { $peer }: “{ CAPITALIZE($claim) }”.
 generals-event-decide = { CAPITALIZE($node) } decided to { $value }.
     .commander = { CAPITALIZE($node) } chose { $value }.
@@ -134,7 +136,7 @@ generals-event-withhold = { event-withhold }
 generals-event-cut = A message from { $node } to { $peer } came too late.
 generals-event-corrupt = { CAPITALIZE($node) } became a traitor.
 generals-event-restore =
-    { CAPITALIZE($node) } became loyal, but the verdicts still count it as a traitor.
+    { CAPITALIZE($node) } became loyal, but still counts as a traitor in the verdicts.
 generals-view-diagram = Execution graph
 
 ## Sentences that only generals have.
@@ -143,25 +145,26 @@ generals-details-role =
     .honest = Loyal
     .faulty = Traitor
 details-general =
-    .chain = With its signatures
+    .chain = Signed message
     .forged = Forged signature
     .queue = Waiting for its messenger
-    .path = Its path
+    .path = Path
 counts-title = All generals
 counts-column =
     .general = General
     .heard = Heard attack / retreat
-    .flat = If each message is a vote
-    .recursive = By OM(m)
+    .flat = If every message counts
+    .recursive = With OM(m)
 counts-total = Total
-counts-forecast = A formula gives this result. No message was sent.
+counts-forecast = This result was calculated with a formula, without simulating any messages.
     .lemma =
-        No message was sent. Only { $paths } { $paths ->
+        This result was calculated without simulating any messages. That is possible because only
+        { $paths } { $paths ->
             [one] path
            *[other] paths
-        } can change what the loyal generals decide (Lemma 1). So the page can compute the result.
+        } can affect what the loyal lieutenants decide (Lemma 1).
 inbox-title = Inbox
-tree-vote = Vote for { $node }: { $value }.
+tree-vote = The vote counted for { $node } is { $value }.
 tree-hidden =
     { $count ->
         [one] The last round is counted, but not drawn.
@@ -179,7 +182,7 @@ graph-commander = C
     .legend = C: commander
 sm-graph-commander =
     .legend = 0: commander
-graph-title = Execution graph: the arrow keys choose messages
+graph-title = Execution graph. Use the arrow keys to select messages.
 graph-hint = Choose an arrow or a square to see its messages.
 graph-round = Round { $number }
     .says =
@@ -203,67 +206,73 @@ graph-from = from
 graph-to = to { $name }
 graph-column =
     .orders = valid orders
-    .heard = heard in all
+    .heard = total heard
     .votes = Votes
-    .majority = a row’s majority decides
-    .own = from C (R if none)
-    .same = the same vote for all
+    .majority = each row’s majority decides
+    .own = order from C (R if missing)
+    .same = all count the same vote
     .different = different votes
     .subject = counts this vote for General
     .decision = decides
-    .legend = vote: what the row’s general counts for the column’s
+    .legend = Each row shows the votes that one lieutenant counts.
 graph-lost = did not arrive in time
     .rejected =
         { $count ->
             [1] { stage-rejected }
            *[other] { stage-rejected }, or { graph-lost }
         }
-graph-some = only { $count } of { $n } generals
+graph-some = showing { $count } of { $n } generals
 graph-message =
     .rejected = { $path }: { $value }, { stage-rejected }
     .honest = { $path }: { $value }
     .false = { $path }: { $value }, { $remark }
     .lost = { $path }: { graph-lost }
-exam-unfinished = This is no fair question yet, because messages are missing. Go to the end of the run.
+exam-unfinished = This question cannot be answered yet, because some messages are still missing. Go
+    to the end of the run.
 exam-oral =
-    Fill in each missing decision. { $rule ->
+    Fill in the missing decisions. { $rule ->
         [flat] A loyal lieutenant takes the majority of all messages that reached it. { $tie ->
-            [first] In a tie it obeys the commander’s message, or retreats if there is none.
+            [first] In a tie, it obeys the commander’s message, or retreats if there is none.
            *[retreat] A tie counts as retreat.
         }
-       *[recursive] Loyal lieutenants take majorities as in OM({ $m }). A tie or a missing message counts as retreat.
+       *[recursive] Loyal lieutenants take majorities as in OM({ $m }). A tie or a missing message
+            counts as retreat.
     }
-exam-signed = Fill in each missing decision. As in SM({ $m }), a loyal lieutenant obeys its only valid order, or else
-    retreats. The numbers after an order are its signers. Traitors can sign only for traitors.
-worksheet-om = This query needs alg=om with m={ $m }, the recursive rule, and at most { $most } generals.
-    .general = General { $node } is no loyal lieutenant. Allowed: { $allowed }.
+exam-signed = Fill in the missing decisions. In SM({ $m }), a loyal lieutenant that has exactly one
+    valid order obeys it. Otherwise it retreats. The numbers after an order show who signed it.
+    Traitors can sign for each other, but not for a loyal general.
+worksheet-om = This query requires alg=om with m={ $m }, the recursive rule, and at most { $most }
+    generals.
+    .general = General { $node } is not a loyal lieutenant. Choose one of these: { $allowed }.
 worksheet-question =
     .decision = What does { $node } decide?
-    .branch = Which vote does the branch of { $node } give?
-    .result = And what does { $node } decide?
+    .branch = Which vote results from the branch for { $node }?
+    .result = So what does { $node } decide?
 worksheet-facts =
-    .decision = The messages to { $node }, by sender. { $votes }.
-    .branch = The reports in the branch of { $node }, by sender. { $votes }.
-    .result = The order, and the vote of each branch. { $votes }.
+    .decision = These are the messages to { $node }, listed by sender. { $votes }.
+    .branch = These are the reports in the branch for { $node }, listed by sender. { $votes }.
+    .result = These are the commander’s order and the votes from the branches. { $votes }.
 worksheet-majority =
     { $kind ->
-        [branch] The branch has
-       *[other] With the commander’s order, there are
+        [branch] The branch contains
+       *[other] Including the commander’s order, there are
     } { $a } × { $attack } and { $r } × { $retreat }{ $missing ->
         [0] {""}
        *[other] {" "}({ $missing } missing)
-    }: { $isTie ->
-        [true] a tie counts as
-       *[false] the majority is
+    }, { $isTie ->
+        [true] and a tie counts as
+       *[false] so the majority is
     } { $answer }.
 tree-title = The tree of messages.
 tree-branch = Branch
     .all = all
 tree-source = from { $node }
     .relayed = from { $node } via { $relay }
-tree-legend = A leaf is a message. Any other circle is the majority of those to its right.
-    .flat = Each circle is a message, with the number of its sender. Each is one vote.
-    .branch = Each branch is a smaller run. Its majority is one vote.
+tree-legend = Each leaf is a message. Every other circle shows the majority of the circles to its
+    right.
+    .flat = Each circle is a message, labelled with its sender’s number. Every message counts as one
+        vote.
+    .branch = Each branch is a smaller run of the algorithm, whose majority counts as one vote.
     .majority =
         { $m ->
             [2] the majority of its reports
@@ -284,17 +293,17 @@ stage-action =
     .r = retreats
 stage-traffic = { $count } messages, bundled into arrows
 stage-mixed = both orders
-stage-queued = unsent
-stage-returning = rides back
+stage-queued = not yet sent
+stage-returning = riding back
 stage-bricks = 1 block = { $count } votes
 
 ## The stage of a large army, which follows one lieutenant. A short form is for narrow screens.
 
 follow-switch = Whose messages are shown
     .all = All
-follow-each = Every lieutenant does the same with its own table.
+follow-each = Every lieutenant fills in its own table in the same way.
     .short = Each lieutenant has its own table.
-follow-title = what each general claims it was ordered
+follow-title = the order each general claims to have received
     .short = order claimed by
     .rows = reported by
     .claim = the order that { $node } claims to have received
@@ -308,21 +317,21 @@ follow-flat = Each message is one vote.
     .short = one vote per message
 follow-count = { $a } for attack, { $r } for retreat
     .short = { $a } × A, { $r } × R
-follow-waiting = no decision yet
+follow-waiting = no decision
 follow-cell =
     .unknown = not yet known
     .majority = majority of all copies of a report
 follow-lie = should have been { $held }
-    .flip = { CAPITALIZE($correction) }. Press to change it.
+    .flip = { CAPITALIZE($correction) }. Press to make the traitor say the opposite.
 follow-missing = missing, counts as retreat
-follow-first-hand = heard at first hand
-follow-load = reports carried
-follow-blind = { CAPITALIZE($node) } cannot tell who lies.
-follow-passing = rides to another general
+follow-first-hand = heard first-hand
+follow-load = number of reports
+follow-blind = { CAPITALIZE($node) } cannot tell who is lying.
+follow-passing = riding to another general
 follow-omitted =
     { $count ->
         [one] 1 more message goes to another general
-       *[other] { $count } more messages go to others
+       *[other] { $count } more messages go to other generals
     }
 
 ## Worlds and the inbox
@@ -330,10 +339,10 @@ follow-omitted =
 worlds-lie = a lie
 worlds-triangle =
     { $size ->
-        [1] A commander and two generals.
-       *[other] Three groups of { $size } act as a commander and two generals.
-    } Their inboxes follow.
-worlds-no-rule = A traitor follows no rule.
+        [1] The army consists of a commander and two lieutenants.
+       *[other] Three groups of { $size } generals act as a commander and two lieutenants.
+    } Their inboxes are listed next.
+worlds-no-rule = A traitor can do anything.
 worlds-acts-as = as { $role }
 worlds-same = the same inbox
     .why =
@@ -348,8 +357,8 @@ worlds-same = the same inbox
         } must { $order ->
             [a] attack
            *[r] retreat
-        } in world { $one }, and so in world { $other }.
-    .rule = { CAPITALIZE($node) } gets the same messages in worlds { $one } and { $other }.
+        } in world { $one }, and therefore also in world { $other }.
+    .rule = { CAPITALIZE($node) } receives the same messages in worlds { $one } and { $other }.
 inbox-of = Inbox of { $node }
 inbox-votes = Votes: { $a } × { $attack }, { $r } × { $retreat }
 inbox-so = so it
@@ -366,36 +375,38 @@ lesson-picture-generals = Inbox
 
 ## Why a general decides as it does
 
-generals-reason-faulty =
-    It is a traitor, so it need not act on this, and it may tell others something else.
+generals-reason-faulty = As a traitor, it does not have to act on this, and it may tell the others
+    something different.
 reason-so = So it decides to { $value }.
 reason-branches =
     { $count ->
         [one] branch
-       *[other] the branches
+       *[other] branches
     } { $names }
     .many = { $count } branches
 reason-om =
-    .commander = It is the commander, and chooses the order itself: { $value }.
-    .traitor = It is the commander. A traitor has no true order: it sends what it likes.
+    .commander = As the commander, it chooses the order itself: { $value }.
+    .traitor = The commander is a traitor, so it has no real order and can send whatever it likes.
     .order = It has received the order to { $value }.
     .waits =
         So far, { $count ->
             [one] 1 message has
            *[other] { $count } messages have
-        } reached it on time.
+        } reached it in time.
     .silent =
-        { CAPITALIZE($who) } { $count ->
-            [one] was not heard. That counts
-           *[other] were not heard. Each counts
+        Nothing arrived from { $who }, { $count ->
+            [one] which counts
+           *[other] so each of them counts
         } as retreat.
-    .branch = A branch is what one general has told the others. Its vote is { tree-legend.majority }.
+    .branch = A branch contains all reports of what one general told the others. Its vote is
+        { tree-legend.majority }.
     .flat = It counts each report as a vote.
     .votes = That makes { $a } for { $attack } and { $r } for { $retreat }.
-    .tie = A tie means retreat.
-    .tie-order = In a tie it follows the order that it has received.
-reason-receipt = It follows the last message that it waits for, that of round { $round }.
-    .arrived = That message has arrived, and says { $value }.
+    .tie = A tie counts as retreat.
+    .tie-order = In a tie, it follows the order it received.
+reason-receipt = Its decision depends on the last message it expects, which is sent in round
+    { $round }.
+    .arrived = That message has arrived and says { $value }.
     .missing = That message has not arrived.
 
 generals-node-list = Generals { $list }
@@ -411,22 +422,23 @@ generals-story-faulty =
        *[other] are traitors.
     }
 generals-story-lie =
-    { CAPITALIZE($node) } lied: it had to pass on { $held }, but told { $peer } { $value }{ story-arrival }
+    { CAPITALIZE($node) } lied: it should have passed on { $held }, but told { $peer }
+    { $value }{ story-arrival }
     .about =
-        { CAPITALIZE($node) } lied to { $peer } about { $subject }’s order, saying { $value } instead of { $held }.{ $outcome ->
+        { CAPITALIZE($node) } lied to { $peer } about what { $subject } said, reporting { $value }
+        instead of { $held }.{ $outcome ->
             [delivered] {""}
             [late] {" "}The lie arrived too late.
            *[other] {" "}The lie never arrived.
         }
 generals-story-decided = The loyal generals have decided: { $counts }.
 om-story-decided = The loyal lieutenants have decided: { $counts }.
-story-computed = A calculation shows the end: { $a } × { $attack }, { $r } × { $retreat }.
-om-story-generals =
-    The commander has an order: will the loyal generals decide the same?
+story-computed = The calculated result is { $a } × { $attack } and { $r } × { $retreat }.
+om-story-generals = Will the loyal lieutenants agree on what to do when the commander gives an order?
 om-story-wrong =
-    .agreement = Two loyal generals decided differently.
-    .validity = A loyal general decided against the loyal commander’s order.
-story-generals = Watch whether the loyal generals decide the same.
+    .agreement = The loyal lieutenants made different decisions.
+    .validity = At least one loyal lieutenant did not follow the loyal commander’s order.
+story-generals = Will the loyal generals make the same decision?
     .status =
         { $count } of { $all } loyal { $all ->
             [one] lieutenant
@@ -435,7 +447,7 @@ story-generals = Watch whether the loyal generals decide the same.
             [one] has
            *[other] have
         } decided.
-    .quiet = This round has no messages.
+    .quiet = No messages are sent in this round.
     .bound =
         Nothing failed in this run, but this algorithm needs more { $name ->
             [few_traitors] rounds
@@ -444,44 +456,46 @@ story-generals = Watch whether the loyal generals decide the same.
             [one] 1 traitor
            *[other] { $traitors } traitors
         }.
-    .nobody = No lieutenant stayed loyal and running.
+    .nobody = Every lieutenant was a traitor or crashed.
     .agreed =
         { $commander ->
-            [obeyed] The loyal generals decide to { $value }, as the commander wanted.
-            [disobeyed] The loyal lieutenants decide to { $value }.
-                Agreement concerns only the lieutenants.
-            [traitor] The loyal generals decide to { $value }. The commander was a traitor.
-            [turned] The loyal generals decide to { $value }. The commander became a traitor during the run.
-            [crashed] The loyal generals decide to { $value }. The commander has crashed.
-           *[none] The loyal generals decide to { $value }.
+            [obeyed] The loyal lieutenants decided to { $value }, following the commander’s order.
+            [disobeyed] The loyal lieutenants decided to { $value }. Agreement only requires them to
+                agree with each other, not with the commander.
+            [traitor] The loyal lieutenants decided to { $value }. The commander was a traitor.
+            [turned] The loyal lieutenants decided to { $value }. The commander became a traitor
+                during the run.
+            [crashed] The loyal lieutenants decided to { $value }. The commander has crashed.
+           *[none] The loyal generals decided to { $value }.
         }
 story-order = The commander ordered { $nodes } to { $value }.
-    .all = The commander ordered all to { $value }.
+    .all = The commander ordered everyone to { $value }.
     .split = The commander gave different orders.
-    .part = To { $nodes }: { $value }.
+    .part = It told { $nodes } to { $value }.
 story-relay =
     { $round ->
-        [2] Round 2: the generals pass on their orders.
-        [3] Round 3: the generals pass on the reports.
+        [2] Round 2: the lieutenants pass on the orders they received.
+        [3] Round 3: the lieutenants pass on the reports they received.
        *[other] Round { $round } begins.
     }
     .followed =
         { $round ->
-            [2] Round 2: the generals tell { $node }, and each other, which order they received.
-           *[other] Round { $round }: the generals tell { $node }, and each other, what they heard in round { $previous }.
+            [2] Round 2: the lieutenants tell { $node } and each other which order they received.
+           *[other] Round { $round }: the lieutenants tell { $node } and each other what they heard
+                in round { $previous }.
         }
-    .overlap = The generals pass on what they hear as soon as they can, so the rounds can overlap.
+    .overlap = The lieutenants pass on what they hear as soon as they can, so the rounds can overlap.
 story-vote =
-    { CAPITALIZE($node) } counted { $a } for { $attack } and { $r } for { $retreat }, { $isTie ->
-        [true] a tie, so
-       *[false] so
-    } it decided to { $value }.
+    { CAPITALIZE($node) } counted { $a } for { $attack } and { $r } for { $retreat }{ $isTie ->
+        [true] {" "}(a tie)
+       *[false] {""}
+    }, so it decided to { $value }.
     .missing =
         { $count ->
             [one] 1 missing report counts
            *[other] { $count } missing reports count
         } as retreat.
-    .no-order = No order arrived, so { $node } counts it as { $retreat }.
+    .no-order = No order arrived, which { $node } counts as { $retreat }.
 
 ## Signed messages. $chain is a message such as “attack:0:2”, and $set is “V = {attack}”.
 
@@ -490,12 +504,13 @@ stage-signature = signature
 stage-forgery = rejected forgery
     .rejected = has rejected a forgery
 stage-set = V: accepted orders
-    .shapes = beside a tent: accepted orders
+    .shapes = shapes by a tent: accepted orders
 sm-event-send = { CAPITALIZE($node) } sent { $chain } to { $peer }.
-sm-event-arrive = { CAPITALIZE($node) } received { $chain }, with valid signatures.
+sm-event-arrive = { CAPITALIZE($node) } received { $chain } with valid signatures.
 event-add_order = { CAPITALIZE($node) } added { $value } to its set V.
 generals-event-reject =
-    { CAPITALIZE($node) } rejected a message from { $peer } that came before its round.
+    { CAPITALIZE($node) } rejected a message from { $peer } because it arrived before its round
+    began.
     .unexplained = { CAPITALIZE($node) } rejected { $chain }.
     .forged = { CAPITALIZE($node) } rejected { $chain }, because { $signer }’s signature is forged.
 reason-sm =
@@ -506,26 +521,27 @@ reason-sm =
     .decided =
         { $count ->
             [0] Without an order, it decides to { $value }.
-            [1] It obeys this one order, and decides to { $value }.
-           *[other] It cannot obey both, and decides to { $value }.
+            [1] It obeys this order and decides to { $value }.
+           *[other] It cannot obey both, so it decides to { $value }.
         }
 sm-story-generals = { om-story-generals }
 sm-story-decided = { om-story-decided }
 sm-story-wrong =
     .agreement = { om-story-wrong.agreement }
     .validity = { om-story-wrong.validity }
-sm-story-order = The commander signed { $value } and sent it to { $nodes }.
-    .all = The commander signed { $value } and sent it to all.
+sm-story-order = The commander signed the order to { $value } and sent it to { $nodes }.
+    .all = The commander signed the order to { $value } and sent it to everyone.
     .split = The commander signed two different orders.
 sm-story-relay =
     { $round ->
-        [2] Round 2: generals with a new order sign it and pass it on.
+        [2] Round 2: each lieutenant that received a new order signs it and passes it on.
        *[other] Round { $round } begins.
     }
 story-signed =
     .collusion = { CAPITALIZE($node) } accepted the lie { $chain }, because traitors can sign for each other.
     .proof =
-        { CAPITALIZE($node) } holds two signed orders, which proves that the commander { $isTraitor ->
+        { CAPITALIZE($node) } holds two conflicting signed orders, which proves that the commander
+        { $isTraitor ->
             [true] is
            *[false] was
         } a traitor.
@@ -538,10 +554,10 @@ story-signed =
 sm-story-assumption =
     .few_traitors =
         SM({ $m }) tolerates { $m ->
-            [0] no traitor
+            [0] no traitors
             [one] at most 1 traitor
            *[other] at most { $m } traitors
-        }, but this run reaches { $traitors }.
+        }, but this run has { $traitors }.
 
 ## The names of settings and of their values
 
@@ -551,58 +567,63 @@ param-order = Order
 ## How it works. A word in brackets links to the glossary.
 
 about-om = { core-algorithms.om }
-    .summary = The [commander] gives an order. The other generals tell each other what they heard.
-        If enough are loyal, they outvote the lies.
-    .guarantee-1 = [agreement:Agreement]: All loyal generals decide the same.
-    .guarantee-2 = [validity:Validity]: The loyal generals obey a loyal commander.
-    .guarantee-3 = [termination:Termination]: Every loyal general decides. This takes m +
-        1 [round:rounds].
+    .summary = The [commander] gives an order, and the other generals, called lieutenants, tell each
+        other what they heard. If enough of them are loyal, they outvote the traitors.
+    .guarantee-1 = [agreement:Agreement]: All loyal lieutenants make the same decision.
+    .guarantee-2 = [validity:Validity]: If the commander is loyal, every loyal lieutenant obeys its
+        order.
+    .guarantee-3 = [termination:Termination]: Every loyal lieutenant decides after m + 1 [round:rounds].
     .assumption-1 = There are at most m [traitor:traitors] and at least 3m + 1 [general:generals].
-        If there are only t < m traitors, 2t + m + 1 generals are enough.
-    .assumption-2 = Every message arrives. The receiver knows who sent it. The receiver notices
-        a [silence:missing message].
-    .step-order = Step 1. The commander sends its order to every other general.
-    .step-relay = Step 2. For m rounds, each general passes on what it heard to everyone who has not
-        handled that message yet. A general that heard nothing passes on “retreat”.
-    .step-fold = Step 3. Each general takes the [majority] at each level, from the
-        longest [path:paths] back to the order. The last majority is its decision. A [tie] means
-        retreat. OM gives each general one vote, however often a message is passed on.
-    .step-count = The other rule is [flat:counting every message] as a vote. With it, two traitors
-        can split the loyal generals, however many there are.
+        If the actual number of traitors, t, is less than m, then 2t + m + 1 generals are enough.
+    .assumption-2 = Every message that is sent arrives, and the receiver knows who sent it. A
+        general can also detect a [silence:missing message].
+    .step-order = Step 1. The commander sends its order to every lieutenant.
+    .step-relay = Step 2. In each of the next m rounds, every lieutenant passes on each message it
+        has just received to everyone who has not yet handled that message. If a message is missing,
+        it passes on “retreat” instead.
+    .step-fold = Step 3. Each lieutenant takes the [majority] level by level, starting with the
+        longest [path:paths] and working back to the commander’s order. The final majority is its
+        decision, and a [tie] counts as retreat. This gives each general one vote, no matter how
+        often its message was passed on.
+    .step-count = The alternative rule, [flat:counting every message] as a vote, is not safe: two
+        traitors can make the loyal lieutenants disagree, no matter how large the army is.
 
 about-sm = { core-algorithms.sm }
-    .summary = The [commander] signs its order, and each general that passes it on signs it too.
-        attack:0:2 is the order to attack, signed by the commander (0) and then by General 2. A
-        traitor can withhold the order of a loyal commander, but cannot change it.
+    .summary = The [commander] signs its order, and every lieutenant that passes it on adds its own
+        signature. For example, attack:0:2 is the order to attack, signed first by the commander (0)
+        and then by General 2. A traitor can withhold a loyal commander’s order, but cannot change
+        it.
     .guarantee-1 = { about-om.guarantee-1 }
     .guarantee-2 = { about-om.guarantee-2 }
     .guarantee-3 = { about-om.guarantee-3 }
-    .assumption-1 = There are at most m [traitor:traitors], among any number of [general:generals].
-    .assumption-2 = Nobody can forge the signature of a loyal general, and everybody can check it.
-        Traitors can sign for each other. This page keeps a record of who signed what; it computes
-        no real signatures.
+    .assumption-1 = There are at most m [traitor:traitors]. The number of [general:generals] does
+        not matter.
+    .assumption-2 = Nobody can forge a loyal general’s signature, and anyone can verify it. Traitors
+        can sign for each other. Bivouac only records who signed what, and does not compute real
+        signatures.
     .assumption-3 = Every message arrives within its [round].
-    .step-sign = Step 1. The commander signs its order and sends it to every other general.
-    .step-verify = Step 2. A general checks the signatures: in round r, a message needs r valid
-        ones. It collects the orders of valid messages in a set V.
-    .step-countersign = If an order is new, and fewer than m generals besides the commander have
-        signed it, the general signs it and sends it to all who have not.
-    .step-choose = Step 3. After round m + 1, each general obeys the only order in V. If V has both
-        orders or none, it retreats.
+    .step-sign = Step 1. The commander signs its order and sends it to every lieutenant.
+    .step-verify = Step 2. Each lieutenant checks the messages it receives: a message in round r
+        must have r valid signatures. It collects the orders from valid messages in a set called V.
+    .step-countersign = If an order is new to a lieutenant and fewer than m lieutenants have signed
+        it, the lieutenant adds its signature and sends it to everyone who has not signed it yet.
+    .step-choose = Step 3. After round m + 1, each lieutenant decides. If V contains exactly one
+        order, it obeys that order. If V contains both orders or neither, it retreats.
 
-question-three-m = 3m generals are too few. Why do they sometimes agree all the same?
-    .answer = If m traitors always say “retreat”, all loyal lieutenants retreat, and so they agree.
-        But if the order is “attack”, they do not obey it. With other lies, two or more traitors can
-        break agreement, too.
+question-three-m = If 3m generals are too few, why do they sometimes still agree?
+    .answer = If the m traitors always say “retreat”, all loyal lieutenants retreat, so they do
+        agree. But if the order was “attack”, they have disobeyed it, which violates validity. With
+        other lies, two or more traitors can violate agreement as well.
     .see = See 3m generals fail
 
 question-counting = Why is it not enough to count every message as a vote?
-    .answer = A lie is passed on again and again, and every copy counts as a new vote. OM gives each
-        general one vote, however often a message is passed on.
-    .see = See this count fail
+    .answer = Because a lie is passed on again and again, and every copy would count as another
+        vote. OM gives each general just one vote, no matter how often its message is passed on.
+    .see = See this rule fail
 
 question-finished = How do the generals know when they are finished?
-    .answer = They count rounds. After m + 1 rounds every message has arrived or will never come.
-        A real system needs a time-out for this. In lockstep, each round has a fixed length.
-        Otherwise a run on this page ends when no message is on its way.
+    .answer = They count the rounds. After m + 1 rounds, every message has either arrived or will
+        never arrive. A real system needs a timeout to detect this. When the messengers ride in
+        lockstep, each round has a fixed length. Otherwise, Bivouac ends the run when no more
+        messages are in transit.
     .see = See the last message arrive

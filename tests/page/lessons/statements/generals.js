@@ -131,7 +131,10 @@ export const GENERALS = [
       'Without signatures, three have no rule against one traitor, so six have none against two',
       'Against m traitors, OM(m) needs 3m + 1 generals',
       'Oral messages need at least 3m + 1 generals',
-      ...about('question-three-m', '3m generals are too few'),
+      ...about(
+        'question-three-m',
+        'If 3m generals are too few, why do they sometimes still agree?',
+      ),
     ],
     source: `${LAMPORT}, section 2, for all other rules`,
     always: (pick) => pick(isDefeated('om', 3, 1), isDefeated('om', pick(4, 5, 6), 2))(pick),
@@ -158,8 +161,8 @@ export const GENERALS = [
       'Count each general once, not each message',
       ...about(
         'question-counting',
-        'A lie is passed on again and again, and every copy counts as a new vote',
-        'OM gives each general one vote, however often a message is passed on',
+        'Because a lie is passed on again and again, and every copy would count as another vote',
+        'OM gives each general just one vote, no matter how often its message is passed on',
       ),
     ],
     always: tolerates('om', 7, 2),
@@ -205,7 +208,7 @@ export const GENERALS = [
       'Two signed orders expose the commander',
       ...about(
         'about-sm',
-        'A traitor can withhold the order of a loyal commander, but cannot change it',
+        'A traitor can withhold a loyal commander’s order, but cannot change it',
       ),
     ],
     source: `${LAMPORT}, assumption A4`,
@@ -250,23 +253,21 @@ export const GENERALS = [
     says: [
       ...about(
         'about-om',
-        'If enough are loyal, they outvote the lies',
-        'Agreement: All loyal generals decide the same',
-        'Validity: The loyal generals obey a loyal commander',
-        'Termination: Every loyal general decides',
-        'This takes m + 1 rounds',
+        'If enough of them are loyal, they outvote the traitors',
+        'Agreement: All loyal lieutenants make the same decision',
+        'Validity: If the commander is loyal, every loyal lieutenant obeys its order',
+        'Termination: Every loyal lieutenant decides after m + 1 rounds',
         'There are at most m traitors and at least 3m + 1 generals',
-        'Every message arrives',
-        'The receiver knows who sent it',
-        'The receiver notices a missing message',
+        'Every message that is sent arrives, and the receiver knows who sent it',
+        'A general can also detect a missing message',
       ),
       ...about(
         'question-finished',
-        'They count rounds',
-        'After m + 1 rounds every message has arrived or will never come',
-        'A real system needs a time-out for this',
-        'In lockstep, each round has a fixed length',
-        'Otherwise a run on this page ends when no message is on its way',
+        'They count the rounds',
+        'After m + 1 rounds, every message has either arrived or will never arrive',
+        'A real system needs a timeout to detect this',
+        'When the messengers ride in lockstep, each round has a fixed length',
+        'Otherwise, Bivouac ends the run when no more messages are in transit',
       ),
     ],
     source: `${LAMPORT}, assumptions A1 to A3, theorem 1 and section 6`,
@@ -278,7 +279,10 @@ export const GENERALS = [
     tries: SOME_TRIES,
   },
   {
-    says: about('about-om', 'If there are only t < m traitors, 2t + m + 1 generals are enough'),
+    says: about(
+      'about-om',
+      'If the actual number of traitors, t, is less than m, then 2t + m + 1 generals are enough',
+    ),
     source: `${LAMPORT}, lemma 1 and the induction of theorem 1`,
     always: outvotesFewerThanM(1),
     butNot: outvotesFewerThanM(0),
@@ -288,14 +292,14 @@ export const GENERALS = [
     says: [
       ...about(
         'about-sm',
-        'Agreement: All loyal generals decide the same',
-        'Validity: The loyal generals obey a loyal commander',
-        'Termination: Every loyal general decides',
-        'This takes m + 1 rounds',
-        'There are at most m traitors, among any number of generals',
-        'Nobody can forge the signature of a loyal general, and everybody can check it',
+        'Agreement: All loyal lieutenants make the same decision',
+        'Validity: If the commander is loyal, every loyal lieutenant obeys its order',
+        'Termination: Every loyal lieutenant decides after m + 1 rounds',
+        'There are at most m traitors',
+        'The number of generals does not matter',
+        'Nobody can forge a loyal general’s signature, and anyone can verify it',
         'Traitors can sign for each other',
-        'This page keeps a record of who signed what; it computes no real signatures',
+        'Bivouac only records who signed what, and does not compute real signatures',
         'Every message arrives within its round',
       ),
       'The two traitors cannot wait until round 3: the third signer would be loyal, and would already have told everybody',
@@ -310,7 +314,7 @@ export const GENERALS = [
   {
     says: about(
       'about-om',
-      'With it, two traitors can split the loyal generals, however many there are',
+      'The alternative rule, counting every message as a vote, is not safe: two traitors can make the loyal lieutenants disagree, no matter how large the army is',
     ),
     always: (pick) => canBeSplit(pick(...range(7, 16)), 2, 'flat')(pick),
     butNot: canBeSplit(7, 2, 'recursive'),
@@ -319,8 +323,8 @@ export const GENERALS = [
   {
     says: about(
       'question-three-m',
-      'If m traitors always say “retreat”, all loyal lieutenants retreat, and so they agree',
-      'But if the order is “attack”, they do not obey it',
+      'If the m traitors always say “retreat”, all loyal lieutenants retreat, so they do agree',
+      'But if the order was “attack”, they have disobeyed it, which violates validity',
     ),
     always(pick) {
       const m = pick(1, 2, 3);
@@ -338,7 +342,7 @@ export const GENERALS = [
   {
     says: about(
       'question-three-m',
-      'With other lies, two or more traitors can break agreement, too',
+      'With other lies, two or more traitors can violate agreement as well',
     ),
     always: (pick) => pick(canBeSplit(6, 2, 'recursive'), canBeSplit(9, 3, 'recursive'))(pick),
     butNot: canBeSplit(3, 1, 'recursive'),

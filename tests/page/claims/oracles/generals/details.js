@@ -62,11 +62,11 @@ function sendersOf({ run, node }, fits) {
 
 const reason = [
   aboutGeneral(
-    'It is the commander, and chooses the order itself: {value}.',
+    'As the commander, it chooses the order itself: {value}.',
     ({ run, tick, node }, value) => node === COMMANDER && value === flagOf(run, tick, node),
   ),
   aboutGeneral(
-    'It is the commander. A traitor has no true order: it sends what it likes.',
+    'The commander is a traitor, so it has no real order and can send whatever it likes.',
     ({ run, tick, node }) => node === COMMANDER && run.isByzantine(tick, node),
   ),
   aboutMessage(
@@ -76,7 +76,7 @@ const reason = [
   aboutGeneral('It has received the order to {value}.', ({ order }, value) => order === value),
   aboutGeneral('It has not decided.', (general) => !decision(general)),
   aboutGeneral(
-    'So far, {number} message[ has|s have] reached it on time.',
+    'So far, {number} message[ has|s have] reached it in time.',
     ({ run, tick, node }, count) => arrivalsAt(run, tick, node).length === count,
   ),
   aboutGeneral(
@@ -86,7 +86,7 @@ const reason = [
       areNodes(nodes, votersFor(general, value)),
   ),
   aboutGeneral(
-    '{the commander and |}[branch {\\d+}|the branches {[\\d, ]+ and \\d+}|{number} branches] say[s|] {value}[;|.]',
+    '{the commander and |}[branch {\\d+}|branches {[\\d, ]+ and \\d+}|{number} branches] say[s|] {value}[;|.]',
     (general, commander, one, several, count, value) => {
       const ids = [
         commander ? COMMANDER : [],
@@ -96,7 +96,7 @@ const reason = [
     },
   ),
   aboutGeneral(
-    '{nodes} [was not heard. That|were not heard. Each] counts as retreat.',
+    'Nothing arrived from {nodes}, [which|so each of them] counts as retreat.',
     ({ run, silences }, nodes) =>
       !isFlat(run) &&
       areNodes(
@@ -110,11 +110,11 @@ const reason = [
     ({ tally }, ...said) => String(tally) === String(said),
   ),
   aboutGeneral(
-    'A tie means retreat.',
+    'A tie counts as retreat.',
     (general) => general.tally[0] === general.tally[1] && decision(general) === 'r',
   ),
   aboutGeneral(
-    'In a tie it follows the order that it has received.',
+    'In a tie, it follows the order it received.',
     (general) =>
       general.tally[0] === general.tally[1] &&
       general.run.settings.tie === 'first' &&
@@ -136,14 +136,14 @@ const reason = [
       ),
   ),
   aboutGeneral(
-    'It is a traitor, so it need not act on this, and it may tell others something else.',
+    'As a traitor, it does not have to act on this, and it may tell the others something different.',
     ({ run, tick, node }) => run.isByzantine(tick, node),
   ),
   aboutGeneral(
     '[Waiting for its messenger: {number} message[s|]|{number} message[s|] waiting for its messenger[,|]]',
     ({ run, tick, node }, count, described) => queueOf(run, tick, node) === (count ?? described),
   ),
-  ...labels('A branch is what one general has told the others.'),
+  ...labels('A branch contains all reports of what one general told the others.'),
   aboutGeneral(
     'Its vote is {the majority of its reports|a majority of majorities, taken level by level}.',
     ({ run, node, relaysOf }, words) => {
@@ -161,11 +161,11 @@ const reason = [
   ),
   aboutGeneral('has no order[,|]', ({ run, tick, node }) => !flagOf(run, tick, node)),
   aboutMessage(
-    'Its path {(?:the commander)(?: General \\d+)+}',
+    'Path {(?:the commander)(?: General \\d+)+}',
     (message, _, text) => String([COMMANDER, ...text.match(/\d+/g)]) === String(stopsOf(message)),
   ),
   aboutMessage(
-    'It came too late: the time limit was over.',
+    'It did not arrive before the time limit.',
     ({ outcome, ended }, { tick }) => outcome === 'cut' && ended <= tick,
   ),
 ];
@@ -177,7 +177,7 @@ const heardBy = (run, tick, nodes) => {
 };
 
 const table = [
-  ...labels('All generals General | Heard attack / retreat | If each message is a vote | By OM(m)'),
+  ...labels('All generals General | Heard attack / retreat | If every message counts | With OM(m)'),
   sentence(
     '{number}{ traitor|} | {number} / {number} | {[AR—]} | {[AR—]}',
     ({ run, tick }, node, traitor, a, r, ...letters) => {
@@ -224,10 +224,13 @@ const inbox = [
       decision(general) === value && Boolean(tie) === (general.tally[0] === general.tally[1]),
   ),
   ...labels(
-    'A leaf is a message. Any other circle is the majority of those to its right.',
-    'Each circle is a message, with the number of its sender. Each is one vote.',
+    'Each leaf is a message. Every other circle shows the majority of the circles to its right.',
+    'Each circle is a message, labelled with its sender’s number. Every message counts as one vote.',
   ),
-  sentence('Each branch is a smaller run. Its majority is one vote.', ({ run }) => !isFlat(run)),
+  sentence(
+    'Each branch is a smaller run of the algorithm, whose majority counts as one vote.',
+    ({ run }) => !isFlat(run),
+  ),
   aboutGeneral(
     'The last [round is|{number} rounds are] counted, but not drawn.',
     ({ run }, count = 1) => count <= depthOf(run),

@@ -292,10 +292,10 @@ export const oracles = [
       expect(drawn, traitorVotesOf(run, tick));
     },
   ),
-  sentence('{the same vote for all|different votes}', ({ run, tick }, text) =>
+  sentence('{all count the same vote|different votes}', ({ run, tick }, text) =>
     traitorVotesOf(run, tick).some(({ isEqual }) => isEqual === text.includes('same')),
   ),
-  sentence('a row’s majority decides', ({ run, tick }) =>
+  sentence('each row’s majority decides', ({ run, tick }) =>
     run.correct.every(
       (id) =>
         id === COMMANDER ||
@@ -343,17 +343,17 @@ export const oracles = [
       Boolean(more) === run.messages.some(({ outcome }) => !['arrive', 'reject'].includes(outcome)),
   ),
   sentence(
-    'only {number} of {number} generals',
+    'showing {number} of {number} generals',
     ({ run }, count, all) => count < all && all === run.nodes.length,
   ),
   ...labels(
     'from',
-    'heard in all',
+    'total heard',
     'Votes',
-    'from C (R if none)',
+    'order from C (R if missing)',
     'decides',
     'C: commander',
-    'vote: what the row’s general counts for the column’s',
+    'Each row shows the votes that one lieutenant counts.',
     'did not arrive in time',
   ),
 ];

@@ -78,7 +78,7 @@ export const oracles = [
     '[Ready to send|Sent|Arrived]: round {number}',
     ({ round }, { run }, said) => isUntimed(run) && said === round,
   ),
-  sentence('This round has no messages.', ({ run, tick }) => {
+  sentence('No messages are sent in this round.', ({ run, tick }) => {
     const round = roundAt(run, tick);
     return round !== undefined && run.all('send').every((one) => one.round !== round);
   }),
@@ -95,7 +95,7 @@ export const oracles = [
       ) && context.tick >= round * roundLength(context.run),
   ),
   sentence(
-    '{node} rejected a message from {node} that came before its round.',
+    '{node} rejected a message from {node} because it arrived before its round began.',
     (context, node, peer) =>
       happened(
         context,

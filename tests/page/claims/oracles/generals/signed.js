@@ -44,7 +44,7 @@ const justAccepted = (context, node) =>
 
 const story = [
   sentence(
-    'The commander signed {value} and sent it to [all|{nodes}].',
+    'The commander signed the order to {value} and sent it to [everyone|{nodes}].',
     (context, value, nodes) =>
       isLabelled(context, 1) &&
       areNodes(nodes ?? lieutenantsOf(context.run), orderedTo(context, value)),
@@ -53,7 +53,7 @@ const story = [
     ['a', 'r'].every((value) => orderedTo(context, value).length > 0),
   ),
   sentence(
-    'Round {number}: generals with a new order sign it and pass it on.',
+    'Round {number}: each lieutenant that received a new order signs it and passes it on.',
     (context, round) =>
       isLabelled(context, round) &&
       context.run
@@ -78,7 +78,7 @@ const story = [
       ),
   ),
   sentence(
-    '{node} holds two signed orders, which proves that the commander {is|was} a traitor.',
+    '{node} holds two conflicting signed orders, which proves that the commander {is|was} a traitor.',
     (context, node, verb) => {
       const { run, tick } = context;
       return (
@@ -130,7 +130,7 @@ const events = [
       (event) => chainOf({ ...event, value: valueSent(context, event) }) === chain,
     ),
   ),
-  sentence('{node} received {chain}, with valid signatures.', (context, node, chain) =>
+  sentence('{node} received {chain} with valid signatures.', (context, node, chain) =>
     happened(
       context,
       'arrive',
@@ -162,7 +162,7 @@ const details = [
       String([one, other].filter(Boolean)) ===
         String(acceptedBy(context.run, context.tick, Number(context.node)).map(chainOf)),
   ),
-  ...['Without an order, it', 'It obeys this one order, and', 'It cannot obey both, and'].map(
+  ...['Without an order, it', 'It obeys this order and', 'It cannot obey both, so it'].map(
     (words, count) =>
       sentence(`${words} decides to {value}.`, (context, value) => isChoice(context, count, value)),
   ),
@@ -174,7 +174,7 @@ const details = [
     hasRejectedForgery(run, tick, node),
   ),
   aboutMessage(
-    'With its signatures: {chain}',
+    'Signed message: {chain}',
     (message, _, chain) => message.outcome !== 'withhold' && chainOf(message) === chain,
   ),
   aboutMessage(
@@ -252,7 +252,7 @@ const pictures = [
   ...labels(
     'signature',
     'A:0:1 is signed by 0, then 1',
-    '[V|beside a tent]: accepted orders',
+    '[V|shapes by a tent]: accepted orders',
     'valid orders',
     '0: commander',
   ),

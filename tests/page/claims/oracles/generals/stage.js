@@ -245,5 +245,5 @@ export const oracles = [
   sentence('1 block = {number} votes', ({ run }, size) =>
     run.nodes.slice(1).some((node) => Math.max(...reportsOf(run, run.end, node).tally) > size),
   ),
-  ...labels('the enemy city', 'attack', 'retreat', 'unsent', 'rides back', 'both orders'),
+  ...labels('the enemy city', 'attack', 'retreat', 'not yet sent', 'riding back', 'both orders'),
 ];

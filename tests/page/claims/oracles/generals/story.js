@@ -100,7 +100,7 @@ const start = [
   sentence('{nodes} [is a traitor|are traitors].', ({ run }, nodes) =>
     areNodes(nodes, run.faultyAtStart),
   ),
-  ...labels('The commander has an order: will the loyal generals decide the same?'),
+  ...labels('Will the loyal lieutenants agree on what to do when the commander gives an order?'),
 ];
 
 /**
@@ -110,7 +110,7 @@ const start = [
 const hasOverlap = (run) => run.algorithm === 'om' && !isLockstep(run);
 
 const OVERLAP =
-  'The generals pass on what they hear as soon as they can, so the rounds can overlap.';
+  'The lieutenants pass on what they hear as soon as they can, so the rounds can overlap.';
 
 /**
  * The events in which a general sends or withholds a message. In lockstep, an injected message does
@@ -153,7 +153,7 @@ const subjectOf = ({ path }) => (path.length > 2 ? path[1] : COMMANDER);
 
 const rounds = [
   sentence(
-    'The commander ordered all to {value}.',
+    'The commander ordered everyone to {value}.',
     (context, value) =>
       isLabelled(context, 1) && areNodes(lieutenantsOf(context.run), orderedTo(context, value)),
   ),
@@ -163,7 +163,7 @@ const rounds = [
       : isLabelled(context, 1) && areNodes(nodes, orderedTo(context, value)),
   ),
   sentence(
-    'To {nodes}: {value}.',
+    'It told {nodes} to {value}.',
     (context, nodes, value) => isLabelled(context, 1) && areNodes(nodes, orderedTo(context, value)),
   ),
   sentence(
@@ -171,11 +171,11 @@ const rounds = [
     (context) => new Set(ordersIn(context).map(({ value }) => value)).size > 1,
   ),
   sentence(
-    'Round {number}[ begins|: the generals pass on their orders|: the generals pass on the reports].',
+    'Round {number}[ begins|: the lieutenants pass on the orders they received|: the lieutenants pass on the reports they received].',
     (context, round) => beginsRound(context, round) && context.followed === null,
   ),
   sentence(
-    'Round {number}: the generals tell {node}, and each other, [which order they received|what they heard in round {number}].',
+    'Round {number}: the lieutenants tell {node} and each other [which order they received|what they heard in round {number}].',
     (context, round, node, previous = 1) =>
       beginsRound(context, round) && node === context.followed && previous === round - 1,
   ),
@@ -186,7 +186,7 @@ const rounds = [
     );
   }),
   sentence(
-    '{node} lied: it had to pass on {value}, but told {node} {value}{, which never arrived|, too late|}.',
+    '{node} lied: it should have passed on {value}, but told {node} {value}{, which never arrived|, too late|}.',
     (context, ...[from, held, to, value, remark]) =>
       // From OM(2) on, a lieutenant sends several reports, so the Story must say which it means.
       (context.run.algorithm !== 'om' || depthOf(context.run) < 2) &&
@@ -197,7 +197,7 @@ const rounds = [
       ),
   ),
   sentence(
-    '{node} lied to {node} about {node}’s order, saying {value} instead of {value}.[ The lie {never arrived|arrived too late}.|]',
+    '{node} lied to {node} about what {node} said, reporting {value} instead of {value}.[ The lie {never arrived|arrived too late}.|]',
     (context, ...[from, to, subject, value, held, fate]) =>
       context.run.messages.some(
         (lie) =>
@@ -216,12 +216,12 @@ const rounds = [
       reportsOf(run, tick, node).silences.filter(({ round }) => round > 1).length === count,
   ),
   sentence(
-    'No order arrived, so {node} counts it as retreat.',
+    'No order arrived, which {node} counts as retreat.',
     ({ run, tick }, node) =>
       !isFlat(run) && reportsOf(run, tick, node).eventOn([COMMANDER])?.kind === 'silence',
   ),
   sentence(
-    '{node} counted {number} for attack and {number} for retreat, {a tie, |}so it decided to {value}.',
+    '{node} counted {number} for attack and {number} for retreat[ ({a tie})|], so it decided to {value}.',
     (context, node, ...[a, r, tie, value]) => {
       context.node = node;
       return (
@@ -291,30 +291,30 @@ const hasSomebodyDecided = (context, value) =>
   lieutenantsOf(context.run).some((node) => hasDecided(context, node, value));
 
 const end = [
-  sentence('Two loyal generals decided differently.', (context) =>
+  sentence('The loyal lieutenants made different decisions.', (context) =>
     ['a', 'r'].every((value) => hasSomebodyDecided(context, value)),
   ),
   sentence(
-    'A loyal general decided against the loyal commander’s order.',
+    'At least one loyal lieutenant did not follow the loyal commander’s order.',
     (context) =>
       !context.run.faultyAtStart.includes(COMMANDER) &&
       hasSomebodyDecided(context, orderOf(context.run) === 'a' ? 'r' : 'a'),
   ),
   sentence(
-    'The loyal generals decide to {value}, as the commander wanted.',
+    'The loyal lieutenants decided to {value}, following the commander’s order.',
     (context, value) =>
       allDecide(context, value) &&
       value === orderOf(context.run) &&
       context.run.correct.includes(COMMANDER),
   ),
   sentence(
-    'The loyal lieutenants decide to {value}. Agreement concerns only the lieutenants.',
+    'The loyal lieutenants decided to {value}. Agreement only requires them to agree with each other, not with the commander.',
     (context, value) =>
       allDecide(context, value) &&
       value !== orderOf(context.run) &&
       context.run.correct.includes(COMMANDER),
   ),
-  sentence('The loyal [generals|lieutenants] decide to {value}.', allDecide),
+  sentence('The loyal [generals|lieutenants] decided to {value}.', allDecide),
   sentence('The commander was a traitor.', ({ run }) => run.faultyAtStart.includes(COMMANDER)),
   sentence(
     'The commander became a traitor during the run.',
@@ -322,7 +322,7 @@ const end = [
   ),
   sentence('The commander has crashed.', ({ run, tick }) => run.isCrashed(tick, COMMANDER)),
   sentence(
-    'No lieutenant stayed loyal and running.',
+    'Every lieutenant was a traitor or crashed.',
     ({ run }) => correctLieutenants(run).length === 0,
   ),
   sentence('The loyal lieutenants have decided: {counts}.', ({ run, tick }, counts) =>
@@ -339,7 +339,7 @@ const end = [
       hasDecided(context, other, otherValue),
   ),
   sentence(
-    'The commander was loyal and wanted to {value}, but {node} decided to {value}.',
+    'The commander was loyal and gave the order to {value}, but {node} decided to {value}.',
     (context, order, node, value) =>
       order === orderOf(context.run) &&
       order !== value &&
@@ -369,7 +369,7 @@ const assumptions = [
       run.nodes.length < needed,
   ),
   sentence(
-    '{OM|SM}({number}) tolerates [no|at most {number}] traitor[s|], but this run [had|reaches] {number}[ by the time it failed|].',
+    '{OM|SM}({number}) tolerates [no|at most {number}] traitor[s|], but this run had {number} by the time it failed.',
     ({ run }, ...[name, m, tolerated = 0, traitors]) =>
       name.toLowerCase() === run.algorithm &&
       m === depthOf(run) &&
@@ -453,12 +453,12 @@ const definitions = [
 
 const events = [
   ofNode('{node} became a traitor.', 'corrupt'),
-  ofNode('{node} became loyal, but the verdicts still count it as a traitor.', 'restore'),
+  ofNode('{node} became loyal, but still counts as a traitor in the verdicts.', 'restore'),
   ofPair('A message from {node} to {node} came too late.', 'cut'),
   sentence('{node} decided to {value}.', (context, node, value) =>
     happened(context, 'decide', { node, value }),
   ),
-  ofPair('A messenger set out from {node} to {node} with {value}.', 'depart'),
+  ofPair('A messenger set out from {node} to {node} with the message “{value}”.', 'depart'),
   sentence('{node} told {node}: “{text}”.', (context, node, peer, quotation) =>
     happened(context, 'send', { node, peer }, (event) =>
       isQuoted(quotation, {
@@ -467,7 +467,7 @@ const events = [
       }),
     ),
   ),
-  sentence('The whole report: “{text}”.', (context, quotation) => {
+  sentence('The full report was: “{text}”.', (context, quotation) => {
     const { run, event } = context;
     const message = run.messages[event.message];
     const value = event.kind === 'send' ? valueSent(context, event) : message.value;

@@ -6,7 +6,7 @@ import { COMMANDER } from './votes.js';
 
 export const WORDS = {
   // The headings of the inbox, and the names of its rows and columns.
-  claims: ['what each general claims it was ordered', 'order claimed by'],
+  claims: ['the order each general claims to have received', 'order claimed by'],
   order: ['the commander’s order', 'the order'],
   majorities: ['the majority of each column (R in a tie)', 'majority (R in a tie)'],
   votes: ['one vote for each general', 'one vote each'],
@@ -21,8 +21,8 @@ export const WORDS = {
   /** @type {(value: string, isTie: boolean) => string[]} */
   conclusion: (value, isTie) =>
     (isTie ? ['a tie, so', 'so'] : ['so']).map((start) => `${start} it ${wordOf(value)}s`),
-  undecided: ['no decision yet'],
-  traitor: ['A traitor follows no rule.', 'Traitor'],
+  undecided: ['no decision'],
+  traitor: ['A traitor can do anything.', 'Traitor'],
   /** @type {(id: number, value: string) => string[]} */
   action: (id, value) => [
     `General ${id} ${wordOf(value)}s`,
@@ -32,22 +32,22 @@ export const WORDS = {
 
   // The legend.
   each: [
-    'Every lieutenant does the same with its own table.',
+    'Every lieutenant fills in its own table in the same way.',
     'Each lieutenant has its own table.',
   ],
   missing: 'missing',
   missingCounts: 'missing, counts as retreat',
-  passing: 'rides to another general',
-  load: 'reports carried',
+  passing: 'riding to another general',
+  load: 'number of reports',
   majority: 'majority of all copies of a report',
-  firstHand: 'heard at first hand',
+  firstHand: 'heard first-hand',
   /** @param {number} id */
-  blind: (id) => `General ${id} cannot tell who lies.`,
+  blind: (id) => `General ${id} cannot tell who is lying.`,
   /** @param {number} count */
   omitted: (count) =>
     count === 1
       ? '1 more message goes to another general'
-      : `${count.toLocaleString('en')} more messages go to others`,
+      : `${count.toLocaleString('en')} more messages go to other generals`,
   /** @param {number} count */
   traffic: (count) => `${count.toLocaleString('en')} messages, bundled into arrows`,
 
@@ -55,7 +55,8 @@ export const WORDS = {
   /** @param {string} held */
   correction: (held) => `should have been ${wordOf(held)}`,
   /** @param {string} correction empty for a true report */
-  flip: (correction) => (correction ? `${correction}. Press to change it.` : 'Say the opposite'),
+  flip: (correction) =>
+    correction ? `${correction}. Press to make the traitor say the opposite.` : 'Say the opposite',
 
   // The table for screen readers.
   /** @param {number} id */
