@@ -3,16 +3,16 @@
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
     .lasting = Wie oft einigen sich die ehrlichen Knoten? Gibt es fehlerhafte Knoten, muss die Einigung auch { $rounds } Runden später noch bestehen.
     .listed = Wie oft gewinnt A mit diesen Anfangswerten?
-    .sampled = Wie hängt die Chance, dass A gewinnt, von seinem Anteil am Anfang ab?
-runs-proportional = Chance = Anteil am Anfang, wie im Voter-Modell, wenn alle Läufe fertig werden
+    .sampled = Wie hängt die Gewinnwahrscheinlichkeit von A von seinem Anfangsanteil ab?
+runs-proportional = Wahrscheinlichkeit = Anfangsanteil (Voter-Modell, wenn alle Läufe enden)
 runs-setting-values = Werte
-runs-setting-shares = Anteil von A am Anfang, zufällig verteilt
+runs-setting-shares = Anfangsanteil von A, zufällig verteilt
 runs-setting-liars = Lügner
 runs-setting-degree = zufällige Nachbarn
 runs-fact-winner = der häufigste Wert am Ende
     .is = { $value } ist am Ende der häufigste Wert
     .is-vacuous = mehrere Werte sind am Ende gleich häufig
-    .is-open = unfertig
+    .is-open = nicht beendet
 runs-fact-winner_pm = Knoten mit dem häufigsten Wert, in Promille
 ## The table of nodes by rounds.
 
@@ -21,10 +21,10 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
         Der Wert jedes Knotens nach jeder Runde, und wie viele ehrliche Knoten die häufigsten Werte
         haben.
     .without-counts = Der Wert jedes Knotens nach jeder Runde.
-    .click = Wähle ein Feld, um dorthin zu springen.
+    .click = Wähle ein Feld, um zu diesem Zeitpunkt zu springen.
     .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
-    .skipped = Ein schmales Feld heißt, dass der Knoten nicht am Zug war.
-    .some = Es ist nur Platz für { $count } der { $n } Knoten.
+    .skipped = Ein schmales Feld bedeutet, dass der Knoten in dieser Runde nicht am Zug war.
+    .some = Nur { $count } der { $n } Knoten passen in die Tabelle.
 worksheet-value = Welchen Wert hat { $node } nach der Runde?
     .facts =
         { $node } hat { $was }. { $count ->
@@ -37,37 +37,43 @@ worksheet-value = Welchen Wert hat { $node } nach der Runde?
            *[other] { $own ->
                 [on] Mit seiner eigenen Stimme zählt er
                *[off] Seine Nachbarn sagen
-            } { $votes }: { $outcome ->
+            } { $votes }. { $outcome ->
                 [tie] Bei Gleichstand { $tie ->
                     [own] behält er seinen Wert,
-                    [lowest] gewinnt der erste Buchstabe,
-                   *[first] gewinnt der Nachbar mit der kleinsten Nummer,
+                    [lowest] gewinnt der erste Buchstabe im Alphabet, also
+                   *[first] gewinnt der Nachbar mit der kleinsten Nummer, also
                 }
                 [too-few] Es gibt keinen Wert mit { story-enough }, also behält er
                *[winner] Der Wert mit { story-enough } ist
             }
         } { $is }.
-    .unfit = Diese Abfrage braucht alg=neighbours mit update=sync.
+    .unfit = Diese Abfrage erfordert alg=neighbours mit update=sync.
     .no-round = Der Lauf endet, bevor alle ehrlichen Knoten abgestimmt haben.
-exam-chance = Das ist keine faire Aufgabe: Die Knoten werfen Münzen oder losen Nachbarn oder Züge aus, und das kann niemand ausrechnen.
+exam-chance = Diese Aufgabe lässt sich nicht von Hand lösen, weil der Lauf vom Zufall abhängt: Die
+    Knoten werfen Münzen, fragen zufällige Nachbarn oder kommen zufällig an die Reihe.
 exam-vote =
-    Gesucht sind die Werte nach jeder Runde, bis alle einig sind oder sich eine Zeile wiederholt.
-    { $update ->
+    Trage die Werte nach jeder Runde ein. Du kannst aufhören, wenn alle Knoten einig sind oder sich
+    eine Zeile wiederholt. { $update ->
         [sync] Alle Knoten stimmen gleichzeitig ab, mit den Werten der vorigen Runde.
-       *[in_place] In jeder Runde stimmen die Knoten in der Reihenfolge { $order } ab, und ein neuer Wert gilt sofort.
+       *[in_place] In jeder Runde stimmen die Knoten in der Reihenfolge { $order } ab, und ein neuer
+            Wert gilt sofort.
     } Ein Knoten zählt die Werte seiner Nachbarn{ $own_vote ->
         [on] {" "}und seinen eigenen.
        *[off] , aber nicht seinen eigenen.
     } { $rule ->
-        [strict] Er übernimmt einen Wert mit mehr als der Hälfte der Stimmen, sonst behält er seinen.
-        [two_thirds] Er übernimmt einen Wert mit mindestens zwei Dritteln der Stimmen, sonst behält er seinen.
+        [strict] Er übernimmt einen Wert mit mehr als der Hälfte der Stimmen, sonst behält er
+            seinen.
+        [two_thirds] Er übernimmt einen Wert mit mindestens zwei Dritteln der Stimmen, sonst behält
+            er seinen.
        *[plurality] Er übernimmt den häufigsten Wert. Bei Gleichstand { $tie ->
             [own] behält er seinen Wert.
             [lowest] nimmt er von den häufigsten Werten den ersten im Alphabet.
-           *[first] folgt er dem Nachbarn mit der kleinsten Nummer, der einen der häufigsten Werte hat.
+           *[first] folgt er dem Nachbarn mit der kleinsten Nummer, der einen der häufigsten Werte
+                hat.
         }
     } { $stop ->
-        [decided] Nach einem Zug hört er für immer auf, wenn sein Wert in seinen letzten { $stable } Zügen gleich blieb.
+        [decided] Er stimmt nicht mehr ab, sobald sein Wert in seinen letzten { $stable } Zügen
+            gleich geblieben ist.
        *[agreed] {""}
     } { $liars ->
         [0] {""}
@@ -83,13 +89,13 @@ control-strategy = Was sie tun
 control-liars = Lügner
 control-asked = Wen fragen
     .all = alle Nachbarn
-    .all-own = alle und sich
+    .all-own = alle und sich selbst
     .voter = Voter-Modell
     .two-choices = 2-Choices
     .three-majority = 3-Majority
     .other =
-        { $sample } per Zufall{ $own_vote ->
-            [on] {" "}und sich
+        { $sample } zufällige{ $own_vote ->
+            [on] {" "}und sich selbst
            *[off] {""}
         }
 control-tie = Bei Gleichstand
@@ -116,25 +122,25 @@ details-no-messages =
 neighbours-asked = fragte { $who }
 neighbours-flaw =
     .lie =
-        { $count ->
-            [one] Lüge
-           *[other] Lügen
-        }: { $who }.
+        { CAPITALIZE($who) } { $count ->
+            [one] hat
+           *[other] haben
+        } gelogen.
     .altered =
-        { $count ->
-            [one] Veränderte oder gefälschte Stimme
-           *[other] Veränderte oder gefälschte Stimmen
-        }: { $who }.
+        { CAPITALIZE($who) }: Die { $count ->
+            [one] Stimme wurde
+           *[other] Stimmen wurden
+        } verändert oder gefälscht.
     .late =
-        { $count ->
-            [one] Verspätete Stimme
-           *[other] Verspätete Stimmen
-        }: { $who }.
+        { CAPITALIZE($who) }: Die { $count ->
+            [one] Stimme kam
+           *[other] Stimmen kamen
+        } verspätet an.
     .outdated =
-        { $count ->
-            [one] Veraltete Stimme
-           *[other] Veraltete Stimmen
-        }: { $who }.
+        { CAPITALIZE($who) }: Die { $count ->
+            [one] Stimme war
+           *[other] Stimmen waren
+        } veraltet.
 neighbours-down =
     { CAPITALIZE($who) } { $count ->
         [one] war ausgefallen, also zählte seine letzte Stimme.
@@ -151,13 +157,13 @@ neighbours-takes =
        *[other] nimmt { $is }
     }
 neighbours-tie =
-    .first = Gleichstand: Der Nachbar mit der kleinsten Nummer gewinnt.
-    .own = Gleichstand: Der Knoten behält seinen Wert.
-    .random = Gleichstand: Der Zufall entscheidet.
-    .lowest = Gleichstand: Der erste Buchstabe gewinnt.
+    .first = Bei Gleichstand gewinnt der Nachbar mit der kleinsten Nummer.
+    .own = Bei Gleichstand behält der Knoten seinen Wert.
+    .random = Bei Gleichstand entscheidet der Zufall.
+    .lowest = Bei Gleichstand gewinnt der erste Buchstabe.
 neighbours-too-few = Es gibt keinen Wert mit { story-enough }.
-votes-said = was ein Lügner zuletzt sagte; ≠: nicht allen dasselbe
-    .short = sagte Verschiedenes
+votes-said = was ein Lügner zuletzt sagte (≠: verschiedene Werte)
+    .short = sendete Verschiedenes
 neighbours-node = Knoten
 neighbours-start = Anfang
 neighbours-round = Runde { $round }
@@ -168,12 +174,12 @@ neighbours-cycle = Zyklus der Periode 2
 neighbours-input = beginnt mit
 neighbours-move =
     .inputs = Seinen Anfangswert ändern
-    .faulty = Zum Lügner machen, oder wieder ehrlich
+    .faulty = Zwischen Lügner und ehrlichem Knoten wechseln
 neighbours-drag = Ziehe zwischen Knoten, um Kanten zu ändern
-neighbours-no-drag = Kanten ziehen geht mit bis zu { $max } Knoten
+neighbours-no-drag = Kanten lassen sich bei bis zu { $max } Knoten ändern
 neighbours-remove-edge = Kante { $from }–{ $to } entfernen
 pick-edges = Kanten…
-    .hint = Enden (Pfeile, Enter): { $nodes }.
+    .hint = Knoten wählen (Pfeiltasten, Enter): { $nodes }.
     .done = Ändern
 
 field-shares = Anteil jedes Werts
@@ -183,7 +189,7 @@ field-neighbours =
         [0] Er hat keine Nachbarn.
        *[other] Nachbarn: { $parts }.
     }
-    .asked = In Runde { $round } zog er { $parts }.
+    .asked = In Runde { $round } fragte er { $parts }.
     .part =
         { $state ->
             [liar] { $count } Lügner
@@ -191,10 +197,10 @@ field-neighbours =
            *[other] { $count } × { $letter }
         }
 field-caption =
-    .complete = alle sind Nachbarn
-    .grid = jeder hört die neben sich
-    .ring = der Ring wendet am Ende jeder Zeile
-    .other = Nachbarn stehen nicht nebeneinander
+    .complete = alle Knoten sind Nachbarn
+    .grid = angrenzende Felder sind Nachbarn
+    .ring = der Ring läuft zeilenweise hin und her
+    .other = die Anordnung zeigt nicht, wer Nachbar ist
     .network = { $n } Knoten und { $edges } Kanten
 neighbours-resting =
     { $own ->
@@ -204,25 +210,24 @@ neighbours-resting =
 neighbours-travelling = unterwegs
 neighbours-border = uneinig
 neighbours-turn = Runde { $round }, Zug { $turn }
-neighbours-skipped = schmal: kein Zug
+neighbours-skipped = schmales Feld: kein Zug
 neighbours-sample = wurde gefragt
-field-brush = Ziehen malt
+field-brush = Zum Malen ziehen
 
 story-enough =
     { $rule ->
         [strict] mehr als der Hälfte der Stimmen
-        [two_thirds] zwei Dritteln der Stimmen
+        [two_thirds] mindestens zwei Dritteln der Stimmen
        *[plurality] den meisten Stimmen
     }
 story-sample =
     { $sample } { $sample ->
         [one] zufälligen
        *[other] zufällige
-    } Nachbarn. Er nimmt den Wert mit { story-enough }.
+    } Nachbarn. Er übernimmt den Wert mit { story-enough }.
 story-rule =
-    .majority = Jeder Knoten hört alle anderen und nimmt den Wert mit { story-enough }.
-    .neighbours =
-        Jeder Knoten hört nur seine Nachbarn und nimmt den Wert mit { story-enough }.
+    .majority = Jeder Knoten hört alle anderen und übernimmt den Wert mit { story-enough }.
+    .neighbours = Jeder Knoten hört nur seine Nachbarn und übernimmt den Wert mit { story-enough }.
     .sampled =
         Jeder Knoten { $own_vote ->
             [on] fragt in jedem Zug sich selbst und { story-sample }
@@ -231,20 +236,19 @@ story-rule =
                *[other] fragt in jedem Zug { story-sample }
             }
         }
-    .ben-or =
-        In jeder Runde schlägt jeder Knoten einen Wert vor, den er oft genug gehört hat. Schlagen zu
-        wenige einen vor, wirft er eine Münze.
+    .ben-or = In jeder Runde schlägt ein Knoten einen Wert vor, wenn er ihn oft genug gehört hat.
+        Erhält er zu wenige solche Vorschläge, wirft er eine Münze.
 story-running =
     { $hasCrash ->
         [true] die noch laufenden ehrlichen Knoten
        *[false] die ehrlichen Knoten
     }
 story-round =
-    Runde { $round }: { $changed ->
-        [one] 1 Knoten wechselte
-       *[other] { $changed } Knoten wechselten
-    }. { $counts }.
-story-votes = { story-votes.when } halten { story-running } { $counts }{ story-votes.decided }
+    In Runde { $round } { $changed ->
+        [one] änderte 1 Knoten seinen
+       *[other] änderten { $changed } Knoten ihren
+    } Wert. Jetzt steht es { $counts }.
+story-votes = { story-votes.when } haben { story-running } { $counts }{ story-votes.decided }
     .when =
         { $round ->
             [0] Am Anfang
@@ -267,13 +271,14 @@ votes-story-wrong =
             [rounds] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
            *[other] Am Ende sind sich die Knoten noch immer nicht einig.
         }
-story-ring = Mit zwei Nachbarn und dieser Regel für Gleichstand kopiert ein Knoten nur den ersten.
+story-ring = Mit zwei Nachbarn und dieser Gleichstandsregel übernimmt jeder Knoten einfach den Wert
+    seines ersten Nachbarn.
 story-observer =
     Der Beobachter beendete den Lauf, ohne zu prüfen, ob fehlerhafte Knoten die Einigkeit später
     zerstören könnten.
-ben-or-story-votes = Jetzt halten { story-running } { $counts }{ story-votes.decided }
-votes-event-unanimous =
-    Nach Runde { $round } sah ein Beobachter Einigkeit über { $value }. Er sagte es keinem Knoten.
+ben-or-story-votes = Jetzt haben { story-running } { $counts }{ story-votes.decided }
+votes-event-unanimous = Nach Runde { $round } sah ein Beobachter, dass sich die Knoten auf
+    { $value } geeinigt hatten. Die Knoten erfuhren davon nichts.
 neighbours-story-faulty =
     { CAPITALIZE($nodes) } { $strategy ->
         [crash] { $count ->
@@ -296,20 +301,20 @@ neighbours-story-faulty =
 neighbours-stage-byzantine = Lügner
 neighbours-details-role =
     .faulty = Lügner
-neighbours-reason-faulty =
-    Er ist ein Lügner: Er kann anderen etwas anderes sagen und muss nicht zustimmen.
+neighbours-reason-faulty = Er ist ein Lügner (ein byzantinischer Knoten), kann also einen anderen
+    Wert melden und muss sich nicht mit den anderen einigen.
 neighbours-event-corrupt =
     { CAPITALIZE($node) } wurde { $strategy ->
         [crash] fehlerhaft
        *[other] zum Lügner
     }.
-votes-event-restore = { CAPITALIZE($node) } wurde ehrlich, zählt aber weiter als fehlerhaft.
+votes-event-restore = { CAPITALIZE($node) } wurde ehrlich, zählt aber weiterhin als fehlerhaft.
 neighbours-fault-edited =
     .corrupt = { CAPITALIZE($node) } wird zum Lügner
 neighbours-fault-make =
     .faulty = Zum Lügner machen
 votes-neutral =
-    .not_most_common = Der seltenere Wert gewann
+    .not_most_common = Ein seltenerer Wert gewann
 votes-violation =
     .not_most_common =
         { $faulty ->
@@ -321,12 +326,12 @@ reason-neighbours = Nachbarn: { $who }.
     .votes = Erhaltene Stimmen: { $votes }.
 reason-vote =
     Runde { $round }: { $count ->
-        [0] Er hört niemanden
+        [0] Er erhält keine Stimmen
        *[other] { $votes }
     }.
     .sampled =
         In Runde { $round } fragt er { $asked }{ $count ->
-            [0] , bekommt aber keine Stimme
+            [0] , erhält aber keine Stimmen
            *[other] {"."} { CAPITALIZE($votes) }
         }.
     .times =
@@ -335,8 +340,8 @@ reason-vote =
             [2] zweimal
            *[other] { $times }-mal
         }
-    .silent = Nicht gehört hat er { $who }.
-    .own = Sein eigenes { $value } zählt auch als Stimme.
+    .silent = Für { $who } liegt ihm keine Stimme vor.
+    .own = Sein eigener Wert { $value } zählt auch als Stimme.
     .keeps = Also behält er { $is }.
     .changes = Also wechselt er von { $was } zu { $is }.
     .unchanged = Keine Abstimmung hat seinen Anfangswert { $input } geändert.
@@ -359,7 +364,7 @@ param-positions = Positionen der Knoten
 param-update = Knoten stimmen ab
     .in_place = nacheinander
     .sync = gleichzeitig
-    .random = zufällig
+    .random = einzeln, zufällig gewählt
 param-own_vote = Eigene Stimme
     .on = zählt
     .off = zählt nicht
@@ -369,60 +374,62 @@ param-stable = Runden ohne Änderung
 ## How it works. A word in brackets links to the glossary.
 
 about-majority = { core-algorithms.majority }
-    .summary = Jeder Knoten sagt allen anderen, welchen Wert er hält. Dann nimmt er den Wert, den die
-        meisten Knoten halten.
-    .guarantee-1 = Wenn jeder Knoten allen anderen dasselbe sagt, halten nach einer [round:Runde] alle
-        denselben Wert. Nur ein [tie:Gleichstand] kann das verhindern.
-    .guarantee-2 = Wenn ein fehlerhafter Knoten jedem etwas anderes sagt, ist nichts garantiert.
-    .assumption-1 = Jeder Knoten kann an jeden anderen senden. Eine Runde dauert länger als jede
-        Nachricht.
-    .step-tell = Jeder Knoten sendet den Wert, den er hält, an alle anderen.
-    .step-choose = Jeder Knoten zählt die Werte, die er bekommen hat. Er nimmt den Wert mit genug
-        Stimmen: mehr als die Hälfte, mehr als jeder andere oder zwei Drittel. Bei [tie:Gleichstand]
-        entscheidet eine Regel.
-    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Knoten
-        denselben Wert halten. Oder jeder Knoten hört auf, wenn sich sein Wert einige Runden lang
-        nicht geändert hat. Das kann zu früh sein.
+    .summary = Jeder Knoten sendet seinen Wert an alle anderen und übernimmt dann den Wert, den die
+        meisten Knoten haben.
+    .guarantee-1 = Wenn jeder Knoten allen denselben Wert sendet, sind sich nach einer [round:Runde]
+        alle einig, außer bei einem [tie:Gleichstand].
+    .guarantee-2 = Wenn ein Lügner (ein byzantinischer Knoten) verschiedenen Knoten verschiedene
+        Werte sendet, ist nichts garantiert.
+    .assumption-1 = Jeder Knoten kann jeden anderen erreichen, und jede Nachricht kommt innerhalb
+        einer Runde an.
+    .step-tell = Jeder Knoten sendet seinen aktuellen Wert an alle anderen.
+    .step-choose = Jeder Knoten zählt die erhaltenen Werte und übernimmt den Wert, der genug Stimmen
+        hat. Je nach Regel heißt das: mehr als die Hälfte, mehr als jeder andere Wert oder
+        mindestens zwei Drittel. Bei [tie:Gleichstand] entscheidet eine eigene Regel.
+    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen
+        Knoten denselben Wert haben. Alternativ hört jeder Knoten auf, sobald sich sein Wert einige
+        Runden lang nicht geändert hat. Das kann allerdings zu früh sein.
 
 about-neighbours = { core-algorithms.neighbours }
-    .summary = Jeder Knoten hört nur seine Nachbarn und folgt ihren Stimmen.
-    .guarantee-1 = Im Allgemeinen nichts. Das Ergebnis hängt von den Verbindungen ab und von
-        der Reihenfolge der Stimmen.
-    .guarantee-2 = Wenn alle gleichzeitig alle ihre Nachbarn zählen, mit zwei Werten und ohne
-        Fehler oder Münzen, dann ändert sich irgendwann nichts mehr, oder die Abstimmung wechselt
-        zwischen zwei Zuständen.
-    .guarantee-3 = Stimmen im Voter-Modell alle gleichzeitig ab, auf einem zusammenhängenden Graphen
-        ohne Fehler, dann ist die Gewinnchance eines Werts der Anteil seiner Knoten an allen Graden
-        am Anfang (Hassin und Peleg). Die Ausnahme ist ein bipartiter Graph, etwa ein Gitter: Seine
-        zwei Seiten können ihre Werte für immer tauschen. Das kommt auch bei 2-Choices und
-        3-Majority vor.
-    .guarantee-4 = Auf einem großen vollständigen Graphen mit zwei Werten und ohne Fehler lassen
-        2-Choices (Cooper et al.) und 3-Majority (Becchetti et al.) eine klare Mehrheit fast immer
-        gewinnen, in O(log n) Runden.
-    .assumption-1 = Eine [round:Runde] dauert länger als jede Nachricht.
-    .step-tell = Jeder Knoten sagt seinen Nachbarn, welchen Wert er hält. Wenn die Knoten nacheinander
-        abstimmen, hören spätere Knoten die neuen Werte der früheren. Wenn alle gleichzeitig
-        abstimmen, hören sie die Werte der letzten Runde. { story-last-vote }
-    .step-choose = Jeder Knoten nimmt den Wert, den genug seiner Nachbarn halten.
-        Bei [tie:Gleichstand] entscheidet eine Regel. Ein Knoten kann auch nur wenige Nachbarn fragen,
-        die er in jeder Runde zufällig zieht; wer zweimal gezogen wird, zählt zweimal. Im
-        Voter-Modell übernimmt er den Wert eines Nachbarn. Bei 2-Choices fragt er zwei und nimmt ihren
-        Wert, wenn sie übereinstimmen. Bei 3-Majority fragt er drei und nimmt den häufigsten Wert,
-        oder zufällig einen der drei, wenn alle verschieden sind.
-    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Knoten
-        denselben Wert halten. Kein Knoten kann das sehen, und Lügner könnten es später ändern.
-        Ein Knoten kann aufhören, wenn sich eine Zeit
-        lang nichts geändert hat, aber das ist manchmal zu früh.
+    .summary = Jeder Knoten hört nur seine Nachbarn und schließt sich ihrer Mehrheit an.
+    .guarantee-1 = Im Allgemeinen ist nichts garantiert. Das Ergebnis hängt davon ab, wie die Knoten
+        verbunden sind und in welcher Reihenfolge sie abstimmen.
+    .guarantee-2 = Angenommen, es gibt zwei Werte, keine Fehler und keine Münzwürfe. Wenn alle
+        Knoten gleichzeitig abstimmen und alle ihre Nachbarn zählen, ändern sich die Werte
+        irgendwann nicht mehr oder wechseln zwischen zwei Zuständen hin und her.
+    .guarantee-3 = Angenommen, alle Knoten stimmen gleichzeitig auf einem zusammenhängenden Graphen
+        ohne Fehler ab. Im Voter-Modell ist die Gewinnwahrscheinlichkeit eines Werts dann sein
+        Anfangsanteil an den Knoten, wobei jeder Knoten mit seinem Grad gewichtet wird (Hassin und
+        Peleg). Die Ausnahme sind bipartite Graphen wie das Gitter, deren zwei Seiten ihre Werte
+        endlos tauschen können. Das kann auch bei 2-Choices und 3-Majority passieren.
+    .guarantee-4 = Auf einem großen vollständigen Graphen mit zwei Werten und ohne Fehler gewinnt
+        eine klare Mehrheit fast immer in O(log n) Runden, sowohl mit 2-Choices (Cooper et al.) als
+        auch mit 3-Majority (Becchetti et al.).
+    .assumption-1 = Jede Nachricht kommt innerhalb einer [round:Runde] an.
+    .step-tell = Jeder Knoten sendet seinen Wert an seine Nachbarn. Stimmen die Knoten nacheinander
+        ab, sehen spätere Knoten schon die neuen Werte der früheren. Stimmen alle gleichzeitig ab,
+        sehen sie die Werte der vorigen Runde. { story-last-vote }
+    .step-choose = Jeder Knoten übernimmt den Wert, den genug seiner Nachbarn haben. Bei [tie:Gleichstand]
+        entscheidet eine eigene Regel. Alternativ fragt ein Knoten nur wenige Nachbarn, die er in
+        jeder Runde zufällig auswählt. Wer zweimal ausgewählt wird, zählt doppelt. Im Voter-Modell
+        übernimmt der Knoten den Wert eines Nachbarn. Bei 2-Choices fragt er zwei und übernimmt
+        ihren Wert, wenn sie übereinstimmen. Bei 3-Majority fragt er drei und übernimmt den
+        häufigsten Wert oder, wenn alle drei verschieden sind, einen zufälligen davon.
+    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen
+        Knoten denselben Wert haben. Die Knoten selbst können das nicht sehen, und Lügner
+        (byzantinische Knoten) könnten die Einigkeit später wieder zerstören. Alternativ hört jeder
+        Knoten auf, sobald sich sein Wert eine Weile nicht geändert hat. Das kann allerdings zu früh
+        sein.
 
-question-rounds = Wie viele Runden dauert es?
-    .answer = Die Mehrheit aller Knoten braucht eine Runde, wenn es keinen Gleichstand gibt und die
-        fehlerhaften Knoten allen dasselbe sagen. Unter Nachbarn hängt es vom Graphen ab: Sie können
-        sich in zwei Runden einigen oder nie. Beim Ben-Or-Algorithmus entscheidet der Zufall: Es
-        kann eine Runde dauern oder sehr viele.
-    .see = Zwei Runden sehen
+question-rounds = Wie viele Runden dauert es bis zur Einigung?
+    .answer = Eine Abstimmung unter allen Knoten dauert eine Runde, sofern es keinen Gleichstand
+        gibt und jeder fehlerhafte Knoten allen dasselbe sagt. Unter Nachbarn hängt es vom Graphen
+        ab: Die Knoten einigen sich vielleicht nach zwei Runden, vielleicht nie. Der
+        Ben-Or-Algorithmus ist randomisiert und kann eine Runde brauchen oder sehr viele.
+    .see = Eine Einigung in zwei Runden ansehen
 
 question-stopping = Woher weiß ein Knoten, wann er aufhören kann?
-    .answer = Er kann es nicht wissen. Ein Beobachter sieht alle Knoten zugleich, ein Knoten aber
-        nicht. Ein Knoten kann aufhören, wenn sich einige Runden lang nichts geändert hat. Das kann
-        zu früh sein.
+    .answer = Sicher wissen kann er es nicht, denn nur ein Beobachter von außen sieht alle Knoten
+        zugleich. Ein Knoten kann aufhören, sobald sich sein Wert einige Runden lang nicht geändert
+        hat, aber das kann zu früh sein.
     .see = Jeden Knoten selbst aufhören lassen

@@ -1,12 +1,13 @@
 ## Many runs.
 
 runs-question-votes = How many rounds do the nodes need to agree?
-    .lasting = How often do the honest nodes agree? With faulty nodes, they must still agree { $rounds } rounds later.
-    .listed = How often does A win from these starting values?
-    .sampled = How does the chance that A wins depend on its starting share?
-runs-proportional = chance = starting share, as in the voter model if all runs finish
+    .lasting = How often do the honest nodes agree? If there are faulty nodes, the agreement must
+        still hold { $rounds } rounds later.
+    .listed = How often does A win with these initial values?
+    .sampled = How does A’s probability of winning depend on its initial share?
+runs-proportional = probability = initial share (voter model, if all runs finish)
 runs-setting-values = values
-runs-setting-shares = starting share of A, placed at random
+runs-setting-shares = initial share of A, placed at random
 runs-setting-liars = liars
 runs-setting-degree = random neighbours
 runs-fact-winner = the most common value at the end
@@ -21,10 +22,10 @@ votes-diagram = The value of each node after each round
         The value of each node after each round, and how many honest nodes hold the most common
         values.
     .without-counts = The value of each node after each round.
-    .click = Choose a cell to go there.
+    .click = Choose a cell to jump to that moment.
     .liars = A cell without a colour shows what a liar last said, not its value.
-    .skipped = A narrow cell means that the node had no turn.
-    .some = There is room for only { $count } of the { $n } nodes.
+    .skipped = A narrow cell means that the node had no turn in that round.
+    .some = Only { $count } of the { $n } nodes fit in the table.
 worksheet-value = Which value does { $node } hold after the round?
     .facts =
         { $node } holds { $was }. { $count ->
@@ -35,43 +36,47 @@ worksheet-value = Which value does { $node } hold after the round?
         { $outcome ->
             [no-votes] It has no neighbours, so it keeps
            *[other] { $own ->
-                [on] With its own vote, it counts
+                [on] Including its own vote, it counts
                *[off] Its neighbours say
-            } { $votes }: { $outcome ->
-                [tie] in a tie, { $tie ->
+            } { $votes }. { $outcome ->
+                [tie] In a tie, { $tie ->
                     [own] it keeps its own value,
-                    [lowest] the first letter wins,
-                   *[first] the neighbour with the lowest number wins,
+                    [lowest] the first letter in the alphabet wins, so the result is
+                   *[first] the lowest-numbered neighbour wins, so the result is
                 }
-                [too-few] no value has { story-enough }, so it keeps
-               *[winner] the value with { story-enough } is
+                [too-few] No value has { story-enough }, so it keeps
+               *[winner] The value with { story-enough } is
             }
         } { $is }.
-    .unfit = This query needs alg=neighbours with update=sync.
+    .unfit = This query requires alg=neighbours with update=sync.
     .no-round = The run ends before all honest nodes have voted.
-exam-chance = This is no fair question: the nodes toss coins, or draw neighbours or turns, which nobody can work out.
+exam-chance = This question cannot be solved by hand, because the run is randomised: the nodes toss
+    coins, ask random neighbours or take turns at random.
 exam-vote =
-    Fill in the values after each round. You may stop when all agree or a row repeats.
+    Fill in the values after each round. You may stop when all nodes agree or a row repeats.
     { $update ->
-        [sync] All nodes vote at once, with the values of the previous round.
-       *[in_place] In each round the nodes vote in the order { $order }, and a new value counts at once.
-    } A node counts the values of its neighbours, { $own_vote ->
-        [on] and its own.
-       *[off] but not its own.
+        [sync] All nodes vote at the same time, using the values from the previous round.
+       *[in_place] In each round, the nodes vote in the order { $order }, and a new value takes
+            effect immediately.
+    } A node counts the values of its neighbours{ $own_vote ->
+        [on] {" "}and its own value.
+       *[off] , but not its own value.
     } { $rule ->
-        [strict] It takes a value with more than half of the votes, or else keeps its value.
-        [two_thirds] It takes a value with at least two thirds of the votes, or else keeps its value.
-       *[plurality] It takes the most common value. In a tie, { $tie ->
+        [strict] If a value has more than half of the votes, the node adopts it. Otherwise it keeps
+            its current value.
+        [two_thirds] If a value has at least two thirds of the votes, the node adopts it. Otherwise
+            it keeps its current value.
+       *[plurality] It adopts the most common value. In a tie, { $tie ->
             [own] it keeps its value.
-            [lowest] it takes the tied value that is first in the alphabet.
+            [lowest] it adopts the tied value that comes first in the alphabet.
            *[first] it follows the lowest-numbered neighbour that has a tied value.
         }
     } { $stop ->
-        [decided] It stops for good after a turn, if its value has not changed in its last { $stable } turns.
+        [decided] It stops voting once its value has not changed in its last { $stable } turns.
        *[agreed] {""}
     } { $liars ->
         [0] {""}
-       *[other] A node with a mask always says its starting value.
+       *[other] A node with a mask always reports its initial value.
     } { $edges ->
         [all] All nodes are neighbours.
        *[other] Edges: { $edges }.
@@ -83,18 +88,18 @@ control-strategy = What they do
 control-liars = Liars
 control-asked = Whom to ask
     .all = all neighbours
-    .all-own = all, and itself
+    .all-own = all, plus itself
     .voter = voter model
     .two-choices = 2-choices
     .three-majority = 3-majority
     .other =
         { $sample } at random{ $own_vote ->
-            [on] , and itself
+            [on] , plus itself
            *[off] {""}
         }
 control-tie = In a tie
     .first = first neighbour
-    .own = keep the value
+    .own = keep own value
     .random = toss a coin
     .lowest = first letter
 control-graph = Graph
@@ -109,34 +114,29 @@ control-graph = Graph
 ## The messages of phase 2.
 
 votes-view-diagram = Votes
-details-no-messages =
-    So large a run records only the values of the nodes. To see messages and lies, or to add
-    faults and search for them, choose at most 256 nodes.
+details-no-messages = A run this large records only the nodes’ values. To see messages and lies, or
+    to add or search for faults, choose at most 256 nodes.
 
 ## What a node hears, the table of nodes by rounds, and the buttons over the stage
 
 neighbours-asked = asked { $who }
 neighbours-flaw =
-    .lie =
-        { $count ->
-            [one] Lie
-           *[other] Lies
-        } from { $who }.
+    .lie = { CAPITALIZE($who) } lied.
     .altered =
-        { $count ->
-            [one] Altered or forged vote
-           *[other] Altered or forged votes
-        } from { $who }.
+        The { $count ->
+            [one] vote from { $who } was
+           *[other] votes from { $who } were
+        } altered or forged.
     .late =
-        { $count ->
-            [one] Late vote
-           *[other] Late votes
-        } from { $who }.
+        The { $count ->
+            [one] vote
+           *[other] votes
+        } from { $who } arrived late.
     .outdated =
-        { $count ->
-            [one] Outdated vote
-           *[other] Outdated votes
-        } from { $who }.
+        The { $count ->
+            [one] vote from { $who } was
+           *[other] votes from { $who } were
+        } out of date.
 neighbours-down =
     { CAPITALIZE($who) } { $count ->
         [one] was down, so its last vote counted.
@@ -153,12 +153,12 @@ neighbours-takes =
        *[other] takes { $is }
     }
 neighbours-tie =
-    .first = A tie: the neighbour with the lowest number wins.
-    .own = A tie: the node keeps its value.
-    .random = A tie: chance decides.
-    .lowest = A tie: the first letter wins.
+    .first = In a tie, the lowest-numbered neighbour wins.
+    .own = In a tie, the node keeps its value.
+    .random = A tie is broken at random.
+    .lowest = In a tie, the first letter wins.
 neighbours-too-few = No value has { story-enough }.
-votes-said = what a liar last said; ≠ if not the same to all
+votes-said = what a liar last said (≠: different values)
     .short = sent different values
 neighbours-node = node
 neighbours-start = start
@@ -169,13 +169,13 @@ neighbours-fixed-point = Fixed point
 neighbours-cycle = Cycle of period 2
 neighbours-input = starts with
 neighbours-move =
-    .inputs = Change its starting value
-    .faulty = Make it a liar, or honest again
+    .inputs = Change its initial value
+    .faulty = Switch between liar and honest node
 neighbours-drag = Drag between nodes to add or remove an edge
-neighbours-no-drag = You can drag edges with up to { $max } nodes
+neighbours-no-drag = Editing edges requires { $max } nodes or fewer
 neighbours-remove-edge = Remove the edge { $from }–{ $to }
 pick-edges = Edges…
-    .hint = Pick the ends (arrows, Enter): { $nodes }.
+    .hint = Select nodes (arrow keys, Enter): { $nodes }.
     .done = Add or remove
 
 ## The field
@@ -187,7 +187,7 @@ field-neighbours =
         [0] It has no neighbours.
        *[other] Its neighbours: { $parts }.
     }
-    .asked = In round { $round }, it drew { $parts }.
+    .asked = In round { $round }, it asked { $parts }.
     .part =
         { $state ->
             [liar] { $count } { $count ->
@@ -198,10 +198,10 @@ field-neighbours =
            *[other] { $count } × { $letter }
         }
 field-caption =
-    .complete = all are neighbours
-    .grid = each hears those beside it
-    .ring = the ring turns at the end of each row
-    .other = neighbours do not stand beside each other
+    .complete = all nodes are neighbours
+    .grid = adjacent squares are neighbours
+    .ring = the ring winds back and forth, row by row
+    .other = the layout does not show who is a neighbour
     .network = { $n } nodes and { $edges } edges
 neighbours-resting =
     { $own ->
@@ -211,7 +211,7 @@ neighbours-resting =
 neighbours-travelling = on its way
 neighbours-border = disagree
 neighbours-turn = round { $round }, turn { $turn }
-neighbours-skipped = narrow: no turn
+neighbours-skipped = narrow cell: no turn
 neighbours-sample = was asked
 field-brush = Drag to paint
 
@@ -227,33 +227,30 @@ story-sample =
     { $sample } random { $sample ->
         [one] neighbour
        *[other] neighbours
-    } at each turn. It takes the value with { story-enough }.
+    } on each turn. It adopts the value with { story-enough }.
 story-rule =
-    .majority = Every node hears all others, and takes the value with { story-enough }.
-    .neighbours =
-        Every node hears only its neighbours, and takes the value with
-        { story-enough }.
+    .majority = Each node hears all the others and adopts the value with { story-enough }.
+    .neighbours = Each node hears only its neighbours and adopts the value with { story-enough }.
     .sampled =
         Every node { $own_vote ->
             [on] asks itself and { story-sample }
            *[off] { $sample ->
-                [one] copies the vote of one random neighbour at each turn.
+                [one] copies the vote of one random neighbour on each turn.
                *[other] asks { story-sample }
             }
         }
-    .ben-or =
-        In each round, every node proposes a value that it heard often enough. If too few propose
-        one, it tosses a coin.
+    .ben-or = In each round, a node proposes a value if it has heard that value often enough. If it
+        receives too few such proposals, it tosses a coin.
 story-running =
     { $hasCrash ->
-        [true] the honest nodes that still run
+        [true] the honest nodes still running
        *[false] the honest nodes
     }
 story-round =
-    Round { $round }: { $changed ->
-        [one] 1 node
-       *[other] { $changed } nodes
-    } changed. { $counts }.
+    In round { $round }, { $changed ->
+        [one] 1 node changed its value
+       *[other] { $changed } nodes changed their values
+    }. The count is now { $counts }.
 story-votes = { story-votes.when }, { story-running } hold { $counts }{ story-votes.decided }
     .when =
         { $round ->
@@ -273,16 +270,16 @@ story-values = { $size } different values
 votes-story-wrong =
     .convergence =
         { $end ->
-            [cycle] The nodes are stuck, and will never agree.
+            [cycle] The nodes are stuck and will never agree.
             [rounds] After { story-rounds }, the nodes still disagree.
            *[other] In the end, the nodes still disagree.
         }
-story-ring = With two neighbours and this tie rule, a node just copies the first one.
+story-ring = With two neighbours and this tie rule, each node simply copies its first neighbour.
 story-observer =
     The observer ended the run without checking whether faulty nodes could undo the agreement later.
 ben-or-story-votes = Now { story-running } hold { $counts }{ story-votes.decided }
-votes-event-unanimous =
-    After round { $round }, an observer saw agreement on { $value }. It told no node.
+votes-event-unanimous = After round { $round }, an observer saw that the nodes agreed on { $value }.
+    The nodes were not told.
 neighbours-story-faulty =
     { CAPITALIZE($nodes) } { $strategy ->
         [crash] may crash.
@@ -302,7 +299,8 @@ neighbours-story-faulty =
 neighbours-stage-byzantine = liar
 neighbours-details-role =
     .faulty = Liar
-neighbours-reason-faulty = It is a liar: it may tell others something else, and need not agree.
+neighbours-reason-faulty = It is a liar (a Byzantine node), so it may report a different value and
+    does not have to agree.
 neighbours-event-corrupt =
     { CAPITALIZE($node) } became { $strategy ->
         [crash] faulty
@@ -314,7 +312,7 @@ neighbours-fault-edited =
 neighbours-fault-make =
     .faulty = Make it a liar
 votes-neutral =
-    .not_most_common = The rarer value won
+    .not_most_common = A less common value won
 votes-violation =
     .not_most_common =
         { $faulty ->
@@ -328,12 +326,12 @@ reason-neighbours = Neighbours: { $who }.
     .votes = Received votes: { $votes }.
 reason-vote =
     In round { $round }, { $count ->
-        [0] it hears nobody
+        [0] it receives no votes
        *[other] { $votes }
     }.
     .sampled =
         In round { $round }, it asks { $asked }{ $count ->
-            [0] , but gets no vote
+            [0] , but receives no votes
            *[other] {"."} { CAPITALIZE($votes) }
         }.
     .times =
@@ -342,11 +340,11 @@ reason-vote =
             [2] twice
            *[other] { $times } times
         }
-    .silent = It has no vote from { $who }.
-    .own = Its own { $value } is a vote, too.
+    .silent = It has received no vote from { $who }.
+    .own = Its own value, { $value }, also counts as a vote.
     .keeps = So it keeps { $is }.
     .changes = So it changes from { $was } to { $is }.
-    .unchanged = No vote has changed its starting value { $input }.
+    .unchanged = No vote has changed its initial value, { $input }.
     .last-change =
         It last changed its value in round { $round }{ $isSampled ->
             [true] , when it asked { $asked }
@@ -357,11 +355,11 @@ reason-rule = { $value } has { story-enough }: { $count } of { $all }.
 
 ## The names of settings and of their values
 
-param-positions = Positions of the nodes
+param-positions = Node positions
 param-update = Nodes vote
     .in_place = one by one
     .sync = at the same time
-    .random = at random turns
+    .random = one by one, picked at random
 param-own_vote = Own vote
     .on = counts
     .off = does not count
@@ -371,52 +369,59 @@ param-stable = Rounds without a change
 ## How it works. A word in brackets links to the glossary.
 
 about-majority = { core-algorithms.majority }
-    .summary = Every node tells all others which value it holds. Then it takes the value that most
+    .summary = Every node sends its value to all the others, and then adopts the value that most
         nodes hold.
-    .guarantee-1 = If every node tells all others the same, all hold one value after one [round].
-        Only a [tie] can prevent this.
-    .guarantee-2 = If a faulty node tells every node something else, nothing is guaranteed.
-    .assumption-1 = Every node can send to every other node. A round takes longer than any message.
-    .step-tell = Every node sends the value that it holds to all others.
-    .step-choose = Each node counts the values that it received. It takes the value with enough
-        votes: more than half, more than any other, or two thirds. A rule decides a [tie].
+    .guarantee-1 = If each node sends the same value to everyone, all nodes agree after one [round],
+        unless there is a [tie].
+    .guarantee-2 = If a liar (a Byzantine node) sends different values to different nodes, nothing
+        is guaranteed.
+    .assumption-1 = Every node can reach every other node, and every message arrives within one round.
+    .step-tell = Every node sends its current value to all the others.
+    .step-choose = Each node counts the values it received and adopts the one with enough votes.
+        Depending on the rule, that means more than half of the votes, more than any other value, or
+        at least two thirds. A separate rule breaks a [tie].
     .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
-        value. Or each node stops when its value has not changed for some rounds. That can be too
-        early.
+        value. Alternatively, each node stops once its value has not changed for a few rounds, but
+        that may be too early.
 
 about-neighbours = { core-algorithms.neighbours }
-    .summary = Every node hears only its neighbours, and follows their votes.
-    .guarantee-1 = In general, nothing. The result depends on the connections and on the order of
-        the votes.
-    .guarantee-2 = If all count all their neighbours at the same time, with two values, no faults
-        and no coins, the vote stops changing or alternates between two states.
-    .guarantee-3 = In the voter model, if all vote at the same time on a connected graph without
-        faults, a value’s chance to win is its nodes’ share of all degrees at the start (Hassin and
-        Peleg). The exception is a bipartite graph, such as a grid: its two sides can swap their
-        values for ever. That can also happen with 2-choices and 3-majority.
-    .guarantee-4 = On a large complete graph with two values and no faults, 2-choices (Cooper et al.)
-        and 3-majority (Becchetti et al.) almost always let a clear majority win, in O(log n) rounds.
-    .assumption-1 = A [round] takes longer than any message.
-    .step-tell = Each node tells its neighbours which value it holds. If the nodes vote one by one,
-        later nodes hear the new values of earlier ones. If all vote at the same time, they hear the
-        values of the last round. { story-last-vote }
-    .step-choose = Each node takes the value that enough of its neighbours hold. A rule decides
-        a [tie]. A node can also ask only a few neighbours, which it draws at random in each round;
-        one that is drawn twice counts twice. In the voter model, it copies one neighbour. In
-        2-choices, it asks two, and takes their value if they agree. In 3-majority, it asks three,
-        and takes the most common value, or a random one of the three if all differ.
+    .summary = Every node hears only from its neighbours and follows their majority.
+    .guarantee-1 = In general, nothing is guaranteed. The result depends on how the nodes are
+        connected and on the order in which they vote.
+    .guarantee-2 = Suppose there are two values, no faults and no coin tosses. If all nodes vote at
+        the same time and count all their neighbours, the values eventually stop changing or
+        alternate between two states.
+    .guarantee-3 = Suppose all nodes vote at the same time on a connected graph without faults. In
+        the voter model, the probability that a value wins is then its initial share of the nodes,
+        with each node weighted by its degree (Hassin and Peleg). The exception is a bipartite
+        graph, such as a grid, whose two sides can keep swapping values forever. This can also
+        happen with 2-choices and 3-majority.
+    .guarantee-4 = On a large complete graph with two values and no faults, a clear majority almost
+        always wins within O(log n) rounds, both with 2-choices (Cooper et al.) and with 3-majority
+        (Becchetti et al.).
+    .assumption-1 = Every message arrives within one [round].
+    .step-tell = Each node sends its value to its neighbours. If the nodes vote one by one, later
+        nodes already see the new values of earlier ones. If they all vote at the same time, they
+        see the values from the previous round. { story-last-vote }
+    .step-choose = Each node adopts the value that enough of its neighbours hold, and a separate
+        rule breaks a [tie]. Alternatively, a node can ask just a few neighbours, chosen at random
+        in each round. A neighbour that is chosen twice counts twice. In the voter model, the node
+        copies one neighbour. In 2-choices, it asks two and adopts their value if they agree. In
+        3-majority, it asks three and adopts the most common value, or picks one at random if all
+        three differ.
     .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
-        value. No node can see this, and liars might undo it later.
-        A node can stop when nothing has changed for some time, but
-        that is sometimes too early.
+        value. The nodes themselves cannot see this, and liars (Byzantine nodes) might still break
+        the agreement later. Alternatively, each node stops once its value has not changed for a
+        while, but that may be too early.
 
-question-rounds = How many rounds does it take?
-    .answer = A majority of all nodes takes one round, if there is no tie and the faulty nodes say
-        the same to all. Among neighbours it depends on the graph: they may agree in two rounds, or
-        never. With Ben-Or’s algorithm chance decides: it may take one round or very many.
-    .see = See two rounds
+question-rounds = How many rounds does it take to agree?
+    .answer = A majority vote among all nodes takes one round, provided there is no tie and each
+        faulty node tells everyone the same thing. Among neighbours, it depends on the graph: the
+        nodes may agree after two rounds, or never. Ben-Or’s algorithm is randomised, so it may take
+        one round or a great many.
+    .see = See agreement in two rounds
 
 question-stopping = How does a node know when to stop?
-    .answer = It cannot know. An observer sees all nodes at once, but a node does not. A node can
-        stop when nothing has changed for some rounds. This can be too early.
+    .answer = It cannot know for sure, because only an outside observer sees all nodes at once. A
+        node can stop once its value has not changed for a few rounds, but that may be too early.
     .see = Let every node stop on its own

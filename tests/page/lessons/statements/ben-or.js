@@ -119,7 +119,7 @@ export const RANDOMISED = [
       'Against f crashes, Ben-Or needs more than 2f nodes',
       'Where fixed rules can go on for ever, chance leads to a decision',
       'To prevent it, the coins would have to fall badly for ever',
-      ...about('about-ben-or', 'Protocol A tolerates f nodes that crash, if n > 2f'),
+      ...about('about-ben-or', 'Protocol A tolerates f crashes if n > 2f'),
     ],
     source: `${BEN_OR}, theorem 1`,
     always: toleratesWith('crash', 1, 2),
@@ -133,16 +133,14 @@ export const RANDOMISED = [
       ...about(
         'about-ben-or',
         'Agreement: No two honest nodes decide differently',
-        'Termination: Every correct node decides',
-        'This happens with probability 1',
-        'Chance decides how many rounds it takes',
-        'Protocol B tolerates f nodes that lie or crash, if n > 5f',
-        'Every message arrives at some time',
-        'It may take as long as it likes',
+        'Termination: With probability 1, every correct node eventually decides',
+        'The number of rounds is random',
+        'Protocol B tolerates f Byzantine nodes, which may lie or crash, if n > 5f',
+        'Every message arrives eventually, but there is no limit on how long it may take',
       ),
       ...about(
         'question-rounds',
-        'With Ben-Or’s algorithm chance decides: it may take one round or very many',
+        'Ben-Or’s algorithm is randomised, so it may take one round or a great many',
       ),
     ],
     source: `${BEN_OR}, theorem 2`,
@@ -153,8 +151,7 @@ export const RANDOMISED = [
   {
     says: about(
       'about-ben-or',
-      'Validity: If all honest nodes start with the same value, the correct ones decide this value',
-      'This takes one round',
+      'Validity: If all honest nodes start with the same value, the correct nodes decide on that value in the first round',
     ),
     always(pick) {
       const [variant, n, f] = pick(['crash', 5, 2], ['byzantine', 6, 1], ['byzantine', 11, 2]);
@@ -187,11 +184,11 @@ export const RANDOMISED = [
       'Fischer, Lynch and Paterson proved: if messages can take any time and one node may crash, no correct algorithm without chance is sure to end',
       ...about(
         'about-ben-or',
-        'If messages may take any time and one node may crash, no algorithm without chance can always decide (the FLP theorem)',
+        'If messages can be delayed for any length of time and even one node may crash, no deterministic algorithm can guarantee a decision (the FLP theorem)',
       ),
       ...about(
         'question-coins',
-        'If messages may take any time and one node may crash, no algorithm without chance can always decide (Fischer, Lynch, Paterson 1985)',
+        'Because no deterministic algorithm can guarantee a decision if messages can be delayed for any length of time and even one node may crash (Fischer, Lynch and Paterson, 1985)',
       ),
     ],
     source: 'Fischer, Lynch and Paterson (1985), theorem 1',

@@ -207,7 +207,7 @@ export const NEIGHBOURS = [
     says: [
       'Following your neighbours is simple, but it guarantees nothing',
       'A fixed point need not be an agreement',
-      ...about('about-neighbours', 'In general, nothing'),
+      ...about('about-neighbours', 'In general, nothing is guaranteed'),
     ],
     examples: [
       ['neighbours&n=6&edges=0-1,0-2,1-2,2-3,3-4,3-5,4-5&inputs=a,a,a,b,b,b', 'stuck_period is 1'],
@@ -223,10 +223,8 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-majority',
-      'If every node tells all others the same, all hold one value after one round',
-      'Only a tie can prevent this',
-      'Every node can send to every other node',
-      'A round takes longer than any message',
+      'If each node sends the same value to everyone, all nodes agree after one round, unless there is a tie',
+      'Every node can reach every other node, and every message arrives within one round',
     ),
     always: agreesAtOnce([3, 5, 9], SAME_TO_ALL),
     butNot: agreesAtOnce([5, 9], ['split']),
@@ -234,7 +232,7 @@ export const NEIGHBOURS = [
   {
     says: about(
       'question-rounds',
-      'A majority of all nodes takes one round, if there is no tie and the faulty nodes say the same to all',
+      'A majority vote among all nodes takes one round, provided there is no tie and each faulty node tells everyone the same thing',
     ),
     always: agreesAtOnce([7, 11], SAME_TO_ALL),
     butNot: agreesAtOnce([4, 6], SAME_TO_ALL),
@@ -243,7 +241,7 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-majority',
-      'If a faulty node tells every node something else, nothing is guaranteed',
+      'If a liar (a Byzantine node) sends different values to different nodes, nothing is guaranteed',
     ),
     examples: [
       ['majority&n=5&t=1&inputs=a,b,a,b,a&strategy=split&rounds=20', 'convergence is violated'],
@@ -253,11 +251,11 @@ export const NEIGHBOURS = [
     says: [
       ...about(
         'question-rounds',
-        'Among neighbours it depends on the graph: they may agree in two rounds, or never',
+        'Among neighbours, it depends on the graph: the nodes may agree after two rounds, or never',
       ),
       ...about(
         'about-neighbours',
-        'The result depends on the connections and on the order of the votes',
+        'The result depends on how the nodes are connected and on the order in which they vote',
       ),
     ],
     examples: [
@@ -270,8 +268,9 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-neighbours',
-      'If all count all their neighbours at the same time, with two values, no faults and no coins, the vote stops changing or alternates between two states',
-      'A round takes longer than any message',
+      'Suppose there are two values, no faults and no coin tosses',
+      'If all nodes vote at the same time and count all their neighbours, the values eventually stop changing or alternate between two states',
+      'Every message arrives within one round',
     ),
     source: 'Goles and Olivos (1980)',
     always(pick) {
@@ -283,7 +282,8 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-neighbours',
-      'In the voter model, if all vote at the same time on a connected graph without faults, a value’s chance to win is its nodes’ share of all degrees at the start (Hassin and Peleg)',
+      'Suppose all nodes vote at the same time on a connected graph without faults',
+      'In the voter model, the probability that a value wins is then its initial share of the nodes, with each node weighted by its degree (Hassin and Peleg)',
     ),
     source: 'Hassin and Peleg (2001)',
     always: winsWithShare(graphWithTriangle, 'degrees', 'sync'),
@@ -293,8 +293,8 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-neighbours',
-      'The exception is a bipartite graph, such as a grid: its two sides can swap their values for ever',
-      'That can also happen with 2-choices and 3-majority',
+      'The exception is a bipartite graph, such as a grid, whose two sides can keep swapping values forever',
+      'This can also happen with 2-choices and 3-majority',
     ),
     examples: ['sample=1', ...SAMPLED_RULES].map((rule) => [
       `neighbours&n=9&inputs=a,b,a,b,a,b,a,b,a&update=sync&${rule}&rounds=20`,
@@ -304,7 +304,7 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-neighbours',
-      'On a large complete graph with two values and no faults, 2-choices (Cooper et al.) and 3-majority (Becchetti et al.) almost always let a clear majority win, in O(log n) rounds',
+      'On a large complete graph with two values and no faults, a clear majority almost always wins within O(log n) rounds, both with 2-choices (Cooper et al.) and with 3-majority (Becchetti et al.)',
     ),
     source: 'Cooper, Elsässer and Radzik (2014); Becchetti and others (2014)',
     always: clearMajorityWinsFast('complete'),
@@ -315,17 +315,18 @@ export const NEIGHBOURS = [
     says: [
       ...about(
         'question-stopping',
-        'It cannot know',
-        'An observer sees all nodes at once, but a node does not',
-        'A node can stop when nothing has changed for some rounds',
-        'This can be too early',
+        'It cannot know for sure, because only an outside observer sees all nodes at once',
+        'A node can stop once its value has not changed for a few rounds, but that may be too early',
       ),
       ...about(
         'about-neighbours',
-        'No node can see this, and liars might undo it later',
-        'A node can stop when nothing has changed for some time, but that is sometimes too early',
+        'The nodes themselves cannot see this, and liars (Byzantine nodes) might still break the agreement later',
+        'Alternatively, each node stops once its value has not changed for a while, but that may be too early',
       ),
-      ...about('about-majority', 'That can be too early'),
+      ...about(
+        'about-majority',
+        'Alternatively, each node stops once its value has not changed for a few rounds, but that may be too early',
+      ),
     ],
     examples: [
       ['neighbours&n=25&stop=decided', 'agreement is violated'],

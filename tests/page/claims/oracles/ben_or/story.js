@@ -41,8 +41,8 @@ function roundsIn(run, { tick, text }) {
 
 const sentences = [
   ...labels(
-    'In each round, every node proposes a value that it heard often enough.',
-    'If too few propose one, it tosses a coin.',
+    'In each round, a node proposes a value if it has heard that value often enough.',
+    'If it receives too few such proposals, it tosses a coin.',
   ),
   sentence(
     '{node} tossed a coin in round {number} and got {value}.',

@@ -26,7 +26,13 @@ import {
 /** @import { Turn } from './vote.js' */
 
 const NEIGHBOURS = String.raw`\d+ (?:× [a-h?]|liars?|crashed)`;
-const FLAWS = ['lie', 'altered or forged vote', 'late vote', 'outdated vote'];
+/** The words with which Details report each flaw of a vote. */
+const FLAWS = {
+  lie: 'lied',
+  'altered or forged vote': 'altered or forged',
+  'late vote': 'arrived late',
+  'outdated vote': 'out of date',
+};
 
 /**
  * The node that a passage is about. Each line of a bubble is a passage of its own.
@@ -68,7 +74,7 @@ const isInRound = (turn, { run }, round) => Math.max(1, roundAt(run, turn.tick))
 
 const reasons = [
   sentence(
-    'No vote has changed its starting value {value}[.|,|]',
+    'No vote has changed its initial value, {value}[.|,|]',
     ({ run, tick, node = -1 }, value) => {
       return run.inputs[node] === value && !lastChange(run, tick, node);
     },
@@ -78,17 +84,20 @@ const reasons = [
     return context.turn && isInRound(context.turn, context, round);
   }),
   aboutTurn('In round {number},', isInRound),
-  aboutTurn('it hears nobody.', ({ votes }, { run }) => !run.settings.sample && votes.length === 0),
+  aboutTurn(
+    'it receives no votes.',
+    ({ votes }, { run }) => !run.settings.sample && votes.length === 0,
+  ),
   aboutTurn('{nodes} say[s|] {value}{[;.]}', ({ votes }, context, nodes, value, end) => {
     const senders = votes.filter((vote) => vote.value === value).map(({ from }) => from);
     context.listed = (context.listed ?? 0) + senders.length;
     return areNodes(nodes, senders) && (end === '.') === (context.listed === votes.length);
   }),
-  aboutTurn('It has no vote from {nodes}.', ({ asked, votes }, _, nodes) => {
+  aboutTurn('It has received no vote from {nodes}.', ({ asked, votes }, _, nodes) => {
     const silent = asked.filter((one) => votes.every(({ from }) => from !== one));
     return areNodes(nodes, silent);
   }),
-  aboutTurn('Its own {value} is a vote, too.', ({ before }, { run }, value) => {
+  aboutTurn('Its own value, {value}, also counts as a vote.', ({ before }, { run }, value) => {
     return countsOwnVote(run) && before === value;
   }),
   aboutTurn(
@@ -108,11 +117,15 @@ const reasons = [
   aboutTurn('So it changes from {value} to {value}[.|,|]', ({ before, after }, _, was, is) => {
     return before === was && after === is && was !== is;
   }),
-  aboutTurn(`{${FLAWS.join('|')}}[s|] from {nodes}.`, (turn, { run }, flaw, nodes) => {
-    const votes = turn.votes.filter((vote) => flawOf(run, turn, vote) === flaw.toLowerCase());
-    const senders = votes.map(({ from }) => from);
-    return areNodes(nodes, senders);
-  }),
+  aboutTurn(
+    `[The vote[s|] from |]{nodes} [was |were |]{${Object.values(FLAWS).join('|')}}.`,
+    (turn, { run }, nodes, words) => {
+      const [flaw] = Object.entries(FLAWS).find((entry) => entry[1] === words) ?? [];
+      const votes = turn.votes.filter((vote) => flawOf(run, turn, vote) === flaw);
+      const senders = votes.map(({ from }) => from);
+      return areNodes(nodes, senders);
+    },
+  ),
   aboutTurn(
     '{nodes} [was down, so its last vote|were down, so their last votes] counted.',
     (turn, { run }, nodes) => areNodes(nodes, downSenders(run, turn)),
@@ -125,10 +138,10 @@ const reasons = [
         const turn = view === 'details' && node !== undefined && lastTurn(run, moment.tick, node);
         if (!turn) continue;
         const flaws = turn.votes.map((vote) => flawOf(run, turn, vote));
-        expect(/ is a vote, too/.test(text), countsOwnVote(run), text);
+        expect(/ also counts as a vote/.test(text), countsOwnVote(run), text);
         expect(/ down, so/.test(text), downSenders(run, turn).length > 0, text);
-        for (const flaw of FLAWS)
-          expect(new RegExp(`${flaw}s? from`, 'i').test(text), flaws.includes(flaw), text);
+        for (const [flaw, words] of Object.entries(FLAWS))
+          expect(text.includes(` ${words}.`), flaws.includes(flaw), text);
       }
     },
   ),
@@ -137,28 +150,22 @@ const reasons = [
     return decision && decision === valueAt(run, tick, node);
   }),
   sentence(
-    '[It is a liar: it may tell others something else, and need not agree|This node is faulty, so its value does not count. It may tell the other nodes something different].',
+    '[It is a liar (a Byzantine node), so it may report a different value and does not have to agree|This node is faulty, so its value does not count. It may tell the other nodes something different].',
     ({ run, tick, node = -1 }) => run.isByzantine(tick, node),
   ),
-  sentence('So large a run records only the values of the nodes.', ({ run }) =>
-    isWithoutMessages(run),
-  ),
-  ...labels(
-    'To see messages and lies, or to add faults and search for them, choose at most 256 nodes.',
-  ),
+  sentence('A run this large records only the nodes’ values.', ({ run }) => isWithoutMessages(run)),
+  ...labels('To see messages and lies, or to add or search for faults, choose at most 256 nodes.'),
 ];
 
 const explanations = [
   aboutTurn('takes {value}', ({ before, after }, _, value) => before !== value && after === value),
   aboutTurn('tie:', (turn, { run }) => isTieBroken(run, turn, run.settings.tie)),
   ...Object.entries({
-    first: 'the neighbour with the lowest number wins',
-    own: 'the node keeps its value',
-    random: 'chance decides',
-    lowest: 'the first letter wins',
-  }).map(([tie, text]) =>
-    aboutTurn(`A tie: ${text}.`, (turn, { run }) => isTieBroken(run, turn, tie)),
-  ),
+    first: 'In a tie, the lowest-numbered neighbour wins.',
+    own: 'In a tie, the node keeps its value.',
+    random: 'A tie is broken at random.',
+    lowest: 'In a tie, the first letter wins.',
+  }).map(([tie, text]) => aboutTurn(text, (turn, { run }) => isTieBroken(run, turn, tie))),
   sentence(
     `Its neighbours: {${NEIGHBOURS}(?:, ${NEIGHBOURS})*}[.|,|]`,
     ({ run, tick, node = -1 }, list) => areLooks(list, run, tick, neighboursOf(run, node)),
@@ -183,12 +190,12 @@ const draws = [
       return areNodes(nodes, meant) && Boolean(end) === isComplete;
     },
   ),
-  aboutTurn('but gets no vote.', ({ votes }) => votes.length === 0),
+  aboutTurn('but receives no votes.', ({ votes }) => votes.length === 0),
   aboutTurn('asked {ids}', (turn, { run }, ids) => {
     return run.settings.sample && areIds(ids, turn.asked);
   }),
   sentence(
-    `In round {number}, it drew {${NEIGHBOURS}(?:, ${NEIGHBOURS})*}[.|,|]`,
+    `In round {number}, it asked {${NEIGHBOURS}(?:, ${NEIGHBOURS})*}[.|,|]`,
     (context, round, list) => {
       const { run, tick } = context;
       const turn = lastDraw(run, tick, nodeOf(context));

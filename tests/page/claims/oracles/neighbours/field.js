@@ -81,7 +81,7 @@ const squares = fact('a square of the field has the state of its node', (moment,
   )?.mark;
   for (const { style } of marks.filter((mark) => /liar|faulty/.test(mark.style)))
     if (symbol) expect(style, symbol.style, 'a liar and its symbol in the legend');
-  const touch = moment.passages.some(({ text }) => /each hears those|the ring turns/.test(text));
+  const touch = moment.passages.some(({ text }) => /adjacent squares|the ring winds/.test(text));
   expect(doNeighboursTouch(run, moment), touch, 'neighbours touch');
 });
 
@@ -202,10 +202,10 @@ export const oracles = [
     '{number} nodes and {number} edges',
     ({ run }, n, edges) => n === run.nodes.length && edges === run.edges?.length,
   ),
-  sentence('each hears those beside it', ({ run }) => run.settings.graph === 'grid'),
-  sentence('the ring turns at the end of each row', ({ run }) => run.settings.graph === 'ring'),
+  sentence('adjacent squares are neighbours', ({ run }) => run.settings.graph === 'grid'),
+  sentence('the ring winds back and forth, row by row', ({ run }) => run.settings.graph === 'ring'),
   sentence(
-    'neighbours do not stand beside each other',
+    'the layout does not show who is a neighbour',
     ({ run }) => !['grid', 'ring'].includes(run.settings.graph),
   ),
   ...labels('Share of each value', 'Shares', '0'),

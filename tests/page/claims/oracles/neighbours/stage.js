@@ -203,7 +203,7 @@ const completeGraph = fact(
   (moment, run, expect) => {
     if (run.algorithm !== 'neighbours' || run.edges) return;
     expect(
-      moment.passages.some(({ text }) => text === 'all are neighbours'),
+      moment.passages.some(({ text }) => text === 'all nodes are neighbours'),
       true,
     );
   },
@@ -211,7 +211,7 @@ const completeGraph = fact(
 
 export const oracles = [
   completeGraph,
-  sentence('all are neighbours', ({ run }) =>
+  sentence('all nodes are neighbours', ({ run }) =>
     run.nodes.every((node) => neighboursOf(run, node).length === run.nodes.length - 1),
   ),
   discs,
@@ -222,7 +222,7 @@ export const oracles = [
   messages,
   sentence('decided', ({ run, view }) => view === 'legend' && run.all('decide').length > 0),
   sentence('Byzantine', ({ run, tick }) => run.nodes.some((node) => run.isByzantine(tick, node))),
-  ...labels('on its way', 'what a liar last said; ≠ if not the same to all'),
+  ...labels('on its way', 'what a liar last said (≠: different values)'),
   sentence('values of the {number} honest node[s|][ still running|]', ({ run, tick }, count) => {
     return count === runningAt(run, tick).length;
   }),

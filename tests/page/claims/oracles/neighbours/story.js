@@ -22,7 +22,7 @@ import {
 /** @import { RunRecord } from '../../record.js' */
 /** @import { Context } from '../oracle.js' */
 
-export const GROUP = '{honest nodes that still run|honest nodes|correct nodes}';
+export const GROUP = '{honest nodes still running|honest nodes|correct nodes}';
 
 /**
  * @param {RunRecord} run
@@ -86,28 +86,28 @@ const start = [
     return run.settings.strategy === 'silent' && areNodes(nodes, run.faultyAtStart);
   }),
   sentence(
-    `Every node hears {all others|only its neighbours}, and takes the value with ${ENOUGH}.`,
+    `Each node hears {all the others|only its neighbours} and adopts the value with ${ENOUGH}.`,
     ({ run }, whom, enough) =>
-      (whom === 'all others') === (run.algorithm === 'majority') &&
+      (whom === 'all the others') === (run.algorithm === 'majority') &&
       !run.settings.sample &&
       ruleIn(enough) === run.settings.rule,
   ),
-  sentence('Every node copies the vote of one random neighbour at each turn.', ({ run }) => {
+  sentence('Every node copies the vote of one random neighbour on each turn.', ({ run }) => {
     return run.settings.sample === '1' && !countsOwnVote(run);
   }),
   sentence(
-    'Every node asks {itself and |}{number} random neighbour[s|] at each turn.',
+    'Every node asks {itself and |}{number} random neighbour[s|] on each turn.',
     ({ run }, itself, count) =>
       count === Number(run.settings.sample) && Boolean(itself) === countsOwnVote(run),
   ),
-  sentence(`It takes the value with ${ENOUGH}.`, ({ run }, enough) => {
+  sentence(`It adopts the value with ${ENOUGH}.`, ({ run }, enough) => {
     return ruleIn(enough) === run.settings.rule;
   }),
 ];
 
 const rounds = [
   sentence(
-    'Round {number}: {number} node[s|] changed.[ {counts}.|]',
+    'In round {number}, {number} node[ changed its value|s changed their values].[ The count is now {counts}.|]',
     ({ run, tick }, round, count, counts) => {
       const [from, to] = [endOf(run, round - 1), endOf(run, round)];
       // The stage shows no value for a liar or a crashed node.
@@ -166,7 +166,7 @@ const events = [
     return isCorrupted && (role === 'faulty' || run.settings.strategy !== 'crash');
   }),
   sentence(
-    'After round {number}, an observer saw agreement on {value}.[ It told no node.|]',
+    'After round {number}, an observer saw that the nodes agreed on {value}.[ The nodes were not told.|]',
     ({ run, tick }, round, value) => {
       const end = endOf(run, round);
       const watched = runningAt(run, end).filter((node) => !run.everChosen.includes(node));
@@ -219,7 +219,7 @@ const ending = [
       return hasWon && run.correct.every((node) => run.inputs[node] !== value);
     },
   ),
-  sentence('The rarer value won:', (context) => {
+  sentence('A less common value won:', (context) => {
     const isNeutral = context.verdict !== 'violated' && context.run.faulty.length === 0;
     return isNeutral && isViolated(context, 'validity');
   }),
@@ -264,7 +264,7 @@ const definitions = [
       const applies = areAll(values, values[0]);
       const holds =
         !applies || leadersOf(nodes.map((node) => run.inputs[node])).includes(values[0]);
-      // The badge "The rarer value won" has a neutral colour.
+      // The badge "A less common value won" has a neutral colour.
       return isViolated(context, 'validity') ? !holds : fitsVerdict(context, { holds, applies });
     },
   ),

@@ -192,7 +192,7 @@ export const oracles = [
     run.messages.some(({ isLie }) => isLie),
   ),
   sentence(
-    'There is room for only {number} of the {number} nodes.',
+    'Only {number} of the {number} nodes fit in the table.',
     ({ run }, count, all) => count < all && all === run.nodes.length,
   ),
   fact('the caption of the diagram explains the cells of liars', ({ passages }, run, expect) => {
@@ -200,8 +200,9 @@ export const oracles = [
     if (run.messages.some(({ isLie, departed }) => isLie && departed < Infinity))
       expect(/liar/.test(caption), true);
   }),
-  sentence('[narrow: no turn|A narrow cell means that the node had no turn.]', ({ run }) =>
-    hasRandomTurns(run),
+  sentence(
+    '[narrow cell: no turn|A narrow cell means that the node had no turn in that round.]',
+    ({ run }) => hasRandomTurns(run),
   ),
   turns,
   cells,
@@ -216,7 +217,7 @@ export const oracles = [
       expect([text, moment.tick, distinctAtEnd(run, run.correct)], ['Agreement', run.end, 1]);
   }),
   sentence(
-    'The nodes are stuck, and will never agree.',
+    'The nodes are stuck and will never agree.',
     (context) => isFixed(context) || isCycle(context),
   ),
   sentence('[Fixed point|The values no longer change.]', isFixed),
