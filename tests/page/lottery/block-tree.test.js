@@ -106,7 +106,7 @@ test('the share of a selfish miner is the one that the core measures', () => {
   const run = load(SELFISH);
   const { faulty_blocks: own, height } = run.report.measures;
   const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
-  assert.ok(own > 0 && text.includes(`part of the chain: ${Math.round((100 * own) / height)}`));
+  assert.ok(own > 0 && text.includes(`share of the chain: ${Math.round((100 * own) / height)}`));
 });
 
 test('the bar of a selfish majority shows the share that publishing gives', () => {

@@ -152,7 +152,7 @@ async function checkRun(scenario, pick, seen) {
     const mined = lottery.mined(tick).slice(1);
     const selected = isChosen ? pick(...mined) : undefined;
     const { text, cards } = await page.show(selected?.name, tick);
-    assert.equal(text.includes('No block has been mined so far.'), mined.length === 0);
+    assert.equal(text.includes('No blocks have been mined yet.'), mined.length === 0);
     if (mined.length === 0) continue;
     const shown = cards.map(({ name }) => /** @type {Block} */ (lottery.named(name)));
     assert.ok(shown.some((block) => (selected ? block === selected : block.tick === tick)));

@@ -17,11 +17,11 @@ const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&confirmations=2';
 const CASES = {
   'a selfish miner loses a tie': [
     'n=4&t=1&strategy=selfish&power=0.4&blocks=8',
-    /up to block 6a\. Miner 3 changed to a longer chain: 7 blocks instead of 6/,
+    /up to block 6a\. Miner 3 switched to a longer chain \(7 blocks instead of 6\)/,
   ],
   'a switch compares the lengths': [
     'n=8&t=1&strategy=private&power=0.4&confirmations=2&blocks=6',
-    /changed to a longer chain: \d blocks instead of 2/,
+    /switched to a longer chain \(\d blocks instead of 2\)/,
   ],
   'a selfish majority ends with nearly all blocks': [
     'n=3&t=1&strategy=selfish&power=0.55',
@@ -29,15 +29,15 @@ const CASES = {
   ],
   'the only receiver of a payment has crashed': [
     'n=4&client=honest&blocks=8&schedule=crash-3-at-0ms',
-    /Payment 1 did not spread to any miner\. Miner 3 was down and missed/,
+    /Payment 1 did not reach any miner\. Miner 3 was down and missed/,
   ],
   'the client is cut off': [
     'n=4&client=conflicting&blocks=2&schedule=isolate-4-at-0ms',
-    /Payment 1 did not spread to any miner\.( Version . of payment 1 [^.]* was lost\.){2}/,
+    /Payment 1 did not reach any miner\.( Version . of payment 1 [^.]* was lost\.){2}/,
   ],
   'the only receiver of a payment is silent': [
     'n=4&t=1&strategy=silent&client=honest&blocks=4',
-    /Payment 1 is not in the merchant’s chain\. Gossip spread it only to miner 3/,
+    /Payment 1 is not in the merchant’s chain\. It only reached miner 3/,
   ],
   'a former attacker publishes its secret chain with its next block': [
     'n=4&t=1&strategy=selfish&power=0.6&blocks=20&confirmations=2&client=honest&seed=5&schedule=restore-3-at-10s',
@@ -53,7 +53,7 @@ const CASES = {
   ],
   'the merchant does not ship for version B': [
     'n=4&client=conflicting&payments=1&confirmations=2&blocks=4&seed=3',
-    /kept version B .* nothing for 1 payment that went to somebody else/,
+    /settled on version B .* nothing for 1 payment, because it went to somebody else/,
   ],
   'a count of miners leaves out the client': [
     'n=20&client=honest&blocks=2&schedule=isolate-0-1-2-3-4-5-6-7-20-at-0ms',
@@ -61,7 +61,7 @@ const CASES = {
   ],
   'a majority that withholds its blocks does no harm': [
     'n=4&t=1&strategy=withhold&power=0.8&blocks=7',
-    /stayed secret\. This kind of attacker never publishes/,
+    /still secret\. This kind of attacker never publishes/,
   ],
   'delayed blocks break an assumption, although none is lost': [
     'n=2&confirmations=1&blocks=8&schedule=delay-0-to-1-by-5s',
@@ -98,7 +98,7 @@ test('Details names the winning block of a switch, and its miner', () => {
   const entry = run.ui.story(run).find(({ text }) => text.includes('4 blocks instead of 3'));
   assert.match(
     reasonAt(run, Number(entry?.tick), 0),
-    /The branch from block 3a of miner 3 to block 4 of miner 3 replaced block 3b/,
+    /The branch from block 3a \(mined by miner 3\) to block 4 \(mined by miner 3\) replaced block 3b/,
     scenario,
   );
 });

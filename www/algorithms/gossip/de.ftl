@@ -1,6 +1,6 @@
 ## Many runs.
 
-runs-question-gossip = Wie lange dauert es, bis der letzte Knoten es gehört hat?
+runs-question-gossip = Wie lange dauert es, bis eine Zahlung den letzten Knoten erreicht?
 runs-fact-last_heard_ms = ms bis zum letzten Knoten
 runs-fact-coverage_pm = erhaltene Zahlungen, Promille
 runs-fact-tampered_pm = gefälschte Versionen, Promille
@@ -24,10 +24,10 @@ payments-event-message = { event-message }
             [one] neuer Zahlung
            *[other] neuen Zahlungen
         }
-    .request = eine Bitte um { event-payments }
+    .request = eine Anfrage nach { event-payments }
     .response = eine Antwort mit { event-payments }
     .block = { $block }
-    .block_request = eine Bitte um { $block }
+    .block_request = eine Anfrage nach { $block }
 payments-event-handle =
     { $waited ->
         [none] { CAPITALIZE($node) } las { $message } von { $peer }.
@@ -38,32 +38,33 @@ payments-event-refuse =
     { CAPITALIZE($node) } war nicht mit { INFLECT($peer, "dem") } verbunden und ignorierte
     { $message }.
 payments-event-link = { CAPITALIZE($node) } verband sich mit { $peer }.
-payments-event-unlink = { CAPITALIZE($node) } beendete die Verbindung zu { $peer }.
+payments-event-unlink = { CAPITALIZE($node) } trennte die Verbindung zu { $peer }.
 payments-event-produce =
     { $amountA ->
-        [0] { CAPITALIZE($node) } machte Zahlung { $payment }.
-       *[other] { CAPITALIZE($node) } machte Zahlung { $payment } und zahlte { $amountA }.
+        [0] { CAPITALIZE($node) } tätigte Zahlung { $payment }.
+       *[other] { CAPITALIZE($node) } tätigte Zahlung { $payment } über den Betrag { $amountA }.
     }
     .conflict =
-        { CAPITALIZE($node) } betrog: Er machte Zahlung { $payment } in zwei Versionen, { $a } und { $b }.
+        { CAPITALIZE($node) } betrog, indem er zwei Versionen von Zahlung { $payment } erzeugte:
+        { $a } und { $b }.
 payments-event-skip = { CAPITALIZE($node) } zahlte nicht, weil er zu wenig Geld hatte.
-payments-event-store = { CAPITALIZE($node) } behielt { $value } von { $peer }.
-    .alone = { CAPITALIZE($node) } behielt { $value }.
+payments-event-store = { CAPITALIZE($node) } speicherte { $value } von { $peer }.
+    .alone = { CAPITALIZE($node) } speicherte { $value }.
 payments-view-diagram = Zahlungen
 
 ## Sentences that only payments have.
 
 details-holder =
     .payments = Zahlungen
-    .region = Ort
+    .region = Standort
     .inbox = Ungelesene Nachrichten
     .part = { $count } von { $all }
 details-content = Enthält
     .block = Enthält
-    .block_request = Bittet um
+    .block_request = Fordert an
     .listed = Listet auf
     .hop = Hop
-    .forged = Gefälscht. Ein Knoten hat geändert, was der Client gesendet hat.
+    .forged = Diese Zahlung ist gefälscht: Ein Knoten hat verändert, was der Client gesendet hat.
 stage-count =
     .payment = Zahlung { $payment } bei { stage-honest-nodes }
     .versions = Versionen der Zahlung bei { stage-honest-nodes }
@@ -79,21 +80,19 @@ table-stage-legend = Welche Versionen die Tabelle zeigt
 table-stage =
     .before = Zuerst erhalten
     .after = Bestätigt
-table-versions =
-    Wahr: Der Knoten hat dieselbe Version wie der Client. Falsch: Er hat eine andere Version. Leer:
-    Er hat die Zahlung nicht.
+table-versions = „Wahr“ bedeutet, dass der Knoten dieselbe Version wie der Client hat, und „Falsch“,
+    dass er eine andere hat. Bei einem leeren Feld hat er die Zahlung nicht erhalten.
 table-legend =
-    .balances =
-        Wie viel Geld der Client nach jeder Zahlung noch hat, wenn die Versionen dieses Knotens
-        stimmen.
+    .balances = Das Guthaben des Clients nach jeder Zahlung, berechnet aus den Versionen des
+        jeweiligen Knotens.
     .stores = Die Zahlungen zweier Knoten in der Reihenfolge, in der sie ankamen.
 table-node-head = Knoten
 table-falses = Falsch
-table-record = Notiz des Clients
+table-record = Buchung des Clients
 table-balance = Guthaben
 table-sum-false = Falsch
 table-sum-none = Keine
-table-share = Keine, in Prozent
+table-share = Keine (%)
 table-true = Wahr
 table-false = Falsch
 table-tampered = Falsch, gefälscht
@@ -113,55 +112,55 @@ table-payments = Zahlungen
 table-nodes = Knoten
 table-earlier = Vorige
 table-later = Nächste
-table-payment = Zahlung { $name }, gemacht bei { $time }
+table-payment = Zahlung { $name }, getätigt zum Zeitpunkt { $time }
 table-version =
-    Version { $version } zahlt { $amount }, neues Guthaben { $balance }{ $hasHash ->
-        [true] , Hash { $hash }
-       *[false] { "" }
-    }{ $recorded ->
-        [true] , die Version des Clients.
-       *[false] .
+    Version { $version } zahlt { $amount } und lässt ein Guthaben von { $balance } übrig{ $hasHash ->
+        [true] {" "}(Hash { $hash })
+       *[false] {""}
+    }.{ $recorded ->
+        [true] {" "}Das ist die Version des Clients.
+       *[false] {""}
     }
-table-overdrawn = Überzogen.
+table-overdrawn = Das Konto ist überzogen.
 table-one-version = Es gibt nur eine Version.
 table-cell-holds =
     { $who } hat Version { $version } der Zahlung { $payment } { $hasSender ->
-        [true] von { $sender } bei { $since } bekommen.
-       *[false] bei { $since } bekommen.
-    } Das war { $delay }, nachdem der Client sie gemacht hatte.
+        [true] von { $sender } zum Zeitpunkt { $since } erhalten.
+       *[false] zum Zeitpunkt { $since } erhalten.
+    } Das war { $delay }, nachdem der Client sie getätigt hatte.
 table-cell-none = { $who } hat die Zahlung { $payment } noch nicht.
 table-left = Erster Knoten
 table-right = Zweiter Knoten
 table-store-of = Knoten { $name }
 table-other-version = Version
 table-missing = fehlt
-table-elsewhere = Platz { $rank }
+table-elsewhere = Position { $rank }
 table-same = gleich
 table-marks = Anderer Knoten
 table-version-head = Version
 table-since = Seit
 table-stores-sum =
-    Beide Knoten haben { $both } { $both ->
+    Die beiden Knoten haben { $both } { $both ->
         [one] Zahlung
        *[other] Zahlungen
-    }: { $versions } in verschiedenen Versionen, { $places } in anderer Reihenfolge. Nur einer von
-    beiden hat { $missing } { $missing ->
-        [one] Zahlung
-       *[other] Zahlungen
-    }.
+    } gemeinsam ({ $versions } in verschiedenen Versionen, { $places } in anderer Reihenfolge).
+    { $missing } { $missing ->
+        [one] Zahlung hat
+       *[other] Zahlungen haben
+    } nur einen von beiden erreicht.
 table-balances =
-    Für Knoten { $one } hat der Client noch { $left }, für Knoten { $other } { $same ->
-        [true] ebenso viel.
-       *[false] noch { $right }.
+    Das Guthaben des Clients beträgt { $same ->
+        [true] laut Knoten { $one } und Knoten { $other } jeweils { $left }.
+       *[false] laut Knoten { $one } { $left }, laut Knoten { $other } aber { $right }.
     }
-table-empty-stores = Beide Knoten haben noch keine Zahlungen.
+table-empty-stores = Keiner der beiden Knoten hat bisher eine Zahlung erhalten.
 table-payment-head = Zahlung
 table-no-version = keine
 
-details-type-hello = Ein Hello: öffnet eine Verbindung
-details-type-ping = Ein Ping: Bist du online?
-details-type-pong = Ein Pong: die Antwort auf einen Ping
-details-type-bye = Eine Abmeldung: beendet eine Verbindung
+details-type-hello = Ein Hello, das eine Verbindung öffnet
+details-type-ping = Ein Ping, der prüft, ob der Empfänger online ist
+details-type-pong = Ein Pong, der einen Ping beantwortet
+details-type-bye = Eine Abmeldung, die eine Verbindung trennt
 details-type-item = Eine Zahlung
 details-type-known = Eine Liste der Zahlungen, die der Absender hat
 details-type-news = Eine Liste von Zahlungen, die der Empfänger nicht hat
@@ -172,13 +171,13 @@ stage-undelivered = verloren, ignoriert oder verpasst
 stage-payment = Zahlung { $letter }
     .forged = gefälschte Zahlung
     .signature = Signatur für { $letter }
-stage-request = verbindet sich oder fragt
-stage-pie = wie viele Zahlungen er hat
-stage-complete = alle Knoten sind mit allen verbunden
+stage-request = Verbindung oder Anfrage
+stage-pie = erhaltene Zahlungen
+stage-complete = jeder Knoten ist mit jedem verbunden
 stage-follow = Zeigen
     .all = alle Zahlungen
 
-narration-decide = Entscheide diese Zahlung (Nr. { $payment }):
+narration-decide = Über diese Zahlung (Nr. { $payment }) entscheiden mit:
     .om = OM
     .majority = Mehrheit
     .neighbours = Nachbarn
@@ -206,39 +205,37 @@ payments-reason-faulty =
     Er ist fehlerhaft: Er kann Nachrichten fälschen, nichts senden oder Blöcke geheim halten.
 reason-version = Version { $version } von Zahlung { $payment }
     .forged = eine gefälschte Version von Zahlung { $payment }
-reason-gossip =
-    Er hat { $version }, weil sie ihn zuerst erreicht hat: von { $node }, bei { $time }. Ein Knoten
-    behält die erste Version, die er bekommt.
-    .missing = Er hat Zahlung { $payment } noch nicht bekommen.
-    .none = Er hat noch keine Zahlung bekommen.
+reason-gossip = Er hat { $version }, die er zum Zeitpunkt { $time } von { $node } erhalten hat. Ein
+    Knoten behält die erste Version, die er erhält.
+    .missing = Er hat Zahlung { $payment } noch nicht erhalten.
+    .none = Er hat noch keine Zahlung erhalten.
 story-gossip = Jeder Knoten behält die erste Version einer Zahlung, die er annimmt.
     .status = Die korrekten Knoten haben { $share } der Zahlungen.
     .none = Es gab keine Zahlungen.
-    .end =
-        Die korrekten Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei { $agreed }
-        von { event-payments } einig.
-story-undelivered = Zahlung { $payment } verbreitete sich zu keinem Knoten.
+    .end = Die korrekten Knoten haben { $share } der Zahlungen erhalten. Sie waren sich bei
+        { $agreed } von { event-payments } einig.
+story-undelivered = Zahlung { $payment } erreichte keinen Knoten.
 story-spread = Zahlung { $payment } hatte { $count } von { $n } Knoten erreicht: { $counts }.
 
 ## The names of settings and of their values
 
 param-gossip = Zahlungen verbreiten sich durch
-    .push = Push: einigen sagen
-    .pull = Pull: einige fragen
+    .push = Push: einige Knoten informieren
+    .pull = Pull: einige Knoten fragen
     .ranged = Pull in Bereichen
     .push_pull = Push und Pull
-    .flood = Flooding: allen sagen
+    .flood = Flooding: alle informieren
     .direct = nur den Client
-    .uniform_push = Push im Lehrbuch: je Runde einem sagen
-    .uniform_pull = Pull im Lehrbuch: je Runde einen fragen
-    .uniform_push_pull = Push-Pull im Lehrbuch: beides tun
-param-fanout = Knoten auf einmal informiert
+    .uniform_push = Lehrbuch-Push: je Runde einen informieren
+    .uniform_pull = Lehrbuch-Pull: je Runde einen fragen
+    .uniform_push_pull = Lehrbuch-Push-Pull: beides
+param-fanout = Fanout (gleichzeitig kontaktierte Knoten)
 param-ttl = Höchstzahl der Hops
 param-interval = Intervall
 param-client = Der Client
     .conflicting = gibt doppelt aus
     .honest = ist ehrlich
-    .none = es gibt keinen
+    .none = ist nicht vorhanden
 param-payments = Höchstzahl der Zahlungen
 
 ## How it works. A word in brackets links to the glossary.
@@ -247,32 +244,33 @@ about-gossip = { core-algorithms.gossip }
     .summary = Jeder Knoten gibt neue Zahlungen an einige andere weiter, und diese tun dasselbe.
         Wenn ein Client sein Geld doppelt ausgibt, können die Knoten am Ende verschiedene Versionen
         haben.
-    .guarantee-1 = Auf einem vollständigen Graphen ohne Fehler bringt Push oder Pull nach dem
-        Lehrbuch eine Zahlung sehr wahrscheinlich in O(log n) Runden zu allen Knoten.
-    .guarantee-2 = Gossip sichert keine [agreement:Übereinstimmung]. Wenn eine Zahlung
-        zwei [version:Versionen] hat, behält jeder Knoten die, die zuerst ankam.
-    .assumption-1 = Die Verbindungen verbinden alle Knoten, und die Knoten sind oft genug online.
+    .guarantee-1 = Auf einem vollständigen Graphen ohne Fehler erreicht eine Zahlung mit
+        Lehrbuch-Push oder Lehrbuch-Pull mit hoher Wahrscheinlichkeit in O(log n) Runden alle
+        Knoten.
+    .guarantee-2 = Gossip garantiert keine [agreement:Übereinstimmung]. Wenn eine Zahlung zwei [version:Versionen]
+        hat, behält jeder Knoten die, die zuerst ankam.
+    .assumption-1 = Das Netz ist zusammenhängend, und die Knoten sind oft genug online.
     .assumption-2 = Zahlungen sind signiert. Ohne Signatur kann ein fehlerhafter Knoten eine
         gefälschte Zahlung weitergeben.
-    .step-link = Die Knoten verbinden sich mit Hello-Nachrichten und prüfen ihre Verbindungen mit
-        Pings. Wenn keine Antwort kommt, beendet ein Knoten die Verbindung.
-    .step-make = Ein Client macht eine Zahlung. Ein Client, der sein Geld doppelt ausgibt, macht
+    .step-link = Die Knoten bauen Verbindungen mit Hello-Nachrichten auf und prüfen sie mit Pings.
+        Bleibt die Antwort aus, trennt ein Knoten die Verbindung.
+    .step-make = Ein Client tätigt eine Zahlung. Um dasselbe Geld zweimal auszugeben, erzeugt er
         zwei Versionen davon.
-    .step-pass = Push: Ein Knoten gibt jede Kopie einer Zahlung weiter, die er bekommt, auch wenn er
-        die Zahlung schon hat. Nach einigen Hops endet das. (Lehrbuch: In jeder Runde sagt jeder
-        Knoten einem zufälligen Knoten, was er hat.)
-    .step-ask = Pull: Von Zeit zu Zeit vergleicht ein Knoten seine Liste von Zahlungen mit einigen
-        anderen. Dann sendet jeder, was dem anderen fehlt. (Lehrbuch: In jeder Runde fragt jeder
-        Knoten einen zufälligen Knoten.)
-    .step-keep = Ein Knoten prüft jede Zahlung, die er bekommt. Er behält die erste gültige Version.
+    .step-pass = Bei Push leitet ein Knoten jede Kopie einer Zahlung weiter, auch wenn er die
+        Zahlung schon kennt, bis die Kopie die Höchstzahl der Hops erreicht. (In der
+        Lehrbuchvariante informiert jeder Knoten je Runde einen zufälligen Knoten.)
+    .step-ask = Bei Pull vergleicht ein Knoten seine Liste der Zahlungen regelmäßig mit den Listen
+        einiger anderer Knoten, und jede Seite sendet, was der anderen fehlt. (In der
+        Lehrbuchvariante fragt jeder Knoten je Runde einen zufälligen Knoten.)
+    .step-keep = Ein Knoten prüft jede Zahlung, die er erhält, und behält die erste gültige Version.
 
 question-versions = Eine Zahlung hat zwei gültige Versionen. Welche sollen die Knoten wählen?
-    .answer = Irgendeine, wenn alle dieselbe wählen. Gossip allein kann das nicht. Eine Mehrheit,
-        mündliche Nachrichten, der Ben-Or-Algorithmus oder eine Blockchain können es, jeweils unter
-        eigenen Annahmen.
-    .see = Gossip sehen, dann eine Zahlung entscheiden
+    .answer = Das ist egal, solange alle dieselbe wählen. Gossip allein kann das nicht
+        sicherstellen. Eine Mehrheitsabstimmung, mündliche Nachrichten, der Ben-Or-Algorithmus oder
+        eine Blockchain können es, jeweils unter eigenen Annahmen.
+    .see = Gossip ansehen, dann über eine Zahlung entscheiden
 
 question-order = Was ist, wenn die Reihenfolge der Zahlungen wichtig ist?
-    .answer = Dann reicht es nicht, sich über jede Zahlung zu einigen. Alle Knoten müssen sich auf
-        eine Liste der Zahlungen einigen. Eine Blockchain ist so eine Liste.
-    .see = Eine Blockchain entscheiden sehen
+    .answer = Dann reicht es nicht, sich über jede Zahlung einzeln zu einigen. Alle Knoten müssen
+        sich auf eine geordnete Liste der Zahlungen einigen, und genau das leistet eine Blockchain.
+    .see = Sehen, wie eine Blockchain entscheidet

@@ -166,7 +166,7 @@ export const PAYMENTS = [
     says: about(
       'about-lottery',
       'This model leaves out Bitcoin’s difficulty adjustment, Merkle trees, transaction outputs and fees',
-      'It draws the winners at random, and finds the nonces afterwards',
+      'It picks the winners at random and finds the nonces afterwards',
     ),
     source: `${NAKAMOTO}, sections 4, 6, 7 and 9, for what is left out`,
   },
@@ -201,8 +201,8 @@ export const PAYMENTS = [
       'Once the fork heals, all agree on one version',
       ...about(
         'about-lottery',
-        'A chain puts its payments in one order, and has only one version of each',
-        'So it catches up after a partition or a crash',
+        'A chain puts its payments in a single order and contains only one version of each',
+        'This is how it catches up after a partition or a crash',
       ),
     ],
     always: settlesOnOneVersion(',heal-at-5s'),
@@ -211,7 +211,7 @@ export const PAYMENTS = [
   {
     says: [
       'If blocks come too fast, many are wasted',
-      ...about('about-lottery', 'If not, there are many forks'),
+      ...about('about-lottery', 'Otherwise, there are many forks'),
     ],
     always(pick) {
       const network = `n=${pick(4, 8)}&graph=${pick('complete', 'ring', 'star')}&delay=100ms`;
@@ -227,9 +227,9 @@ export const PAYMENTS = [
       'The others mine faster, so it needs more luck',
       ...about(
         'about-lottery',
-        'A payment is less likely to be reversed with every block after it',
-        'The honest nodes have more than half of the computing power',
-        'There is much more time between two blocks than a block needs to reach all nodes',
+        'Each block added after a payment makes it less likely that the payment will be reversed, but never impossible',
+        'The honest nodes have more than half of the hash power',
+        'The time between blocks is much longer than the time a block takes to reach all nodes',
       ),
     ],
     source: `${ROSENFELD}, also near one half, where the effect is too small for a search`,
@@ -268,14 +268,14 @@ export const PAYMENTS = [
       'A signature proves who wrote a message, not that all got the same one',
       ...about(
         'about-gossip',
-        'If a client spends twice, the nodes can end with different versions',
-        'Gossip does not give agreement',
+        'If a client attempts a double spend, the nodes can end up with different versions of a payment',
+        'Gossip does not guarantee agreement',
       ),
       ...about(
         'question-versions',
         'A payment has two valid versions',
-        'Any of them, if all choose the same',
-        'Gossip alone cannot do this',
+        'Either one, as long as they all choose the same',
+        'Gossip alone cannot ensure this, but a majority vote, oral messages, Ben-Or’s algorithm or a blockchain can, each under its own assumptions',
       ),
     ],
     examples: [['gossip&n=6&graph=ring&client=conflicting&payments=1', 'convergence is violated']],
@@ -293,8 +293,11 @@ export const PAYMENTS = [
       'A payment is never quite final',
       'With more than half, the equation’s other root holds: $x=1$, so it always wins',
       'But its chance is never zero',
-      ...about('about-lottery', 'It is never impossible'),
-      ...about('question-confirmations', 'With half of it, no number is enough'),
+      ...about(
+        'about-lottery',
+        'Each block added after a payment makes it less likely that the payment will be reversed, but never impossible',
+      ),
+      ...about('question-confirmations', 'If it has half, no number is enough'),
     ],
     source: `${NAKAMOTO}, section 11`,
   },
@@ -331,12 +334,11 @@ export const PAYMENTS = [
   {
     says: about(
       'question-confirmations',
-      'It depends on the attacker’s share of the computing power',
-      'With a tenth of it, six confirmations leave a chance of less than one in a thousand',
-      'The table in Nakamoto’s paper is an approximation, and can be too low: with 30 % of the power and 10 confirmations it says 4.2 %',
-      'The exact result is 6.5 % (Rosenfeld)',
-      'As in these runs, Rosenfeld gives the attacker a head start of one block',
-      'Nakamoto gives it none, but counts catching up as a win',
+      'It depends on the attacker’s share of the hash power',
+      'If the attacker has a tenth, six confirmations reduce the risk to less than one in a thousand',
+      'The table in Nakamoto’s paper is an approximation and can understate the risk: for 30 % of the hash power and 10 confirmations, it gives 4.2 %, but the exact result is 6.5 % (Rosenfeld)',
+      'Like Bivouac, Rosenfeld gives the attacker a head start of one block',
+      'Nakamoto gives it no head start, but counts catching up as a win',
     ),
     source: `${NAKAMOTO}, section 11; ${ROSENFELD}, table 1`,
     always() {
@@ -353,8 +355,8 @@ export const PAYMENTS = [
   {
     says: about(
       'about-gossip',
-      'On a complete graph without faults, the textbook’s push or pull very likely brings a payment to all nodes in O(log n) rounds',
-      'The connections join all nodes, and the nodes are online often enough',
+      'On a complete graph without faults, textbook push or pull delivers a payment to all nodes within O(log n) rounds with high probability',
+      'The network is connected, and the nodes are online often enough',
     ),
     source: 'Pittel (1987); Karp and others (2000)',
     always: spreadsFast('complete', 16, 32, 64),
@@ -387,7 +389,7 @@ export const PAYMENTS = [
     says: about(
       'about-gossip',
       'Payments are signed',
-      'Without signatures a faulty node can pass on a forged payment',
+      'Without signatures, a faulty node can pass on a forged payment',
     ),
     examples: [
       [
@@ -401,13 +403,12 @@ export const PAYMENTS = [
     says: [
       ...about(
         'question-versions',
-        'A majority, oral messages, Ben-Or’s algorithm or a blockchain can, each under its own assumptions',
+        'Gossip alone cannot ensure this, but a majority vote, oral messages, Ben-Or’s algorithm or a blockchain can, each under its own assumptions',
       ),
       ...about(
         'question-order',
-        'Then it is not enough to agree on each payment',
-        'All nodes must agree on one list of payments',
-        'A blockchain is such a list',
+        'Then it is not enough to agree on each payment separately',
+        'All nodes must agree on a single ordered list of payments, which is what a blockchain provides',
       ),
       'A hash is a block’s fingerprint: any change gives a new, unpredictable one',
     ],

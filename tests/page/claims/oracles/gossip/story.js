@@ -62,9 +62,9 @@ const facts = [
       const [first] = run.all('produce');
       /** @type {[Event | undefined, RegExp][]} */
       const reports = [
-        [first, /made payment 1/],
+        [first, /(made|two versions of) payment 1/],
         [run.all('store').findLast(({ subject }) => subject === first.subject), /had reached/],
-        [run.all('store').find(({ value }) => value === 't'), /kept a forged version/],
+        [run.all('store').find(({ value }) => value === 't'), /stored a forged version/],
         [run.messages.find(({ isLie }) => isLie)?.events[0], /This is a lie/],
         [run.all('reject')[0], /rejected/],
         [run.all('withhold')[0], /sent nothing/],

@@ -108,13 +108,13 @@ export const oracles = [
       return nodes[0] !== nodes[1] && (isForked || first.at(-1) !== second.at(-1));
     },
   ),
-  claim('{node} gave it up.', ({ lottery, tick }, node) =>
+  claim('{node} dropped that block from its chain.', ({ lottery, tick }, node) =>
     lottery.switches.some(
       (one) => one.node === node && one.tick <= tick && one.depth >= lottery.needed,
     ),
   ),
   claim(
-    'The merchant [had already shipped|was cheated: a coin was spent twice].',
+    'The merchant [had already shipped|was cheated by a double spend: the same coin was spent twice].',
     ({ run, tick }) => isSpentTwice(run, tick),
   ),
   fact('only a run with a payment has a badge about double spending', (moment, run, expect) => {

@@ -9,15 +9,15 @@ import { claim, isShare, isValid, lotteryOf, placeOf, isSwitch, SWITCH } from '.
 
 /** What Details calls each kind of message. */
 const MESSAGES = {
-  hello: 'A hello: it opens a connection',
-  ping: 'A ping: are you online?',
-  pong: 'A pong: the answer to a ping',
-  bye: 'A goodbye: it ends a connection',
+  hello: 'A hello, which opens a connection',
+  ping: 'A ping, which checks whether the receiver is online',
+  pong: 'A pong, which answers a ping',
+  bye: 'A goodbye, which closes a connection',
   item: 'A payment',
   known: 'A list of the payments that the sender has',
   news: 'A list of payments that the receiver does not have',
   request: 'A request for payments',
-  response: 'An answer with payments',
+  response: 'A response containing payments',
   block: 'A block',
   block_request: 'A request for a block',
 };
@@ -55,22 +55,22 @@ function completeChains({ run, lottery, tick, node }) {
 
 const chain = [
   ofNode(
-    'It follows the longest valid chain that it has got. That ends with block {block}, which {node} mined.',
+    'It follows the longest valid chain it knows. That chain ends with block {block}, mined by {node}.',
     (context, block, miner) =>
       block === context.lottery.head(context.tick, context.node) &&
       block.miner === miner &&
       completeChains(context).every(({ height }) => height <= block.height),
   ),
   ofNode(
-    'Its chain is empty: it has not got a block that it could add.',
+    'Its chain is empty, because it has not yet received a block that it could add.',
     (context) => completeChains(context).length === 1,
   ),
   ofNode(
-    'Its chain is still secret, and ends with block {block}.',
+    'Its chain is still secret and ends with block {block}.',
     ({ lottery, tick, node }, block) =>
       block === lottery.tip(tick, node) && block.miner === node && lottery.isSecret(tick, block),
   ),
-  ofNode(`At {time} it ${SWITCH}`, ({ lottery, tick, node }, time, ...said) => {
+  ofNode(`At {time}, it ${SWITCH}`, ({ lottery, tick, node }, time, ...said) => {
     const last = lottery.switches.findLast((one) => one.node === node && one.tick <= tick);
     if (!last || !isTime(time, last.tick)) return false;
     // Of several changes within one tick, the sentence may describe the last, or all together.
@@ -79,7 +79,7 @@ const chain = [
     return olds.some((old) => nexts.some((next) => isSwitch(old, next, said)));
   }),
   ofNode(
-    '[But it mines a branch of its own, on block {block}|It still mines on block {block}, which it chose when it last won or began to wait].',
+    '[However, it is mining its own branch on top of block {block}|It is still mining on block {block}, which it chose when it started its current attempt].',
     ({ run, lottery, tick, node }, own, chosen) => {
       const { tick: began = NaN } =
         run.changes.findLast(
@@ -100,14 +100,14 @@ const chain = [
     },
   ),
   ofNode(
-    '[It only passes blocks on. Its power belongs to its pool.|gives its computing power to the pool[,|]]',
+    '[It only relays blocks, because it contributes its hash power to the pool.|contributes its hash power to the pool[,|]]',
     ({ lottery, tick, node }) => lottery.pool(tick).indexOf(node) > 0,
   ),
 ];
 
 const payment = [
   ofNode(
-    'Its chain has version {value} of payment {number}, with {number} confirmation[s|].',
+    'Its chain contains version {value} of payment {number} with {number} confirmation[s|].',
     (context, version, number, depth) => {
       const { lottery, tick, node } = context;
       context.payment = lottery.payments[number - 1];
@@ -129,15 +129,16 @@ const payment = [
     },
   ),
   ofNode(
-    'As the merchant, it ships the goods only when version A, which pays it, is in its chain with {number} confirmation[s|].',
+    'As the merchant, it ships the goods only once version A, which pays the merchant, is in its chain with {number} confirmation[s|].',
     ({ run, lottery, tick, node, payment: id }, count) =>
       node === lottery.merchant &&
       count === lottery.needed &&
       !lottery.shipment(tick, id) &&
       !run.isDown(tick, node),
   ),
-  ofNode('That version has left its chain, so the goods are not paid for.', (context) =>
-    context.lottery.isUnpaid(context.tick, context.payment),
+  ofNode(
+    'That version is no longer in its chain, so the goods have not been paid for.',
+    (context) => context.lottery.isUnpaid(context.tick, context.payment),
   ),
 ];
 
@@ -147,7 +148,9 @@ const node = [
     ({ run, lottery, node: id }) => id === lottery.merchant && run.clients > 0,
   ),
   ofNode('· offline', ({ run, tick, node: id }) => run.isDown(tick, id)),
-  ofNode('An attacker controls it.', ({ run, tick, node: id }) => run.followsStrategy(tick, id)),
+  ofNode('It is controlled by an attacker.', ({ run, tick, node: id }) =>
+    run.followsStrategy(tick, id),
+  ),
   ofNode('Client, does not vote', ({ run, node: id }) => id === run.nodes.length),
   ofNode('Payments: {number} of {number}', ({ run, tick, node: id }, count, all) => {
     const made = run.upTo(tick, 'produce');
@@ -161,7 +164,7 @@ const node = [
     return arrived.filter(isUnread).length === count;
   }),
   ofNode(
-    'has {percent} of the computing power[, mines on {block|its secret block} {block}|][,|]',
+    'has {percent} of the hash power[, mines on {block|its secret block} {block}|][,|]',
     ({ lottery, tick, node: id }, share, kind, block) =>
       isShare(share, lottery.share(tick, id)) &&
       lottery.mining(tick).includes(id) === Boolean(block) &&
@@ -179,7 +182,7 @@ const message = [
     (context, text) =>
       MESSAGES[/** @type {keyof typeof MESSAGES} */ (messageOf(context).kind)] === text,
   ),
-  claim('{Contains|Asks for}: block {block}', (context, verb, block) => {
+  claim('{Contains|Requests}: block {block}', (context, verb, block) => {
     const { kind, events } = messageOf(context);
     return block.id === events[0].subject && (verb === 'Contains') === (kind === 'block');
   }),
@@ -213,7 +216,7 @@ const message = [
     },
   ),
   claim('Hop: {number}', (context, hop) => messageOf(context).round === hop),
-  ...labels('Place: {word}'),
+  ...labels('Location: {word}'),
 ];
 
 export const oracles = [...chain, ...payment, ...node, ...message];

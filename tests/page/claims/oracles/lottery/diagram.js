@@ -77,7 +77,7 @@ export const oracles = [
             ...columns.map((column) => String(count(column, word))),
           ]),
           [
-            'None, in percent',
+            'None (%)',
             ...columns.map(
               (column) => `${Math.round((100 * count(column, 'None')) / column.length)} %`,
             ),
@@ -101,16 +101,17 @@ export const oracles = [
     '{A|B} {True|False}',
     ({ run }, letter, word) => (letter.toLowerCase() === clientsVersion(run)) === (word === 'True'),
   ),
-  claim('The version that each miner has {received first|confirmed}.', ({ view }, what) =>
-    what.startsWith(view),
+  claim(
+    'The table shows the version that each miner [has {confirmed}|{received first}].',
+    ({ view }, confirmed, received) => (confirmed ?? received).startsWith(view),
   ),
-  claim('A pays the merchant, and B somebody else.', ({ run }) =>
+  claim('Version A pays the merchant, and version B pays somebody else.', ({ run }) =>
     run.all('ship').every(({ value }) => value === 'a'),
   ),
   ...labels(
     'Which miner has which version?',
     'Received first Confirmed',
     'none yet',
-    'True: the client keeps this version in its own record, whichever it has sent.',
+    '“True” marks the version that the client keeps in its own record, regardless of which one it sent.',
   ),
 ];

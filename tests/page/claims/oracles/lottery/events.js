@@ -7,7 +7,7 @@ import { claim, forkOf, isIn, lotteryOf, placeOf } from './lottery.js';
 /** @import { Context } from '../oracle.js' */
 
 const VERSION = String.raw`(?:version \w|a forged version) of payment \d+`;
-const PAYMENTS = String.raw`(?:a list of|a request for|an answer with) \d+ (?:new )?payments?`;
+const PAYMENTS = String.raw`(?:a list of|a request for|a response with) \d+ (?:new )?payments?`;
 /** A placeholder for the content of any message. */
 const CONTENT = String.raw`{${VERSION}|${PAYMENTS}|(?:a request for )?block \w+|a (?:hello|ping|pong|goodbye)}`;
 
@@ -41,7 +41,7 @@ function contentOf(run, event) {
     known: `a list of ${count} ${payments}`,
     news: `a list of ${count} new ${payments}`,
     request: `a request for ${count} ${payments}`,
-    response: `an answer with ${count} ${payments}`,
+    response: `a response with ${count} ${payments}`,
     bye: 'a goodbye',
   };
   return contents[/** @type {keyof typeof contents} */ (messageKind)] ?? `a ${messageKind}`;
@@ -118,7 +118,7 @@ const messages = [
   message('miss', '{to} was down and missed {content} from {from}.', ({ tick, node }, run) =>
     [tick - 1, tick].some((when) => run.isDown(when, node)),
   ),
-  message('reject', '{to} rejected {content} from {from}, because it is not valid.'),
+  message('reject', '{to} rejected {content} from {from} as invalid.'),
   message('withhold', '{from} should have sent {to} {content}, but sent nothing.'),
   message('cut', 'The run ended before {content} from {from} reached {to}.'),
   message(
@@ -132,14 +132,14 @@ const messages = [
     (one, run, peer, said) => one.peer === peer && isVersion(one, run, said),
   ),
   event('link', '{node} connected to {node}.', (one, _, peer) => one.peer === peer),
-  event('unlink', '{node} ended its connection to {node}.', (one, _, peer) => one.peer === peer),
+  event('unlink', '{node} closed its connection to {node}.', (one, _, peer) => one.peer === peer),
 ];
 
 /** @type {(run: RunRecord, payment: string) => boolean} */
 const hasSpread = (run, payment) => run.all('store').some(({ subject }) => subject === payment);
 
 const payments = [
-  claim('Payment {number} did not spread to any [node|miner].', (context, number) => {
+  claim('Payment {number} did not reach any [node|miner].', (context, number) => {
     const { run, tick } = context;
     context.undelivered = run.upTo(tick, 'produce')[number - 1]?.subject;
     return context.undelivered && !hasSpread(run, context.undelivered);
@@ -148,7 +148,7 @@ const payments = [
     const { payments: ids } = lotteryOf(run);
     const index = ids.findIndex((id) => !hasSpread(run, id));
     if (index < 0) return;
-    const entry = story.find(({ text }) => text.startsWith(`Payment ${index + 1} did not spread`));
+    const entry = story.find(({ text }) => text.startsWith(`Payment ${index + 1} did not reach`));
     const failed = run.messages.filter(
       ({ events, kind, outcome }) =>
         kind === 'item' && events[0].subject === ids[index] && outcome !== 'arrive',
@@ -157,7 +157,7 @@ const payments = [
   }),
   event(
     'produce',
-    '{node} made payment {number}[ and paid {number}|].',
+    '{node} made payment {number}[ for an amount of {number}|].',
     (one, run, number, amount = 0) =>
       isPayment(one, run, number) &&
       !hasTwoVersions(one) &&
@@ -165,18 +165,18 @@ const payments = [
   ),
   event(
     'produce',
-    '{node} cheated: it made payment {number} in two versions, A and B.',
+    '{node} cheated by making two versions of payment {number}, A and B.',
     (one, run, number) => isPayment(one, run, number) && hasTwoVersions(one),
   ),
-  event('skip', '{node} did not pay, because it had too little money.'),
+  event('skip', '{node} did not pay, because it did not have enough money.'),
   event(
     'store',
-    `{node} kept {${VERSION}} from {node}.`,
+    `{node} stored {${VERSION}} from {node}.`,
     (one, run, said, peer) => isVersion(one, run, said) && one.peer === peer,
   ),
   event(
     'confirm',
-    `{node} confirmed {${VERSION}}, with {number} confirmation[s|].`,
+    `{node} confirmed {${VERSION}} with {number} confirmation[s|].`,
     (one, run, said, count) => {
       const { headBefore, needed } = lotteryOf(run);
       const { depth } = placeOf(headBefore(one.row, one.node), one.subject) ?? {};
@@ -185,7 +185,7 @@ const payments = [
   ),
   event(
     'reverse',
-    `{node} had confirmed {${VERSION}}, but its new chain lacks it.`,
+    `{node} had confirmed {${VERSION}}, but its new chain does not contain it.`,
     (one, run, said) => {
       const { version } = placeOf(lotteryOf(run).headBefore(one.row, one.node), one.subject) ?? {};
       return isVersion(one, run, said) && version !== one.value;
@@ -202,13 +202,13 @@ const chains = [
   event('mine', '{node} mined block {block}.', (one, _, block) => block.id === one.subject),
   event(
     'head',
-    'The chain of {node} grew to block {block}.',
+    '{node} extended its chain to block {block}.',
     (one, run, block) =>
       block.id === one.subject && isIn(lotteryOf(run).headBefore(one.row, one.node), block),
   ),
   event(
     'reorganise',
-    '{node} changed to another chain. {number} block[s|] of its old chain no longer count[s|].',
+    '{node} switched to another chain. {number} block[s|] of its old chain no longer count[s|].',
     (one, run, count) => {
       const { headBefore, block } = lotteryOf(run);
       const old = headBefore(one.row, one.node);

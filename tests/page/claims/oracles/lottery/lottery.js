@@ -332,9 +332,9 @@ export function selfishLead(run, tick) {
 
 /** How the Story and Details describe a change to another branch. The Story names no blocks. */
 export const SWITCH =
-  'changed to [a longer chain: {number} blocks instead of {number}|an equally long chain].' +
-  '[ The branch from block {block} of {node}[ to block {block} of {node}|]' +
-  ' replaced [block {block}|{number} blocks].| That replaced {number} blocks.|]';
+  'switched to [a longer chain ({number} blocks instead of {number})|another chain of the same length].' +
+  '[ The branch [from|starting at] block {block} (mined by {node})[ to block {block} (mined by {node})|]' +
+  ' replaced [block {block}|{number} blocks].| This replaced {number} blocks.|]';
 
 /**
  * Whether the values of `SWITCH` describe the change from one chain to another.

@@ -62,7 +62,7 @@ const miners = [
       const { panel } = marksOf(moment, node);
       const said = panel
         .find(({ text, data }) => text && !data.builds)
-        ?.text?.replace(/ power$/, '');
+        ?.text?.replace(/ hash power$/, '');
       const isRight =
         said === 'pool'
           ? pool(tick).indexOf(node) > 0
@@ -190,12 +190,12 @@ const legend = [
     );
   }),
   ...labels(
-    'newest winner',
+    'latest winner',
     'split the network',
-    'more power, more dice',
+    'dice show hash power',
     'miner, coloured by branch',
     '[secret|stale|confirmation]',
-    'Messages are not drawn.',
+    'Messages are not shown.',
   ),
   claim('pays the [merchant|attacker]', ({ run }) => run.settings.strategy === 'private'),
 ];

@@ -22,7 +22,7 @@ import {
 /** @import { Block, Lottery } from './lottery.js' */
 
 const PAYMENT = '[the payment|payment {number}]';
-const NEVER_PUBLISHES = 'This kind of attacker never publishes.';
+const NEVER_PUBLISHES = 'This kind of attacker never publishes its blocks.';
 
 /** @param {RunRecord} run */
 const keepsBlocks = ({ settings }) => ['withhold', 'silent'].includes(settings.strategy);
@@ -63,25 +63,25 @@ const largestGroup = (heads) =>
   Math.max(...heads.map((head) => heads.filter((one) => one === head).length));
 
 const start = [
-  ...labels('The longest chain counts.'),
+  ...labels('The longest chain wins.'),
   claim(
-    'Chance decides who mines the next block, and the longest chain counts.',
+    'A lottery (proof of work) decides who mines the next block, and the longest chain wins.',
     ({ run }) => run.all('win').length === 0,
   ),
-  claim('It is {node}.', ({ run }, node) => areNodes([node], attackersAtStart(run))),
+  claim('It controls {node}.', ({ run }, node) => areNodes([node], attackersAtStart(run))),
   claim('{nodes} are attackers.', ({ run }, nodes) => areNodes(nodes, attackersAtStart(run))),
   claim(
-    'It is a pool of {nodes}, in which {node} mines for all.',
+    'It controls a pool of {nodes}, in which {node} mines on behalf of all members.',
     ({ lottery }, nodes, node) => areNodes(nodes, lottery.pool(0)) && lottery.pool(0)[0] === node,
   ),
   claim(
-    'The attacker has {percent} of the computing power[, and {tries to spend a coin twice|holds blocks back to make others stale}|].',
+    'The attacker has {percent} of the hash power[ and {tries to spend a coin twice|withholds blocks to make other blocks stale}|].',
     ({ run }, share, aim) =>
       isAttackersShare(run, share) &&
       (!aim || run.settings.strategy === (aim.startsWith('tries') ? 'private' : 'selfish')),
   ),
   claim(
-    'Together they have {percent} of the computing power, but each mines for itself.',
+    'Together they have {percent} of the hash power, but each mines on its own.',
     ({ run, lottery }, share) => isAttackersShare(run, share) && lottery.pool(0).length === 0,
   ),
   claim(NEVER_PUBLISHES, ({ run, lottery }) => {
@@ -92,7 +92,7 @@ const start = [
   fact('the Story says so if the attackers never publish', ({ story }, run, expect) => {
     const [first, last] = [story[0].text, story[story.length - 1].text];
     expect(first.includes(NEVER_PUBLISHES), keepsBlocks(run) && attackersAtStart(run).length > 0);
-    expect(last.includes(NEVER_PUBLISHES), keepsBlocks(run) && last.includes('stayed secret'));
+    expect(last.includes(NEVER_PUBLISHES), keepsBlocks(run) && last.includes('still secret'));
   }),
 ];
 
@@ -119,12 +119,12 @@ const blocks = [
   ),
   claim('{node} won block {block}.', hasJustWon),
   claim(
-    '{node} won block {block}, and kept it secret.',
+    '{node} won block {block} and kept it secret.',
     (context, node, block) =>
       hasJustWon(context, node, block) && context.lottery.isSecret(context.tick, block),
   ),
   claim(
-    '{node} got a head start: the secret block {block}.',
+    '{node} got a head start with the secret block {block}.',
     ({ lottery, tick }, node, block) =>
       block.miner === node &&
       block.tick === tick &&
@@ -132,7 +132,7 @@ const blocks = [
       lottery.isSecret(tick, block),
   ),
   claim(
-    '{node} won block {block} {before it knew of|beside} block {block}, so the chain forked.',
+    '{node} won block {block} {before it had heard of|at the same height as} block {block}, so the chain forked.',
     (context, node, block, how, first) => {
       const { run, lottery } = context;
       const isKnown = run
@@ -143,7 +143,7 @@ const blocks = [
         hasJustWon(context, node, block) &&
         first.row < block.row &&
         first.chain.at(-2) === block.chain.at(-2) &&
-        (how === 'beside' || (!isKnown && first.miner !== node))
+        (how === 'at the same height as' || (!isKnown && first.miner !== node))
       );
     },
   ),
@@ -174,7 +174,7 @@ const blocks = [
       ({ tick, node, old }) => old.miner === node && run.followsStrategy(tick, node),
     );
     if (!lost || run.settings.strategy !== 'selfish' || run.isCrashed(lost.tick, lost.node)) return;
-    const words = `Miner ${lost.node} changed to`;
+    const words = `Miner ${lost.node} switched to`;
     const isReported = story.some(({ tick, text }) => tick === lost.tick && text.startsWith(words));
     expect(isReported, true, words);
   }),
@@ -182,7 +182,7 @@ const blocks = [
 
 const merchant = [
   claim(
-    'Payment {number} is not in the merchant’s chain. Gossip spread it only to {nodes}.',
+    'Payment {number} is not in the merchant’s chain. It only reached {nodes}.',
     ({ run, lottery, tick }, number, nodes) => {
       const id = paymentOf(lottery, number);
       const ids = run
@@ -193,11 +193,14 @@ const merchant = [
       return isMissing && areNodes(nodes, ids) && ids.length < run.nodes.length;
     },
   ),
-  claim(`Block {block} has ${PAYMENT} to the merchant.`, ({ lottery, tick }, block, number) => {
-    const id = paymentOf(lottery, number);
-    const found = placeOf(block, id);
-    return block.tick <= tick && found?.block === block && found?.version === 'a';
-  }),
+  claim(
+    `Block {block} contains ${PAYMENT} to the merchant.`,
+    ({ lottery, tick }, block, number) => {
+      const id = paymentOf(lottery, number);
+      const found = placeOf(block, id);
+      return block.tick <= tick && found?.block === block && found?.version === 'a';
+    },
+  ),
   claim(
     'The merchant shipped after {number} confirmation[s|][ of payment {number}|].',
     ({ lottery, tick }, count, number) => {
@@ -219,21 +222,21 @@ const merchant = [
     return !lottery.isUnpaid(tick, id) && lottery.isUnpaid(tick - 1, id);
   }),
   claim(
-    'The merchant {is paid|lost a payment for a while, but is paid in the end}.',
+    'The merchant {was paid|lost a payment for a while, but was paid in the end}.',
     ({ run, lottery: { payments, isUnpaid, switches } }, how) =>
       run.all('ship').length > 0 &&
       !payments.some((id) => isUnpaid(run.end, id)) &&
-      (how !== 'is paid') ===
+      (how !== 'was paid') ===
         switches.some(({ tick }) => payments.some((id) => isUnpaid(tick, id))),
   ),
   claim(
-    'The merchant is not paid for [its goods|{number} of {number} shipments].',
+    'The merchant was not paid for [its goods|{number} of {number} shipments].',
     ({ run, lottery }, unpaid = 1, shipped = 1) =>
       run.all('ship').length === shipped &&
       lottery.payments.filter((id) => lottery.isUnpaid(run.end, id)).length === unpaid,
   ),
   claim(
-    'The merchant shipped nothing for {number} payment[s|] that went to somebody else, which is no violation.',
+    'The merchant shipped nothing for {number} payment[s|], because [it|they] went to somebody else.[ That is not a violation.|]',
     ({ run, lottery }, count) =>
       lottery.payments.filter((id) => lottery.isDiverted(run.end, id)).length === count,
   ),
@@ -260,8 +263,8 @@ const merchant = [
     },
   ),
   claim(
-    `It took {number} mined block[s|] until all {honest|correct} miners kept version {value} of ${PAYMENT}.`,
-    ({ run, lottery, tick }, count, word, version, number) => {
+    `All {honest|correct} miners settled on version {value} of ${PAYMENT} after {number} block[ was|s were] mined.`,
+    ({ run, lottery, tick }, word, version, number, count) => {
       const id = paymentOf(lottery, number);
       const made = run.all('produce').find(({ subject }) => subject === id)?.tick ?? NaN;
       const isKept = (/** @type {number} */ when) =>
@@ -279,10 +282,10 @@ const merchant = [
 
 const end = [
   claim(
-    'There is no {honest|correct} miner.',
+    'There are no {honest|correct} miners.',
     ({ run }, word) => finalChains(run, word)?.length === 0,
   ),
-  claim('No block was mined.', ({ run }) => run.all('mine').length === 0),
+  claim('No blocks were mined.', ({ run }) => run.all('mine').length === 0),
   claim(
     'All {honest|correct} miners have the same chain, up to block {block}.',
     ({ run }, word, block) => finalChains(run, word)?.every((head) => head === block),
@@ -297,20 +300,23 @@ const end = [
     );
   }),
   claim(
-    '[Each {honest|correct} miner has a different chain|Of {number} {honest|correct} miners, at most {number} share a chain].',
-    ({ run }, each, count, word, most = 1) => {
+    '[Each {honest|correct} miner has a different chain|At most {number} of the {number} {honest|correct} miners have the same chain].',
+    ({ run }, each, most = 1, count, word) => {
       const heads = finalChains(run, each ?? word) ?? [];
       return (
         heads.length === (count ?? heads.length) && hasFork(heads) && largestGroup(heads) === most
       );
     },
   ),
-  claim('The {honest|correct} miners are on one branch, but some lag behind.', ({ run }, word) => {
-    const heads = finalChains(run, word) ?? [];
-    return new Set(heads).size > 1 && !hasFork(heads);
-  }),
   claim(
-    'Attackers mined {number} of {number} block[s|] in {the public chain|their longer chain, which wins once the others get it}.',
+    'The {honest|correct} miners are on the same branch, but some lag behind.',
+    ({ run }, word) => {
+      const heads = finalChains(run, word) ?? [];
+      return new Set(heads).size > 1 && !hasFork(heads);
+    },
+  ),
+  claim(
+    'Attackers mined {number} of {number} block[s|] in {the public chain|their longer chain, which wins once the others receive it}.',
     ({ run, lottery, tick }, count, all, which) =>
       publicEnds(lottery, tick).some((end) => {
         // A public chain that is about to be replaced says nothing about the attack's success.
@@ -325,7 +331,7 @@ const end = [
       }),
   ),
   claim(
-    'If published, an attacker’s longer chain would replace public blocks.',
+    'If an attacker published its longer chain, that chain would replace public blocks.',
     ({ run, lottery, tick }) =>
       lottery
         .mining(tick)
@@ -337,14 +343,14 @@ const end = [
   ),
   // The README's double spend shows that a minority can. "Win" presupposes a won race in this run.
   claim(
-    'Even with all assumptions met, a lucky minority can win.',
+    'Even when all assumptions hold, an attacker with a minority of the hash power can get lucky and win.',
     ({ run }) =>
       run.settings.strategy === 'private' &&
       run.everChosen.length > 0 &&
       run.report.verdict.no_double_spend === 'violated',
   ),
   claim(
-    'In the end, {number} block[s|] stayed secret.',
+    'At the end, {number} block[ was|s were] still secret.',
     ({ lottery, tick }, count) =>
       lottery.blocks.filter((block) => lottery.isSecret(tick, block)).length === count,
   ),
@@ -392,7 +398,7 @@ const headline = [
       const isCheated = isTold('was cheated');
       if (isLoss) expect(isCheated || isTold('The merchant lost'), true, 'the loss');
       const wouldRepeat = isCheated && run.all('ship').length === 1;
-      if (run.correct.length > 0) expect(isTold('is not paid'), isLoss && !wouldRepeat, 'the end');
+      if (run.correct.length > 0) expect(isTold('was not paid'), isLoss && !wouldRepeat, 'the end');
     },
   ),
 ];

@@ -408,7 +408,7 @@ const controls = [
   claim('Publish', ({ run, lottery: { isSecret, tip }, tick }) =>
     run.nodes.some((node) => run.isByzantine(tick, node) && isSecret(tick, tip(tick, node))),
   ),
-  claim('press dice: the miner wins', ({ lottery, tick }) => lottery.mining(tick).length > 0),
+  claim('press dice to pick a winner', ({ lottery, tick }) => lottery.mining(tick).length > 0),
 ];
 
 export const oracles = [...blocks, ...payments, race, ...controls];

@@ -140,12 +140,12 @@ export const oracles = [
       }),
   ),
   claim(
-    'Attackers’ power: {percent}',
+    'Attackers’ hash power: {percent}',
     ({ run, lottery, tick }, said) =>
       run.upTo(tick, 'corrupt', 'restore', 'crash').length === 0 &&
       isShare(said, sum(lottery.powers.filter((_, node) => run.isByzantine(tick, node)))),
   ),
-  claim('Their part of the chain: {percent}', ({ lottery, tick }, said) =>
+  claim('Their share of the chain: {percent}', ({ lottery, tick }, said) =>
     publicEnds(lottery, tick).some(({ chain, height }) =>
       isShare(said, chain.filter(lottery.isOfAttacker).length / height),
     ),
