@@ -150,7 +150,7 @@ test.describe('on a touch screen', () => {
 test('while a run plays, its events are read aloud', async ({ page }) => {
   await open(page, './#v=2&alg=om&n=9&t=3&order=attack');
   const spoken = page.locator('#live-region');
-  await expect(spoken).toContainText('The commander has an order');
+  await expect(spoken).toContainText('Will the loyal lieutenants agree');
   await page.keyboard.press(' ');
   await expect(spoken).not.toContainText('9 generals');
 });

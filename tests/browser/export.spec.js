@@ -75,7 +75,7 @@ const FIGURES = {
   generals: ['#v=2&alg=om&n=7&t=2&at=last-decision', 'traitor'],
   ring: ['&layout=ring#v=2&alg=om&n=7&t=2&at=last-decision', 'traitor'],
   neighbours: ['#v=2&alg=neighbours&n=16&graph=grid&at=40ms', 'received vote'],
-  lottery: ['#v=2&alg=lottery&n=4&blocks=8&at=900s', 'newest winner'],
+  lottery: ['#v=2&alg=lottery&n=4&blocks=8&at=900s', 'latest winner'],
   forks: ['#v=2&alg=lottery&n=4&blocks=6&block_time=20ms&at=9s', 'stale', 'tree'],
   graph: ['#view=diagram&v=2&alg=om&n=7&t=2&at=last-decision', 'lie'],
   tree: ['#v=2&alg=om&n=7&t=2&at=last-decision', 'majority', 'tree'],

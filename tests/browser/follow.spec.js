@@ -162,7 +162,7 @@ test('a screen reader gets the table with its headers, the votes and the decisio
   await expect(result).toHaveText('4 for attack, 2 for retreat, so it attacks');
 
   await page.getByRole('slider').press('Home');
-  await expect(result).toHaveText('no decision yet');
+  await expect(result).toHaveText('no decision');
   await expect(table.getByRole('cell', { name: /attack|retreat/ })).toHaveCount(0);
 });
 

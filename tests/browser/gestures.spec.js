@@ -60,7 +60,7 @@ for (const [device, verb] of /** @type {const} */ ([
         await selectByKeys(page, 0);
         await press(page, 'Make it a traitor');
       });
-      await hears(page, /becomes a traitor.*decided differently.*at most one traitor/s);
+      await hears(page, /becomes a traitor.*made different decisions.*at most one traitor/s);
       await expect(page.locator('[data-verdict-name=agreement]')).toHaveAttribute(
         'data-verdict',
         'violated',
@@ -113,7 +113,7 @@ for (const [device, verb] of /** @type {const} */ ([
     }
 
     for (const [step, nodes, action] of /** @type {const} */ ([
-      [2, [1, 5, 8], 'Change its starting value'],
+      [2, [1, 5, 8], 'Change its initial value'],
       [5, [4], 'Make it a liar'],
     ]))
       test(`nodes solve the puzzle of neighbours.${step}`, async ({ page }) => {

@@ -121,7 +121,7 @@ test('after the guess, each of many runs is a square that opens it', async ({ pa
   await expect(squares).toHaveCount(0);
   await page.locator('[data-answer="0"]').click();
   await expect(squares).toHaveCount(100);
-  const losses = await page.getByRole('radio', { name: 'the merchant loses' }).count();
+  const losses = await page.getByRole('radio', { name: 'the merchant loses money' }).count();
   await expect(page.locator('[data-figure=runs]')).toContainText(`${losses} of 100`);
   await expect(page.locator('[data-figure=formula]')).toContainText('15.6');
   const digest = page.locator('[data-digest]');

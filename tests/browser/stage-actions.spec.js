@@ -82,7 +82,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
         page.locator('#actions').getByRole('button', { name, exact: true });
       const sentence = page.locator('#narration');
       await page.goto('./#v=2&alg=om&n=4&t=1&messengers=each&at=1s');
-      await expect(sentence).toContainText('as the commander wanted');
+      await expect(sentence).toContainText('following the commander’s order');
       await reader.choose(2);
       await reader.press(action('Make it a traitor from the start'));
       await addressHas(page, 'faulty=2,3');
@@ -110,7 +110,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await addressHas(page, 'strategy=private');
       await addressHas(page, 'power=40,30,20,10');
       if (name === 'touch') await reader.press(page.locator('.more-controls'));
-      await reader.slide(page.getByRole('slider', { name: 'Attacker’s power' }), 2);
+      await reader.slide(page.getByRole('slider', { name: 'Attacker’s hash power' }), 2);
       await addressHas(page, 'power=21.778,16.333,10.889,51');
     });
 

@@ -19,7 +19,9 @@ test('with all style sheets, a new headline does not restyle the whole page', as
 
   await browser.startTracing(page, { categories: [CATEGORY] });
   await page.keyboard.press('End');
-  await expect(page.locator('#narration').getByText('as the commander wanted')).toBeVisible();
+  await expect(
+    page.locator('#narration').getByText('following the commander’s order'),
+  ).toBeVisible();
   /** @type {{ name: string, args: any }[]} */
   const events = JSON.parse(String(await browser.stopTracing())).traceEvents;
   const invalidations = events

@@ -36,7 +36,7 @@ test('verdicts and sentences still change after the browser has translated them'
   await open(page, './#v=2&alg=om&n=7&t=2&rule=flat');
   await page.locator('#narration, #verdicts').evaluateAll(translate);
   await page.keyboard.press('End');
-  await expect(page.locator('#narration')).toContainText('decided against');
+  await expect(page.locator('#narration')).toContainText('did not follow');
   await expect(page.locator('#narration')).not.toContainText('[');
   await expect(page.locator('[data-verdict-name=validity]')).toContainText('Validity is violated');
 });

@@ -29,7 +29,7 @@ const MINIMAL = {
     endText: 'The vote is over.',
   })),
   manyRuns: () => ({
-    question: 'How many rounds does it take?',
+    question: 'How many rounds does it take to agree?',
     initialChoice: { show: 'rounds', keys: ['n'] },
     measures: ['rounds'],
     axes: [settingAxis('n', [6, 8, 10])],

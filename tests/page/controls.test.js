@@ -173,12 +173,12 @@ for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })
 test('one control sets whom a node asks, and names a rule only if the settings are that rule', async () => {
   for (const [keys, text] of Object.entries({
     'rule=strict': 'all neighbours',
-    'own_vote=on': 'all, and itself',
+    'own_vote=on': 'all, plus itself',
     'sample=1': 'voter model',
-    'sample=1&own_vote=on': '1 at random, and itself',
+    'sample=1&own_vote=on': '1 at random, plus itself',
     'sample=2': '2 at random',
     'sample=2&own_vote=on': '2-choices',
-    'sample=2&own_vote=on&values=3': '2 at random, and itself',
+    'sample=2&own_vote=on&values=3': '2 at random, plus itself',
     'sample=3': '3-majority',
     'sample=3&values=3&rule=strict': '3 at random',
     'sample=7': '7 at random',
@@ -202,7 +202,7 @@ test('one control sets whom a node asks, and names a rule only if the settings a
 });
 
 slowTest(
-  'the attacker’s power is the chosen one, also with a long list of small powers',
+  'the attacker’s hash power is the chosen one, also with a long list of small powers',
   async () => {
     const powers = Array(75).fill(1);
     const page = await pageWith(`v=2&alg=lottery&n=75&t=1&blocks=1&power=${powers}`);
@@ -377,7 +377,7 @@ test('a value of a link that is no position is shown as it is, and stays', async
   await page.move('delay', '5ms');
   assert.deepEqual(['n', 'attacker', 'power', 'block_time'].map(page.shown), [
     '20',
-    'keeps its blocks',
+    'withholds blocks',
     '33 %',
     '1.5 s',
   ]);

@@ -40,5 +40,5 @@ test('the page says how far the cited table is from the exact values', () => {
   const [table, exact] = reversed(0.3, 10);
   assert.deepEqual([table, exact], ['4.2 %', '6.5 %']);
   const answers = t('question-confirmations.answer');
-  assert.ok(answers.includes(`it says ${table}. The exact result is ${exact}`));
+  assert.ok(answers.includes(`it gives ${table}, but the exact result is ${exact}`));
 });

@@ -26,8 +26,8 @@ slowTest('every event of every shipped run is a German sentence', () => {
 test('the commander has an article in every case, a general has none', () => {
   const events = eventsOf('v=2&alg=om&n=4&m=2&faulty=2');
   for (const sentence of [
-    'Ein Bote ritt von General 1 zu General 3 mit Angriff.',
-    'Ein Bote ritt vom Befehlshaber zu General 3 mit Angriff.',
+    'Ein Bote ritt mit der Nachricht „Angriff“ von General 1 zu General 3.',
+    'Ein Bote ritt mit der Nachricht „Angriff“ vom Befehlshaber zu General 3.',
     'General 3 hörte Angriff vom Befehlshaber.',
   ]) {
     assert.ok(events.includes(sentence), sentence);

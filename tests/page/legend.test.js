@@ -112,7 +112,7 @@ test('a legend has one line on a laptop and two on a phone, and a figure has all
 test('a full legend still says what is not drawn, and explains the red marks', () => {
   for (const [settings, expected] of Object.entries({
     'neighbours&n=9&t=2&sample=1&schedule=crash-1-at-0ms': /crashed.*a lie/,
-    'neighbours&n=9&t=2&graph=complete&schedule=crash-1-at-0ms': /all are neighbours/,
+    'neighbours&n=9&t=2&graph=complete&schedule=crash-1-at-0ms': /all nodes are neighbours/,
     'neighbours&n=100&t=2&graph=random&update=sync&rounds=1': /connections: select a node/,
   })) {
     const scenario = `v=2&alg=${settings}`;

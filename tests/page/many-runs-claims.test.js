@@ -202,7 +202,7 @@ for (const [alg, generate] of Object.entries(GENERATORS)) {
 /**
  * The chance of a double spend as a random walk, without the closed form of the core. The attacker
  * starts one block ahead, and must get ahead again once the merchant has its confirmations.
- * @param {number} q its share of the power, below a half
+ * @param {number} q its share of the hash power, below a half
  * @param {number} confirmations
  */
 function risk(q, confirmations) {
@@ -391,11 +391,11 @@ test('the first chart of a voter model keeps the listed values', async () => {
  * @type {Record<string, (scenario: string) => number>}
  */
 const BASELINES = {
-  'its share of the power'(scenario) {
+  'its share of the hash power'(scenario) {
     const { power, blocks } = parse(scenario).parsed.values;
     return power * blocks;
   },
-  'chance = starting share, as in the voter model if all runs finish'(scenario) {
+  'probability = initial share (voter model, if all runs finish)'(scenario) {
     const [a, b] = parse(scenario).parsed.values.shares.split(',').map(Number);
     return a / (a + b);
   },

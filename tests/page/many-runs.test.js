@@ -202,7 +202,7 @@ test('an axis has the value of the scenario, and the chart begins there', async 
   const attack = 'alg=lottery&n=3&t=1&strategy=private';
   for (const [text, key, name] of [
     [`${attack}&confirmations=12`, 'confirmations', 'Confirmations: 12'],
-    [attack, 'power', 'Attacker’s power: 33.3 %'],
+    [attack, 'power', 'Attacker’s hash power: 33.3 %'],
     ['alg=om&n=13&t=1', 'n', 'Generals: 13'],
     ['alg=floodset&n=4&delay=2.5ms', 'delay', 'Network delay: 2.5 ms'],
   ]) {
@@ -307,7 +307,7 @@ test('a race that was cut off is open, and a slow network is beyond no bound', a
   const cells = await cellsFor('v=2&alg=lottery&n=2&t=1&strategy=private&power=0.51', null, 40);
   const majority = cells[Object.keys(cells).find((name) => name.includes('51')) ?? ''];
   assert.deepEqual(new Set(majority.values), new Set(['1', 'open']));
-  assert.match(cellText('', majority), /the merchant loses \(\d+ still open/);
+  assert.match(cellText('', majority), /the merchant loses money \(\d+ still open/);
   assert.doesNotMatch(cellText('', sample('v=2&alg=lottery&n=3&delay=1s', 'stale', 1)), /bound/);
 });
 

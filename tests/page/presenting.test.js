@@ -172,6 +172,6 @@ test('the story leaves nothing out because of a later crash', () => {
   );
   assert.match(
     textOf('v=2&alg=lottery&n=4&blocks=40&t=1&strategy=selfish&power=0.4&schedule=crash-0-at-10s'),
-    /Miners 0, 1 and 2 changed to a longer chain: 4 blocks instead of 3/,
+    /Miners 0, 1 and 2 switched to a longer chain \(4 blocks instead of 3\)/,
   );
 });

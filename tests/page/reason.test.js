@@ -79,7 +79,7 @@ test('each of two generals names the message that it follows', () => {
 });
 
 test('the proposals that a node of Ben-Or names lead to its value', () => {
-  const met = coverage('it decides', 'it takes', 'coin', 'initial value');
+  const met = coverage('it decides', 'is enough to adopt', 'coin', 'initial value');
   const cases = reasons(
     (pick) =>
       `alg=ben-or&n=7&${pick('f=1', 't=1', 'f=1&miss=1')}&variant=${pick('crash', 'byzantine')}&rounds=8&` +
@@ -88,13 +88,14 @@ test('the proposals that a node of Ben-Or names lead to its value', () => {
   for (const { run, text, events, where } of cases) {
     met.note(text);
     const last = events('decide')[0] ?? events('hold').at(-1);
-    const value = text.match(/(?:decides|takes|shows|initial value is) ([AB])\./)?.[1];
+    const value = text.match(/(?:decides on|adopt|gets|initial value is) ([AB])[.,]/)?.[1];
     assert.equal(value?.toLowerCase(), last.letter, where);
     if (text.includes('initial value')) continue;
-    const counts = [...text.matchAll(/(\d+) for (\w+)/g)];
-    const most = Number(counts.find(([, , name]) => name !== 'no')?.[1] ?? 0);
+    const counts = [...text.matchAll(/(\d+) (?:for )?([AB]|empty)\b/g)];
+    const most = Number(counts.find(([, , name]) => name !== 'empty')?.[1] ?? 0);
     const [adopts, decides] = run.trace.header.settings.variant === 'crash' ? [1, 2] : [2, 5];
-    const expected = most >= decides ? 'it decides' : most >= adopts ? 'it takes' : 'coin';
+    const expected =
+      most >= decides ? 'it decides' : most >= adopts ? 'is enough to adopt' : 'coin';
     assert.ok(text.includes(expected), where);
     assert.ok(counts.reduce((sum, [, count]) => sum + Number(count), 0) >= 6, where);
   }
@@ -102,7 +103,7 @@ test('the proposals that a node of Ben-Or names lead to its value', () => {
 });
 
 test('a node of gossip names who gave it its version', () => {
-  const met = coverage('version A', 'version B', 'forged', 'not got');
+  const met = coverage('version A', 'version B', 'forged', 'not received');
   const cases = reasons(
     (pick) =>
       `alg=gossip&n=16&gossip=push&signatures=off&t=${pick(0, 5)}&client=conflicting&payments=${pick(1, 3)}&until=3s&` +
@@ -112,11 +113,11 @@ test('a node of gossip names who gave it its version', () => {
   for (const { text, events, where } of cases) {
     met.note(text);
     const stored = events('store').at(-1);
-    if (!stored) assert.match(text, /has not got/, where);
+    if (!stored) assert.match(text, /has not received/, where);
     if (!stored) continue;
     const version = stored.letter === 't' ? 'a forged' : `version ${stored.letter?.toUpperCase()}`;
-    assert.ok(text.startsWith(`It has ${version}`), where);
-    assert.ok(text.includes(` ${stored.peer}, at ${timeText(stored.tick)}`), where);
+    assert.ok(text.startsWith(`It holds ${version}`), where);
+    assert.ok(text.includes(` ${stored.peer} at ${timeText(stored.tick)}`), where);
   }
   met.check();
 });

@@ -112,7 +112,7 @@ test('the lesson’s two tables differ only in the column of General 6', async (
   const keys = lessonOf('oral-messages').steps[0].scenario.replace('v=2&alg=', '');
   for (const [m, column, caption] of [
     [1, 'ARRAA', 'different votes'],
-    [2, 'AAAAA', 'the same vote for all'],
+    [2, 'AAAAA', 'all count the same vote'],
   ]) {
     const frame = (await pageAt(keys.replace('&m=1', `&m=${m}`))).currentFrame();
     const marks = marksOf((pen) => drawVoteTable(pen, frame, { width: 400, height: 400 }));

@@ -93,7 +93,7 @@ const STEPS = {
     await page.check();
     assert.ok(page.state().check.report, `${page.state().check.message} ${scenario}`);
     // A general who turned traitor during the run is one from the start in the search.
-    const hasGoneOn = page.state().notices.some(({ message }) => /search went on/.test(message));
+    const hasGoneOn = page.state().notices.some(({ message }) => /so it tried other/.test(message));
     if (!/corrupt/.test(scenario) && !hasGoneOn) assert.deepEqual(experiment(), before, scenario);
     if (page.state().check.report?.violation)
       assert.ok(page.run()?.report.violations.length, scenario);
@@ -216,7 +216,7 @@ test('a change leaves alone what was useless before it, and names what it has ma
       'attacker',
       'none',
       'blocks=9',
-      'Miners who follow the attacker',
+      'Share of miners siding with the attacker in a tie',
     ],
   ]) {
     const page = await open(`v=2&alg=${keys}`, 0);
@@ -286,7 +286,10 @@ test('if nothing fails with these faulty nodes, the search says so, and goes on 
     await page.check();
     assert.ok(page.run()?.report.violations.length, keys);
     assert.equal(page.parsed().faulty.length, count, keys);
-    assert.match(page.state().notices[0].message, /^Nothing failed with your choice of traitors/);
+    assert.match(
+      page.state().notices[0].message,
+      /^The search found no violation with the traitors you chose/,
+    );
     assert.match(page.state().notices[0].message, change);
   }
 });
@@ -297,7 +300,7 @@ test('a search that finds nothing with other traitors either leaves the run as i
   await page.check();
   const { check, notices } = page.state();
   assert.deepEqual([page.state().scenario, check.report?.result], [scenario, 'not_found']);
-  assert.match(notices[0].message, /so the search went on with its own/);
+  assert.match(notices[0].message, /so it tried other generals/);
 });
 
 test('more traitors than m bring an offer of the matching OM(m), which keeps the chosen lies', async () => {

@@ -139,7 +139,7 @@ test('long names that differ at their end look different', () => {
 
 test('the legend explains shared messengers, but not those for one message', () => {
   const says = (/** @type {string} */ text) =>
-    ['unsent', 'rides back'].map((words) => draw(ringOf(text)).text.includes(words));
+    ['not yet sent', 'riding back'].map((words) => draw(ringOf(text)).text.includes(words));
   assert.deepEqual(says(SEVEN), [true, true]);
   assert.deepEqual(says(`${SEVEN}&messengers=each`), [false, false]);
 });

@@ -47,7 +47,10 @@ for (const text of [
 
 test('after a step, the sentence tells that event', () => {
   const store = stepped(storeAt('v=2&alg=om&n=4&t=1', 0.9), 1);
-  assert.match(sentenceIn(store), /^A messenger set out from General 3 to General 2 with retreat/);
+  assert.match(
+    sentenceIn(store),
+    /^A messenger set out from General 3 to General 2 with the message “retreat”/,
+  );
 });
 
 const GREETINGS = ['hello', 'ping', 'pong', 'bye', 'known', 'news'];

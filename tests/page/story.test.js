@@ -180,10 +180,11 @@ function compareWithReport(run, text) {
 function compareClaims(run, text) {
   const { verdict } = run.report;
   const last = endingOf(run);
-  if (/agreed on \S+ after|loyal \w+ decide to/.test(last))
+  if (/agreed on \S+ after|loyal \w+ decided to/.test(last))
     assert.equal(verdict.convergence ?? verdict.agreement, 'held', text);
-  if (/share a chain/.test(last)) assert.notEqual(verdict.same_chain, 'held', text);
-  if (/the same chain|all but the newest/.test(last))
+  if (/At most .* have the same chain/.test(last))
+    assert.notEqual(verdict.same_chain, 'held', text);
+  if (/the same chain, up to|all but the newest/.test(last))
     assert.notEqual(verdict.same_chain, 'violated', text);
 }
 
@@ -231,11 +232,11 @@ test('the Story says that a message was rejected because it came before its roun
 
 for (const [keys, caveat] of Object.entries({
   'lottery&n=4&faulty=3&strategy=private&power=40,30,20,10&delay=250ms&seed=215609996':
-    /a lucky minority can win/,
-  'lottery&n=4&blocks=6&t=1&power=0.6&seed=56': /^If published, an attacker’s longer chain/,
+    /can get lucky and win/,
+  'lottery&n=4&blocks=6&t=1&power=0.6&seed=56': /^If an attacker published its longer chain/,
   'neighbours&n=12&sample=1': /^A won, although more nodes started with B/,
   'neighbours&n=12&t=1&faulty=random&strategy=split&sample=1': /without checking whether faulty/,
-  'neighbours&n=12&graph=ring': /just copies the first/,
+  'neighbours&n=12&graph=ring': /simply copies its first/,
 }))
   test(`the ending corrects what the verdicts of ${keys} suggest`, () => {
     assert.match(endingOf(load(`v=2&alg=${keys}`)), caveat);
@@ -243,7 +244,7 @@ for (const [keys, caveat] of Object.entries({
 
 test('the Story lists a cycle, an agreement and a common decision only once', () => {
   for (const [keys, fact] of Object.entries({
-    'neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b&update=sync': /^Round/,
+    'neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b&update=sync': /^In round/,
     'majority&n=7&t=2': /agree/,
     'ben-or&n=6&t=1': /decided/,
   })) {

@@ -22,7 +22,7 @@ function drawn(keys, share) {
 
 test('a draw that ignores the power shows equal shares, and says so', () => {
   const keys = 'lottery&n=2&t=1&strategy=honest&draw=normal&power=9,1';
-  assert.match(drawn(keys, 0), / 0 1 50\s% power/);
+  assert.match(drawn(keys, 0), / 0 1 50\s% hash power/);
   assert.equal(parse(`v=2&alg=${keys}`).notices[0].key, 'power');
 });
 
@@ -36,5 +36,8 @@ test('the example of two versions tells how many blocks it took', () => {
   const run = load(EXAMPLES.find(({ name }) => name === 'lottery-rounds')?.text ?? '');
   const { contested, settled_blocks: blocks } = run.report.measures;
   assert.equal(contested, 1);
-  assert.match(storyTexts(run).join(), new RegExp(`It took ${blocks} mined blocks until all`));
+  assert.match(
+    storyTexts(run).join(),
+    new RegExp(`miners settled on .* after ${blocks} blocks were mined`),
+  );
 });

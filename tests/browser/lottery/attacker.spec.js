@@ -61,7 +61,7 @@ test('on a phone, a student publishes too early, undoes that, and wins', async (
   await expect(outcome).toContainText('Too early!');
   await expect(outcome).toBeInViewport({ ratio: 1 });
   await play(page, 'Undo', 'Miner 1');
-  await expect(page.locator('#narration')).toHaveText('The merchant is paid.');
+  await expect(page.locator('#narration')).toHaveText('The merchant was paid.');
   await expect(outcome).toHaveCount(0);
   await play(page, 'Miner 2');
   await expect(outcome).toContainText('Goal reached');
@@ -98,9 +98,9 @@ test('the curve of the risk agrees with the goal, and sets the confirmations', a
   const lesson = page.locator('#lesson');
   const chart = page.locator('#step-view');
   await chart.getByRole('radio').nth(3).click();
-  await expect(chart).toContainText('7 of 100 runs: the merchant loses');
+  await expect(chart).toContainText('7 of 100 runs: the merchant loses money');
   await expect(lesson).toContainText('Not yet');
   await page.keyboard.press('ArrowRight');
-  await expect(chart).toContainText('4 of 100 runs: the merchant loses');
+  await expect(chart).toContainText('4 of 100 runs: the merchant loses money');
   await expect(lesson).toContainText('Goal reached');
 });

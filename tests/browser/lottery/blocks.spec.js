@@ -29,7 +29,7 @@ test('the tab Diagram opens with the view, which is loaded on demand and follows
   await page.locator('#timeline [role=slider]').press('End');
   await expect(cards(page)).toHaveCount(3);
   await page.keyboard.press('Home');
-  await expect(page.locator('.blocks')).toContainText('No block has been mined');
+  await expect(page.locator('.blocks')).toContainText('No blocks have been mined');
 });
 
 test('the keyboard edits, mines, copies and resets @main', async ({ page, context }) => {
@@ -44,7 +44,7 @@ test('the keyboard edits, mines, copies and resets @main', async ({ page, contex
   for (const key of ['Tab', 'Space']) await page.keyboard.press(key);
   await expect(cards(page)).toContainText([/Found after [\d,]+ tries/, 'Broken link', 'Follows']);
   for (const key of ['Tab', 'Enter', 'Tab', 'Enter']) await page.keyboard.press(key);
-  await expect(page.locator('.notice')).toContainText('is copied');
+  await expect(page.locator('.notice')).toContainText('has been copied');
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
     /^printf %s '.*=<img src=x> 5 for me nonce=\d+' \| sha256sum$/,
   );

@@ -64,7 +64,7 @@ test('the reader takes the largest grid, and sees the whole number', async ({ pa
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
   expect(await nodes.evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
   await page.locator('#tab-details').click();
-  await expect(page.locator('#panel')).toContainText('only the nodes’ values are recorded');
+  await expect(page.locator('#panel')).toContainText('only the nodes’ values');
   await page.locator('[data-control=n] [data-step=less]').click();
   await addressHas(page, 'n=6400');
 });

@@ -108,7 +108,7 @@ test('OM(1) fails among three, and a search that takes long is stopped', async (
   );
   await openView(page, 'story');
   const story = page.getByRole('list', { name: 'Story' });
-  await expect(story).toContainText(/General 1.*against the loyal commander/s);
+  await expect(story).toContainText(/General 1.*did not follow the loyal commander/s);
   await expect(story).not.toContainText(/Node \d|relay\(/);
 
   await stallSearch(page);

@@ -226,7 +226,10 @@ test('at the end the arrows stay, only loyal generals act, and the traitor has n
 
 test('if the receipts stop early, the story says that both generals retreat', () => {
   const run = load('v=2&alg=two-generals&n=2&rounds=5&schedule=drop-0-to-1-msg-2');
-  assert.match(sentenceAt(run, run.trace.header.ticks), /^The loyal generals decide to retreat\.$/);
+  assert.match(
+    sentenceAt(run, run.trace.header.ticks),
+    /^The loyal generals decided to retreat\.$/,
+  );
 });
 
 /** @param {string[]} lines after a run of four generals */

@@ -89,9 +89,9 @@ function voteOf(rules, own, heard) {
 /** @type {(reason: string, solution: Solution) => void} */
 function checkMajority(reason, { votes, answer }) {
   const [a, r] = [count(votes, 'A'), count(votes, 'R')];
-  const verdict = a === r ? 'a tie counts as' : 'the majority is';
+  const verdict = a === r ? 'and a tie counts as' : 'so the majority is';
   const order = ORDERS[/** @type {'A'} */ (answer)];
-  assert.match(reason, RegExp(` ${a} × attack and ${r} × retreat.*: ${verdict} ${order}\\.`));
+  assert.match(reason, RegExp(` ${a} × attack and ${r} × retreat.*, ${verdict} ${order}\\.`));
 }
 
 /**
@@ -157,7 +157,7 @@ const STUDENTS = {
       const isEnough = reason.includes('half')
         ? 2 * most > votes.length
         : 3 * most >= 2 * votes.length;
-      if (/half|thirds/.test(reason)) assert.equal(reason.includes('no value'), !isEnough, reason);
+      if (/half|thirds/.test(reason)) assert.equal(reason.includes('No value'), !isEnough, reason);
     },
     styles:
       /^(link$|link-dark|link-related|selected|dot|disc|flag-text|badge|number|node|name|label|surface|paper)/,
@@ -313,7 +313,7 @@ test('Page Down reveals one blank, then asks the next, and gives no score', asyn
     handleClickerPress(page.store, page.control, by, 'step');
   assert.equal(press(-1), false, 'an untouched worksheet lets the presenter go back');
   press(1);
-  assert.match(look(page).status, /^ ?The branch has 3 × attack and 2 × retreat/);
+  assert.match(look(page).status, /^ ?The branch contains 3 × attack and 2 × retreat/);
   press(1);
   assert.deepEqual([subjectOf(look(page)), look(page).listed], ['3', ['A', 'A']]);
   range(10).forEach(() => press(1));
@@ -371,11 +371,11 @@ for (const [scenario, attributes, expected, more] of /** @type {const} */ ([
   ['om&n=4', 'ask="decisions" answer="3"', /accepts only ask, seeds/],
   ['om&n=4', 'ask="decisions"', /its own diagram/, '::show{follow="1"}'],
   ['om&n=4', 'ask="stale blocks"', /does not work with this algorithm/],
-  ['sm&n=4&m=1', 'ask="decisions"', /needs alg=om with m=1/],
-  ['om&n=7&m=2', 'ask="decisions"', /needs alg=om with m=1/],
+  ['sm&n=4&m=1', 'ask="decisions"', /requires alg=om with m=1/],
+  ['om&n=7&m=2', 'ask="decisions"', /requires alg=om with m=1/],
   ['om&n=11&m=1', 'ask="decisions"', /at most 10 generals/],
   ['om&n=7&t=2&rule=flat', 'ask="votes of 2"', /the recursive rule/],
-  ['om&n=7&t=2', 'ask="votes of 6"', /Allowed: 1, 2, 3, 4/],
+  ['om&n=7&t=2', 'ask="votes of 6"', /one of these: 1, 2, 3, 4/],
   ['om&n=4&m=1&schedule=crash-2-at-5ms', 'ask="decisions"', /not be a fair question/],
   ['om&n=4&t=1', 'ask="decisions" seeds="new"', /None of the 50 seeds.*the same answer/],
   ['neighbours&n=6', 'ask="values after round 1"', /update=sync/],
@@ -386,7 +386,7 @@ for (const [scenario, attributes, expected, more] of /** @type {const} */ ([
     'ask="values after round 1"',
     /16 blanks, but .* between 1 and 12/,
   ],
-  ['lottery&n=4&blocks=9', 'ask="stale blocks"', /a height of 5/],
+  ['lottery&n=4&blocks=9', 'ask="stale blocks"', /a height of at most 5/],
   ['lottery&n=4&blocks=3&block_time=100s', 'ask="stale blocks"', /0 blanks/],
 ])) {
   test(`an author is told the line of ${attributes} for ${scenario}`, async () => {

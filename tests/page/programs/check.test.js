@@ -157,7 +157,7 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
   await page.check();
   assert.match(markupOf(result(page.state().check)), /A violation of “validity”.*1 of 3 nodes/s);
   assert.ok(showsCounterexample(page.state()) && isCheckResultCurrent(page.state()));
-  assert.match(sentenceIn(page), /against the loyal commander’s order/);
+  assert.match(sentenceIn(page), /did not follow the loyal commander’s order/);
   const story = displayedStory(page.state(), page.run()).map(({ text }) => text);
   assert.match(story.join(), /General \d is a traitor/);
   assert.doesNotMatch(story.join(), /Node|relay|Byzantine/);

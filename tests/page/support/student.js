@@ -119,7 +119,8 @@ export function solveArmy(marks) {
     const orders = inbox.map(({ order }) => order);
     const said = (/** @type {number} */ sender) =>
       inbox.find(({ from }) => from === sender)?.order ?? 'R';
-    if (rules.includes('only valid order')) return new Set(orders).size === 1 ? orders[0] : 'R';
+    if (rules.includes('exactly one valid order'))
+      return new Set(orders).size === 1 ? orders[0] : 'R';
     if (rules.includes('all messages')) return majority(rules, orders, said(0));
     if (rules.includes('OM(0)')) return said(0);
     return majority(
@@ -191,7 +192,7 @@ export function solveVote(marks) {
   const isEdge = (one, other) =>
     one !== other &&
     new RegExp(`All nodes are neighbours| (${one}–${other}|${other}–${one})\\b`).test(rules);
-  const isSync = rules.includes('All nodes vote at once');
+  const isSync = rules.includes('All nodes vote at the same time');
   const order = isSync ? ids : numbersIn(rules.match(/in the order [\d, ]*/)?.[0] ?? '');
   const stable = Number(rules.match(/last (\d+) turns/)?.[1] ?? Infinity);
   const rows = [cells.map((cell) => cell?.text ?? '')];

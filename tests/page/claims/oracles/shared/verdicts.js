@@ -25,8 +25,8 @@ const PROPERTIES = {
  * @type {Record<string, RegExp>}
  */
 export const PLAIN_VIOLATIONS = {
-  agreement: /generals decided differently/,
-  validity: /decided against the loyal/,
+  agreement: /lieutenants made different decisions/,
+  validity: /did not follow the loyal/,
   convergence: /still disagree|never agree/,
   no_double_spend: /merchant was cheated/,
 };
