@@ -278,8 +278,7 @@ tree-legend = Jedes Blatt ist eine Nachricht. Jeder andere Kreis zeigt die Mehrh
     rechts von ihm.
     .flat = Jeder Kreis ist eine Nachricht und trägt die Nummer des Absenders. Jede Nachricht zählt
         als eine Stimme.
-    .branch = Jeder Zweig ist ein kleinerer Lauf des Algorithmus, dessen Mehrheit als eine Stimme
-        zählt.
+    .branch = Jeder Zweig ist ein kleinerer Lauf, dessen Mehrheit eine Stimme ist.
     .majority =
         { $m ->
             [2] die Mehrheit seiner Berichte

@@ -272,7 +272,7 @@ tree-legend = Each leaf is a message. Every other circle shows the majority of t
     right.
     .flat = Each circle is a message, labelled with its sender’s number. Every message counts as one
         vote.
-    .branch = Each branch is a smaller run of the algorithm, whose majority counts as one vote.
+    .branch = Each branch is a smaller run whose majority is one vote.
     .majority =
         { $m ->
             [2] the majority of its reports

@@ -227,10 +227,7 @@ const inbox = [
     'Each leaf is a message. Every other circle shows the majority of the circles to its right.',
     'Each circle is a message, labelled with its sender’s number. Every message counts as one vote.',
   ),
-  sentence(
-    'Each branch is a smaller run of the algorithm, whose majority counts as one vote.',
-    ({ run }) => !isFlat(run),
-  ),
+  sentence('Each branch is a smaller run whose majority is one vote.', ({ run }) => !isFlat(run)),
   aboutGeneral(
     'The last [round is|{number} rounds are] counted, but not drawn.',
     ({ run }, count = 1) => count <= depthOf(run),
