@@ -155,7 +155,7 @@ test('in a sandbox, Enter submits a form, and the page adds nothing to the histo
   const line = frame.getByRole('textbox', { name: 'The missing line' });
   await line.fill('me.send(1, message.value)');
   await line.press('Enter');
-  await expect(frame.getByText('Not yet').first()).toBeVisible();
+  await expect(frame.getByText('does not work yet').first()).toBeVisible();
   await frame.locator('[data-algorithm=om]').click();
   await expect(frame.locator('.run-title')).toContainText('Four generals');
   expect(await entries()).toBe(before);
@@ -259,7 +259,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
   const frame = page.frameLocator('section.present iframe');
   const lesson = frame.locator('#lesson');
   for (const [heading, outcome] of [
-    ['Question', 'The answer'],
+    ['Question', 'Answer:'],
     ['Goal', 'Solution'],
   ]) {
     await expect(lesson.locator('h2')).toHaveText(heading);

@@ -165,8 +165,8 @@ ${goal().replace(/Goal|Add generals\.|Generals|Enough\./g, 'X')}`.replaceAll('X'
   await page.locator('.answer').first().click();
   await goToEnd(page);
   await page.locator('.outcome').waitFor();
-  // Title, heading, five blocks, question, two answers, the right one, explanation and remark.
-  await expect.poll(directions).toEqual(Array(13).fill(true));
+  // Title, heading, five blocks, question, the user's answer, the right one, explanation and remark.
+  await expect.poll(directions).toEqual(Array(12).fill(true));
   await page.locator('[data-action=lesson-next]').click();
   await page.locator('.world-title').first().waitFor();
   await expect.poll(directions).toEqual(Array(4).fill(true));
@@ -217,9 +217,9 @@ test('given answers are asked and explained', async ({ page }) => {
   await page.getByRole('button', { name: 'Three are enough' }).click();
   await goToEnd(page);
   await expect(outcome).toHaveText(
-    /Not quite\. The answer: Four are enough\s*Not against a traitor\.\s*3 × 1 \+ 1 is 4\./,
+    /Not quite\. The answer is: Four are enough\s*Not against a traitor\.\s*3 × 1 \+ 1 is 4\./,
   );
-  await expect(page.locator('[data-right]')).toContainText('Four are enough');
+  await expect(page.locator('.lesson-guess')).toHaveText('Your answer: Three are enough');
   await next.click();
 
   const number = page.getByRole('textbox', { name: 'What share of the generals lies?' });
@@ -229,5 +229,5 @@ test('given answers are asked and explained', async ({ page }) => {
     await number.press('Enter');
   }
   await goToEnd(page);
-  await expect(outcome).toHaveText(/Correct: 0\.3 ± 0\.1\s*One of three\./);
+  await expect(outcome).toHaveText(/Correct\s*One of three\./);
 });

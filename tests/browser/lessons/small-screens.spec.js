@@ -149,7 +149,7 @@ test('on a phone, the feedback repeats the question and the answer below the pla
 }) => {
   await page.setViewportSize(PHONES[0]);
   const task = ':::question\nWhy?\n\n- [ ] By luck\n- [x] By majority\n\n---\n\nTwo beat one.\n:::';
-  const text = `# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=4"}\n\n${'Read this.\n\n'.repeat(30)}${task}`;
+  const text = `# T\n\n## S\n\n::run{scenario="v=2&alg=om&n=4"}\n\n${'Read this.\n\n'.repeat(30)}${task}\n\n## Next`;
   await page.goto(`./#lesson-text=${pack(text)}`);
   await page.locator('[data-digest]').waitFor({ state: 'attached' });
   await page.getByText('Read this.').last().scrollIntoViewIfNeeded();

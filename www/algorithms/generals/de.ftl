@@ -555,7 +555,7 @@ sm-story-assumption =
         SM({ $m }) toleriert { $m ->
             [0] keine Verräter
            *[other] höchstens { $m } Verräter
-        }, aber in diesem Lauf gibt es { $traitors }.
+        }, aber bis zur Verletzung gab es { $traitors }.
 
 ## The names of settings and of their values
 

@@ -557,7 +557,7 @@ sm-story-assumption =
             [0] no traitors
             [one] at most 1 traitor
            *[other] at most { $m } traitors
-        }, but this run has { $traitors }.
+        }, but this run had { $traitors } by the time it failed.
 
 ## The names of settings and of their values
 

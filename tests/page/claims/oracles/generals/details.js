@@ -201,7 +201,7 @@ const table = [
 const inbox = [
   sentence('Inbox of {node}', ({ node }, said) => node === said),
   aboutGeneral(
-    '{node}{, traitor|} |[ {attack|retreat|missing}{, a lie|, two different orders|, changed|}|]',
+    '{node}{, traitor|} |[ {attack|retreat|missing}{, a lie|, conflicting orders|, changed|}|]',
     ({ run, tick, eventOn }, from, traitor, word, remark) => {
       const event = eventOn(from === COMMANDER ? [from] : [COMMANDER, from]);
       const message = run.messages[Number(event?.message ?? -1)];

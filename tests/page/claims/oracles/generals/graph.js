@@ -324,7 +324,7 @@ export const oracles = [
     },
   ),
   aboutMessage(
-    '{[C0](?: › \\d+)+}: [did not arrive in time|[{chain}|{value}]{, a lie|, two different orders|, changed|, rejected|}]',
+    '{[C0](?: › \\d+)+}: [did not arrive in time|[{chain}|{value}]{, a lie|, conflicting orders|, changed|, rejected|}]',
     (message, _, ...[path, chain, value, remark]) => {
       const isRejected = message.outcome === 'reject';
       if (path.replace('C', COMMANDER) !== stopsOf(message).join(' › ')) return false;

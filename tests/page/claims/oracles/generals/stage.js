@@ -233,13 +233,13 @@ export const oracles = [
     },
   ),
   sentence(
-    '{a lie, or |a lie, |}two different orders{, or changed|}',
+    '{a lie or |a lie, |}conflicting orders{, or changed|}',
     ({ run, view }, lie, changed) => {
       const kinds = run.messages.filter(({ departed }) => departed < Infinity).map(falsehoodOf);
       const isComplete = kinds.includes(', changed')
         ? changed
         : !changed && Boolean(lie) === kinds.includes(', a lie');
-      return kinds.includes(', two different orders') && (view === 'stage' || isComplete);
+      return kinds.includes(', conflicting orders') && (view === 'stage' || isComplete);
     },
   ),
   sentence('1 block = {number} votes', ({ run }, size) =>

@@ -32,7 +32,7 @@ export const isFalse = ({ value, held, outcome, faults, orders }) =>
  */
 export function falsehoodOf(message) {
   if (!isFalse(message)) return '';
-  return message.orders ? ', two different orders' : message.isLie ? ', a lie' : ', changed';
+  return message.orders ? ', conflicting orders' : message.isLie ? ', a lie' : ', changed';
 }
 
 /**
