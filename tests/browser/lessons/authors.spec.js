@@ -165,8 +165,8 @@ ${goal().replace(/Goal|Add generals\.|Generals|Enough\./g, 'X')}`.replaceAll('X'
   await page.locator('.answer').first().click();
   await goToEnd(page);
   await page.locator('.outcome').waitFor();
-  // Title, heading, five blocks, question, the user's answer, the right one, explanation and remark.
-  await expect.poll(directions).toEqual(Array(12).fill(true));
+  // Title, heading, five blocks, question, the user's answer, explanation and remark.
+  await expect.poll(directions).toEqual(Array(11).fill(true));
   await page.locator('[data-action=lesson-next]').click();
   await page.locator('.world-title').first().waitFor();
   await expect.poll(directions).toEqual(Array(4).fill(true));

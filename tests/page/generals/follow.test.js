@@ -348,7 +348,7 @@ test('a rider keeps pace with his fastest message, and waits at the inbox for a 
 });
 
 for (const [language, keys] of Object.entries({
-  de: /^Angriff Rückzug (eine Lüge|Lüge oder geändert|Verrat)\b/,
+  de: /^Angriff Rückzug (eine )?Lüge\b/,
   en: /^attack retreat a lie\b/,
 }))
   test(`the legend never drops the keys for attack, retreat and a lie in ${language}`, async () => {
