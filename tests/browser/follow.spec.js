@@ -169,9 +169,9 @@ test('a screen reader gets the table with its headers, the votes and the decisio
 test('a worksheet hides the table from screen readers too, because it has the answers', async ({
   page,
 }) => {
-  await page.goto('./#lesson=oral-messages.5');
+  await page.goto('./#lesson=oral-messages.6');
   await expect(inboxOf(page, 2)).toBeAttached();
-  await page.goto('./#lesson=oral-messages.4');
+  await page.goto('./#lesson=oral-messages.5');
   await page.locator('.worksheet-values li').first().waitFor();
   await page.locator('[data-digest]').waitFor({ state: 'attached' });
   await expect(page.locator('#stage').getByRole('table')).toHaveCount(0);

@@ -182,7 +182,7 @@ test('the curve of selfish mining is in view while its question is open', async 
 
 test('a phone shows each of the 26 votes of the simpler rule', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await page.goto('./#lesson=oral-messages.5');
+  await page.goto('./#lesson=oral-messages.6');
   const painted = await page.evaluateHandle(recordPaintedTexts);
   await page.locator('.answer').first().click();
   await expect(page.locator('[data-action=to-end]')).toBeInViewport();

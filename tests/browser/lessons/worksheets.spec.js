@@ -102,7 +102,7 @@ test('answers and Another one need no full core, and the link gives the same exe
 });
 
 test('Learn begins with Practice, and a lesson ends with its exercise', async ({ page }) => {
-  await page.goto('./#lesson=oral-messages.9');
+  await page.goto('./#lesson=oral-messages.10');
   await page.locator('.number-answer input').fill('156');
   await page.keyboard.press('Enter');
   await goToEnd(page);

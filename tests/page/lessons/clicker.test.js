@@ -11,7 +11,7 @@ import { IS_LONG } from '../support/level.js';
 
 for (const address of [
   'three-generals.1',
-  'oral-messages.6',
+  'oral-messages.7',
   'signed-messages.5',
   'neighbours.1',
   'neighbours.3',
@@ -52,7 +52,7 @@ test('Page Down shows how a rule ends before it tries the next one', async () =>
 });
 
 /** A question, a trial, lies to choose, a worksheet, a puzzle, and steps without a task that start at 0 or later. */
-const KINDS_OF_STEP = /three-generals\.[136]|oral-messages\.4|neighbours\.2|attacks\.5|lottery\.2/;
+const KINDS_OF_STEP = /three-generals\.[136]|oral-messages\.5|neighbours\.2|attacks\.5|lottery\.2/;
 
 for (const name of MAIN_LESSONS) {
   lessonOf(name).steps.forEach((_, index) => {

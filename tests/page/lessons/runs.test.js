@@ -15,6 +15,7 @@ import {
 import { parseTime } from '../../../www/trace/time.js';
 import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
 import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
+import { recordOf } from '../claims/record.js';
 import { svgOf } from '../support/pictures.js';
 import { ask, reportTree, run } from '../support/core.js';
 import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
@@ -169,8 +170,26 @@ test('every split of the four miners forks the chain, and healing leaves two sta
 test('OM(2) repairs the very run that OM(1) has lost', () => {
   const [lost, ...repaired] = [0, 1, 2].map((step) => scenarioOf('oral-messages', step));
   for (const text of repaired) assert.ok(isSameRunScenario(text, withParams(lost, { m: 2 })), text);
-  const [branches, flat] = [3, 4].map((step) => scenarioOf('oral-messages', step));
+  const [branches, flat] = [4, 5].map((step) => scenarioOf('oral-messages', step));
   assert.equal(withParams(flat, { rule: null }), branches);
+});
+
+test('the reduction draws the run in which six generals have failed', () => {
+  assert.ok(isSameRunScenario(scenarioOf('oral-messages', 7), scenarioOf('oral-messages', 6)));
+});
+
+test('if every message counts, the loyal columns have 10 : 6, and those of the traitors 0 : 10', () => {
+  const { messages } = recordOf(scenarioOf('oral-messages', 5));
+  const counts = [false, true].flatMap((isTraitor) =>
+    ['a', 'r'].map(
+      (said) =>
+        messages.filter(
+          ({ to, path, value }) =>
+            to === 2 && value === said && [5, 6].includes(path[1]) === isTraitor,
+        ).length,
+    ),
+  );
+  assert.deepEqual(counts, [10, 6, 0, 10]);
 });
 
 slowTest(
@@ -187,8 +206,8 @@ slowTest(
 test('even a low tree shows the reports of the selected branch, and their count', () => {
   for (const [step, traced, votes] of /** @type {const} */ ([
     [1, 6, '3 : 2'],
-    [5, 1, '2 : 2'],
-    [5, 3, '2 : 2'],
+    [6, 1, '2 : 2'],
+    [6, 3, '2 : 2'],
   ])) {
     const stage = { follow: '2', branch: `0-${traced}` };
     const scene = sceneAt(runOf('oral-messages', step), { stage });

@@ -28,7 +28,7 @@ import { markupOf } from '../support/template.js';
 const stepsOf = (name) => lessonOf(name).steps;
 
 const [, , RULES] = stepsOf('three-generals');
-const [, SEVEN, , , FLAT, SIX, PAIRS] = stepsOf('oral-messages');
+const [, SEVEN, , , , FLAT, SIX] = stepsOf('oral-messages');
 const OM = 'v=2&alg=om&messengers=each';
 
 /** @param {string} choice */
@@ -93,8 +93,36 @@ test('the inbox has the counts that the lessons name, and no result before it is
 });
 
 test('a loyal pair gets the same messages in two worlds, as a general among three does', () => {
-  const [one, two, three] = PAIRS.show.worlds.map((world) =>
-    load(worldScenario(PAIRS.scenario, world)),
+  /** @type {(keys: string, value: string, lies: string[]) => ReturnType<typeof load>} */
+  const world = (keys, value, lies) =>
+    load(
+      `v=2&alg=om&n=6&m=2&messengers=lockstep&strategy=honest&${keys}&schedule=${lies.map((lie) => `alter-${lie}-says-${value}`)}`,
+    );
+  /** @type {(from: number, about: number, receivers: number[]) => string[]} */
+  const reports = (from, about, receivers) =>
+    receivers.map((to) => `${from}-to-${to}-via-0-${about}-${from}`);
+  /** @type {(from: number) => string[]} */
+  const relays = (from) =>
+    [1, 2, 3, 4, 5].filter((to) => to !== from).map((to) => `${from}-to-${to}-round-2`);
+  const one = world(
+    'faulty=4,5',
+    'r',
+    [4, 5].flatMap((from) => [
+      ...relays(from),
+      ...reports(from, 1, [2, 3]),
+      ...reports(from, 2, [1]),
+      ...reports(from, 3, [1]),
+    ]),
+  );
+  const two = world(
+    'faulty=0,1',
+    'r',
+    [4, 5].flatMap((to) => [`0-to-${to}-round-1`, `1-to-${to}-round-2`]),
+  );
+  const three = world(
+    'faulty=2,3&order=retreat',
+    'a',
+    [2, 3].flatMap((from) => [...relays(from), ...reports(from, 1, [4, 5])]),
   );
   const same = (/** @type {typeof one} */ other) =>
     [0, 1, 2, 3, 4, 5].filter((node) => hasSameInbox(two, other, node, Infinity));

@@ -286,9 +286,9 @@ for (const [scenario, query] of [
 
 test('Oral messages has the votes A, A, A, R, R, and so attack', async () => {
   const page = lessonPage();
-  await page.control.open('oral-messages', 3);
+  await page.control.open('oral-messages', 4);
   assert.equal(solve(page, PRACTICE_RULES).join(''), 'AAARRA');
-  assert.equal(linkFragment(page.store.state()), 'lesson=oral-messages.4');
+  assert.equal(linkFragment(page.store.state()), 'lesson=oral-messages.5');
 });
 
 test('the texts of Practice state the rules that its runs follow', () => {
@@ -299,7 +299,7 @@ test('the texts of Practice state the rules that its runs follow', () => {
 
 test('only first choices count, and the picture gets its answers at the end', async () => {
   const page = lessonPage();
-  await page.control.open('oral-messages', 3);
+  await page.control.open('oral-messages', 4);
   for (const guess of 'araarra') fillBlank(taskOf(page), page.control, guess);
   const { status, marks } = look(page, SIZES[1]);
   assert.match(status, /5 of 6 correct/);
@@ -308,7 +308,7 @@ test('only first choices count, and the picture gets its answers at the end', as
 
 test('Page Down reveals one blank, then asks the next, and gives no score', async () => {
   const page = lessonPage();
-  await page.control.open('oral-messages', 3);
+  await page.control.open('oral-messages', 4);
   const press = (/** @type {1 | -1} */ by) =>
     handleClickerPress(page.store, page.control, by, 'step');
   assert.equal(press(-1), false, 'an untouched worksheet lets the presenter go back');

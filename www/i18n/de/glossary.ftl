@@ -68,10 +68,25 @@ term-om = OM
         Pease (1982). Bei OM(m) geben die Leutnants m Runden lang weiter, was sie gehört haben, und
         entscheiden dann, indem sie Ebene für Ebene Mehrheiten bilden. In jeder dieser Abstimmungen
         zählt ein General nur einmal, egal wie oft seine Nachricht weitergegeben wurde.
+term-branch = Zweig (bei OM)
+    .text = Alle Berichte, die ein Leutnant darüber erhält, was ein anderer Leutnant gesagt hat. Sie
+        stammen aus einem kleineren Lauf von OM, in dem dieser andere der Befehlshaber ist, und ihr
+        Ergebnis zählt als eine Stimme.
+term-sm = SM
+    .text = Der Algorithmus mit signierten Nachrichten („signed messages“) von Lamport, Shostak und
+        Pease (1982). Jeder General signiert die Befehle, die er sendet oder weitergibt. Alle können
+        eine Signatur prüfen, aber niemand kann die eines loyalen Generals fälschen.
+term-reduction = Reduktion
+    .text = Ein Beweis, dass eine Lösung für ein Problem auch ein anderes lösen würde. Ist das zweite
+        Problem unlösbar, muss es auch das erste sein.
 term-flat = jede Nachricht zählen
     .text = Eine einfachere, aber fehlerhafte Alternative zur Entscheidungsregel von OM, bei der
         jede empfangene Nachricht als eine Stimme zählt. Eine Lüge, die einen Leutnant fünfmal
         erreicht, zählt also fünfmal.
+term-fixed_point = Fixpunkt, Zyklus
+    .text = Ein Fixpunkt ist ein Zustand des Netzes, den keine weitere Runde ändert, ob sich die
+        Knoten einig sind oder nicht. In einem Zyklus durchläuft das Netz immer wieder dieselben
+        Zustände.
 term-oracle = Beobachter
     .text = Ein gedachter Zuschauer, der den Zustand aller Knoten gleichzeitig sieht. Kein Knoten
         hat diesen Überblick, denn er kennt nur seinen eigenen Zustand und die Nachrichten, die er

@@ -67,10 +67,24 @@ term-om = OM
         lieutenants spend m rounds relaying what they have heard, and then decide by taking
         majorities level by level. In each of these votes, a general counts only once, however often
         its message was relayed.
+term-branch = branch (of OM)
+    .text = All the reports that a lieutenant receives about what one other lieutenant said. They come
+        from a smaller run of OM in which that other lieutenant is the commander, and their result
+        counts as one vote.
+term-sm = SM
+    .text = The “signed messages” algorithm of Lamport, Shostak and Pease (1982). Every general signs
+        the orders that it sends or passes on. Anyone can check a signature, but nobody can forge
+        that of a loyal general.
+term-reduction = reduction
+    .text = A proof that a solution to one problem would also solve another. If the second problem is
+        known to be unsolvable, the first must be unsolvable too.
 term-flat = counting every message
     .text = A simpler but flawed alternative to the decision rule of OM, in which every message
         received counts as one vote. A lie that reaches a lieutenant five times therefore counts
         five times.
+term-fixed_point = fixed point, cycle
+    .text = A fixed point is a state of the network that no further round changes, whether or not the
+        nodes agree. In a cycle, the network passes through the same states again and again.
 term-oracle = observer
     .text = An imaginary onlooker who can see the state of all nodes at once. No node has this view,
         because a node knows only its own state and the messages that it has received.

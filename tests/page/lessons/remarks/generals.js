@@ -4,6 +4,9 @@ import { brief, count, tally } from './moment.js';
 
 /** @import { Moment, Predicates } from './moment.js' */
 
+/** The lieutenants of an army of seven. */
+const LIEUTENANTS = [1, 2, 3, 4, 5, 6];
+
 /**
  * What a general has heard about the order to another one, in a run of OM(2).
  * @param {Moment} moment
@@ -44,6 +47,17 @@ const hasTie = (moment, other) =>
 const loyalOrder = ({ record, liars }) => !liars().includes('0') && record.settings.order;
 
 /**
+ * Whether a loyal commander orders attack, and these traitors say retreat in every message.
+ * @type {(traitors: string) => Predicates[string]}
+ */
+const alwaysSayRetreat =
+  (traitors) =>
+  ({ now, end }) =>
+    /^a+$/.test(tally(now.sent({ from: 0 }))) &&
+    now.liars() === traitors &&
+    [...traitors].every((from) => /^r+$/.test(tally(end.sent({ from: Number(from) }))));
+
+/**
  * Whether there are two loyal generals, who have heard both orders and retreat.
  * @param {Moment} moment
  */
@@ -66,20 +80,19 @@ export const GENERALS = {
       now.heard({ to: 0 }).length === 0 && now.values('decide') === 'ra',
   },
   'three-generals': {
-    'The commander orders both generals to attack.': ({ now }) =>
+    'The commander orders both lieutenants to attack.': ({ now }) =>
       brief(now.sent({ from: 0 })) === '01a 02a',
-    'They tell each other what they heard. General 2 lies.': ({ now }) =>
+    'They tell each other what they heard, but General 2 lies.': ({ now }) =>
       brief(now.sent({ round: 2 })) === '12a 21r' && brief(now.sent({ isLie: true })) === '21r',
-    'One message says attack, one says retreat. General 1 retreats, and the commander attacks alone.':
-      ({ now }) =>
-        tally(now.heard({ to: 1 })) === 'ar' &&
-        now.values('decide')[1] === 'r' &&
-        loyalOrder(now) === 'attack' &&
-        now.liars() === '2',
+    'General 1 counts a tie and retreats, so the commander attacks alone.': ({ now }) =>
+      tally(now.heard({ to: 1 })) === 'ar' &&
+      now.values('decide')[1] === 'r' &&
+      loyalOrder(now) === 'attack' &&
+      now.liars() === '2',
     'Watch what General 1 hears in each world.': ({ worlds }) =>
       worlds.length === 2 && worlds.every((world) => brief(world.heard({ to: 1 })) === '01a 21r'),
     'The commander gives different orders.': ({ now }) => tally(now.sent({ from: 0 })) === 'arr',
-    'The loyal generals tell each other what they heard.': ({ now, then }) =>
+    'The loyal lieutenants tell each other what they heard.': ({ now, then }) =>
       now.liars() === '0' &&
       then.sent({ round: 2 }).length === 6 &&
       then
@@ -94,80 +107,66 @@ export const GENERALS = {
   'oral-messages': {
     'The commander orders Generals 1 and 2 to retreat, and the others to attack.': ({ now }) =>
       brief(now.sent({ from: 0 })) === '01r 02r 03a 04a 05a 06a',
-    'All pass their order on. General 6 lies to Generals 2 and 3.': ({ now, then }) =>
+    'The lieutenants pass on their orders, but General 6 lies to Generals 2 and 3.': ({
+      now,
+      then,
+    }) =>
       then.sent({ round: 2 }).length === 6 * 5 &&
       brief(now.sent({ from: 6, isLie: true })) === '62r 63r',
-    'The lie of General 6 makes a tie. General 2 retreats, and so does General 3. The others attack.':
-      ({ now }) =>
-        [2, 3].every((to) => tally(now.heard({ to })) === 'aaarrr') &&
-        brief(now.heard({ from: 6, isLie: true })) === '62r 63r' &&
-        now.values('decide').slice(1, 6) === 'arraa',
-    'General 6 has sent five orders. Now the others tell each other what it told them.': ({
+    'Generals 2 and 3 count a tie and retreat, while Generals 1, 4 and 5 attack.': ({ now }) =>
+      [2, 3].every((to) => tally(now.heard({ to })) === 'aaarrr') &&
+      brief(now.heard({ from: 6, isLie: true })) === '62r 63r' &&
+      now.values('decide').slice(1, 6) === 'arraa',
+    'In round 3, the five loyal lieutenants tell each other what General 6 told them.': ({
       now,
       end,
     }) =>
       now.heard({ path: [0, 6] }).length === 5 &&
       [1, 2, 3, 4, 5].every((general) => tally(branch(end, general, 6)) === 'aaarr'),
-    'Three of five reports say attack. So the vote of General 6 is now attack, and the tie is gone.':
-      ({ now }) => tally(branch(now, 2, 6)) === 'aaarr' && votes(now, 2) === 'aaaarr',
-    'After two rounds, the column of General 6 differs from row to row.': ({ worlds: [two] }) =>
-      two.record.correct.map((general) => rowOf(two, general)[5]).join('') === 'arraa',
-    'After the third round, all count the same vote for General 6.': ({ now }) =>
-      now.record.correct.every((general) => rowOf(now, general) === 'rraaaa'),
-    'Each OM(1) has 5 + 5 × 4 messages. General 2 receives five of them, which fill one column.': ({
+    'Three of the five reports say attack, so General 2 counts attack as the vote of General 6.': ({
       now,
-    }) =>
-      now.sent({}).length === 156 &&
-      [1, 2, 3, 4, 5, 6].every(
-        (general) => now.heard({}).filter(({ path }) => path[1] === general).length === 5 + 5 * 4,
-      ) &&
-      // General 2 commands its own branch, so it receives nothing there.
-      [1, 3, 4, 5, 6].every((general) => branch(now, 2, general).length === 5),
-    'The commander orders attack. The others pass on what they hear, and two of them lie.': ({
+    }) => tally(branch(now, 2, 6)) === 'aaarr' && votes(now, 2) === 'aaaarr',
+    'Under OM(1), the lieutenants count different votes for General 6.': ({ worlds: [two] }) =>
+      two.record.correct.map((general) => rowOf(two, general)[5]).join('') === 'arraa',
+    'After the third round of OM(2), they all count the same vote for General 6.': ({ now }) =>
+      now.record.correct.every((general) => rowOf(now, general) === 'rraaaa'),
+    'Round 1: the commander of OM(2) sends its order. Nobody lies in this run.': ({ now, end }) =>
+      tally(now.sent({ from: 0, round: 1 })) === 'aaaaaa' && end.liars() === '',
+    'Round 2: each lieutenant passes on its order, as the commander of an OM(1).': ({ now }) =>
+      LIEUTENANTS.every((general) => tally(now.sent({ path: [0, general] })) === 'aaaaa'),
+    'Round 3: the others compare what it said. The OM(1) led by General 6 fills column 6.': ({
       now,
       end,
-    }) =>
-      /^a+$/.test(tally(now.sent({ from: 0 }))) &&
-      new Set(end.sent({ round: 2 }).map(({ from }) => from)).size ===
-        end.record.nodes.length - 1 &&
-      new Set(end.sent({ isLie: true }).map(({ from }) => from)).size === 2,
-    '16 messages say retreat, and 10 say attack. General 2 retreats.': ({ now }) =>
+    }) => now.sent({ round: 3 }).length === 6 * 5 * 4 && branch(end, 2, 6).length === 5,
+    'Each column gives one vote, and the majority of the votes is the decision.': ({ now }) =>
+      votes(now, 2) === 'aaaaaa' && now.values('decide')[2] === 'a',
+    'General 2 receives only 26 of the 156 messages. Each of the six lieutenants has such a table.':
+      ({ now }) =>
+        now.sent({}).length === 156 && LIEUTENANTS.every((to) => now.heard({ to }).length === 26),
+    'The commander orders attack, but Generals 5 and 6 will say retreat in every message.':
+      alwaysSayRetreat('56'),
+    'The commander orders attack, but Generals 4 and 5 will say retreat in every message.':
+      alwaysSayRetreat('45'),
+    '16 messages say retreat and only 10 say attack, so General 2 retreats.': ({ now }) =>
       tally(now.heard({ to: 2 })) === 'a'.repeat(10) + 'r'.repeat(16) &&
       now.values('decide')[2] === 'r',
-    'In the branch of General 1, two true reports meet two lies. A tie counts as retreat.': ({
-      now,
-    }) => hasTie(now, 1),
-    'The same happens in the branch of General 3. Attack gets one vote, and retreat four.': ({
-      now,
-    }) => hasTie(now, 3) && votes(now, 2) === 'arrrr' && now.values('decide')[2] === 'r',
-    'The six generals form three pairs. One pair lies.': ({ worlds }) =>
-      worlds.every(
-        ({ record, liars }) => record.nodes.length === 6 && ['01', '23', '45'].includes(liars()),
-      ),
-    // The loyal pair that two worlds share hears the same from the other pairs.
-    'These are the three worlds of the three generals again. No rule works in all of them.': ({
-      worlds: [right, top, left],
-    }) => {
-      /** @type {(world: Moment, pair: number[]) => string} */
-      const inbox = (world, pair) =>
-        pair
-          .flatMap((to) => world.heard({ to }).map(({ path, value }) => `${path}>${to}${value}`))
-          .sort()
-          .join();
-      return (
-        [right, left].map(loyalOrder).join() === 'attack,retreat' &&
-        inbox(right, [2, 3]) === inbox(top, [2, 3]) &&
-        inbox(left, [4, 5]) === inbox(top, [4, 5])
-      );
-    },
-    'The generals with masks are the traitors.': ({ now }) => now.liars().length > 1,
+    'Column 1 has two true reports and two lies. That is a tie, which means retreat.': ({ now }) =>
+      hasTie(now, 1),
+    'The same happens in column 3, so retreat wins by four votes to one.': ({ now }) =>
+      hasTie(now, 3) && votes(now, 2) === 'arrrr' && now.values('decide')[2] === 'r',
+    // The boxes are the pairs 0 and 1, 2 and 3, and 4 and 5.
+    'If one general plays both roles in a box, the two masks belong to a single traitor.': ({
+      worlds: [{ record, liars }],
+    }) => record.nodes.length === 6 && liars() === '45',
+    'The three generals with masks are the traitors.': ({ now }) => now.liars().length === 3,
   },
   'signed-messages': {
     'The commander signs attack for General 1, and retreat for General 2.': ({ now }) =>
       brief(now.sent({ from: 0 })) === '01a 02r',
-    'Each general adds its signature, and passes its order on.': ({ now }) =>
+    'Each lieutenant adds its signature and passes its order on.': ({ now }) =>
       brief([...now.sent({ path: [0, 1] }), ...now.sent({ path: [0, 2] })]) === '12a 21r',
-    'Both generals have the same two orders in V. So both retreat.': ({ now }) => bothRetreat(now),
+    'Both lieutenants have the same two orders in V, so both retreat.': ({ now }) =>
+      bothRetreat(now),
     'Watch what General 1 accepts in each world.': ({ worlds }) =>
       worlds.map((world) => brief(world.heard({ to: 1 }))).join() === '01a,01a 21r',
     'General 1 has rejected retreat in world 1, and accepted it in world 2.': ({ worlds }) =>
@@ -180,7 +179,17 @@ export const GENERALS = {
     'That order is new to General 1, so it passes it on.': ({ now }) =>
       brief(now.heard({ to: 1, value: 'r' })) === '31r' &&
       brief(now.sent({ path: [0, 3, 1] })) === '12r',
-    'Both loyal generals have both orders, and retreat.': ({ now }) => bothRetreat(now),
+    'Both loyal lieutenants have both orders, so they retreat.': ({ now }) => bothRetreat(now),
+    'In the first two rounds, every message says attack.': ({ end }) =>
+      [1, 2].every((round) => /^a+$/.test(tally(end.sent({ round })))),
+    'In round 3, General 3 sends retreat to General 2, with a forged signature of General 1.': ({
+      now,
+    }) =>
+      brief(now.sent({ round: 3, path: [0, 1, 3] })) === '32r' &&
+      now.sent({ from: 1, value: 'r' }).length === 0 &&
+      now.liars() === '03',
+    'General 2 has rejected the forgery, so both loyal lieutenants attack.': ({ now }) =>
+      brief(now.sent({ outcome: 'reject' })) === '32r' && now.values('decide').slice(1, 3) === 'aa',
   },
   'own-rule': {
     'Node 0 orders B. But it will stop the order on its way to node 1.': ({ now }) =>

@@ -42,11 +42,11 @@ export const VOTES = {
       now.record.nodes.every(
         (to) => now.heard({ to, round: 1 }).length === now.neighbours(to).length,
       ),
-    'Node 0 had two B against one A. Node 4 had four A against two B. Both change.': ({ now }) =>
+    'Node 0 heard mostly B, and node 4 heard mostly A, so both change.': ({ now }) =>
       [0, 4, 8].map((to) => tally(now.heard({ to, round: 1 }))).join() === 'abb,aaaabb,aabb' &&
       now.record.inputs.join('') === 'aaabbaabaa' &&
       now.values('hold') === 'baabaaabaa',
-    'Now nodes 0 and 7 had mostly A, and change.': ({ now }) =>
+    'In round 2, nodes 0 and 7 heard mostly A, so they change to A.': ({ now }) =>
       [0, 7].every((to) => tally(now.heard({ to, round: 2 })) === 'aab') &&
       now.values('hold') === 'aaabaaaaaa',
     'After three rounds, all nodes hold A.': ({ now }) =>
@@ -61,22 +61,23 @@ export const VOTES = {
           now.field(node, 'round') > 0 &&
           now.eventsAt(node, 'hold').length === 1 + now.field(node, 'round'),
       ),
-    'This is the start of step 1 again.': ({ now }) => now.values('hold') === 'aaabbaabaa',
-    'Eight nodes have kept their value, and decide. Nodes 3 and 7 decide B.': ({ now }) =>
+    'The nodes start with the same values as in step 1.': ({ now }) =>
+      now.values('hold') === 'aaabbaabaa',
+    'Eight nodes have kept their value, so they decide. Nodes 3 and 7 decide B.': ({ now }) =>
       /^-aab.aabaa$/.test(now.values('decide')) &&
       now.record.all('decide').filter(({ round }) => round === 1).length === 8,
-    'Nodes 3 and 7 have decided B, and all others A.': ({ now }) =>
+    'Nodes 3 and 7 have decided B, but all the others have decided A.': ({ now }) =>
       now.values('decide') === 'aaabaaabaa',
-    'Each square is a node. They start with random values.': ({ now: { record } }) =>
+    'Each square is a node, which starts with a random value.': ({ now: { record } }) =>
       record.nodes.length > 1000 && !record.settings.inputs && new Set(record.inputs).size === 2,
-    'Regions form, and grow. Only nodes at their borders still change.': ({ now, then }) => {
+    'Regions form and grow. Only the nodes at their borders still change.': ({ now, then }) => {
       const start = gridOf({ ...now, tick: 0 });
       return (
         gridOf(now).borderLength() < start.borderLength() / 2 &&
         gridOf(then, now.tick).changesAtBorder.every(Boolean)
       );
     },
-    'This run has frozen in stripes. At a straight border, each node hears mostly its own value.':
+    'This run is stuck in stripes, because at a straight border each node hears mostly its own value.':
       ({ now }) => {
         const { side, links, values, opponents } = gridOf(now);
         const hasRows = values.every((value, node) => value === values[node - (node % side)]);

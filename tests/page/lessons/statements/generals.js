@@ -128,8 +128,8 @@ export const GENERALS = [
     says: [
       'Without signatures, three generals cannot tolerate one traitor',
       'Without signatures, two traitors are too many for four generals',
-      'Without signatures, three have no rule against one traitor, so six have none against two',
-      'Against m traitors, OM(m) needs 3m + 1 generals',
+      'This proof, a reduction, also works with m roles each: without signatures, 3m generals cannot tolerate m traitors',
+      'With six generals and two traitors, OM(2) can violate validity',
       'Oral messages need at least 3m + 1 generals',
       ...about(
         'question-three-m',
@@ -139,16 +139,19 @@ export const GENERALS = [
     source: `${LAMPORT}, section 2, for all other rules`,
     always: (pick) => pick(isDefeated('om', 3, 1), isDefeated('om', pick(4, 5, 6), 2))(pick),
     butNot: isDefeated('sm', 3, 1),
+    examples: [['om&n=6&t=2&m=2', 'validity is violated']],
     tries: FEW_TRIES,
   },
   {
     says: [
       'If messages arrive in time, four generals tolerate one traitor',
       'Four can, by comparing their orders',
-      'If messages arrive in time, it tolerates m traitors among 3m + 1 generals',
+      'A search is not a proof, but Lamport, Shostak and Pease proved the general rule: in a synchronous network, OM(m) tolerates m traitors among at least 3m + 1 generals',
+      'In a synchronous network, it tolerates m traitors among at least 3m + 1 generals',
     ],
     source: `${LAMPORT}, theorem 1`,
-    always: (pick) => pick(tolerates('om', 4, 1), tolerates('om', 7, 2))(pick),
+    always: (pick) =>
+      pick(tolerates('om', pick(4, 4, 5), 1), tolerates('om', pick(7, 7, 8), 2))(pick),
     butNot: tolerates('om', 4, 1, '&loss=0.2'),
   },
   {
@@ -158,7 +161,7 @@ export const GENERALS = [
   },
   {
     says: [
-      'Count each general once, not each message',
+      'Branches give each general only one vote',
       ...about(
         'question-counting',
         'Because a lie is passed on again and again, and every copy would count as another vote',
@@ -169,17 +172,22 @@ export const GENERALS = [
     butNot: tolerates('om', 7, 2, '&rule=flat'),
   },
   {
-    says: ['OM(1): if only the commander lies, all count the same votes'],
+    says: ['If only the commander lies, OM(1) gives all the same votes'],
     always: (pick) => countSameVotes(army(pick, 'om', pick(3, 4, 5, 8), 1, [0])),
     butNot: (pick) => countSameVotes(army(pick, 'om', 7, 1, [0, 6])),
   },
   {
-    says: ['With two traitors among seven: if the commander is one, all count the same votes'],
+    says: [
+      'If the commander is one of two traitors among seven, OM(2) gives all loyal lieutenants the same votes',
+    ],
     always: (pick) => countSameVotes(army(pick, 'om', 7, 2, [0, pick(...range(1, 7))])),
     butNot: (pick) => countSameVotes(army(pick, 'om', 7, 2, someOf(pick, 2, 7))),
   },
   {
-    says: ['If not, the loyal generals outvote the traitors'],
+    says: [
+      'In the branch of a loyal lieutenant, three true reports outvote two lies',
+      'So the traitors win only their own two branches, and validity holds',
+    ],
     always(pick) {
       const traitors = someOf(pick, 2, 7, 1);
       const scenario = army(pick, 'om', 7, 2, traitors);
@@ -191,13 +199,13 @@ export const GENERALS = [
     },
   },
   {
-    says: ['Each further round multiplies the messages'],
+    says: ['It takes m + 1 rounds, and each round multiplies the number of messages'],
     always(pick) {
       const [n, m] = [pick(5, 7, 10), pick(1, 2, 3)];
       const scenario = `v=2&alg=om&n=${n}&m=${m}`;
       const { round } = load(scenario).trace.messages;
       const [before, last] = [m, m + 1].map((one) => round.filter((its) => its === one).length);
-      return [scenario, last === before * (n - m - 1)];
+      return [scenario, last === before * (n - m - 1) && !round.includes(m + 2)];
     },
     tries: FEW_TRIES,
   },
@@ -205,7 +213,7 @@ export const GENERALS = [
     says: [
       'A traitor cannot change the order of a loyal commander',
       'A traitor cannot change what a loyal general has signed',
-      'Two signed orders expose the commander',
+      'Two different signed orders prove that the commander is a traitor',
       ...about(
         'about-sm',
         'A traitor can withhold a loyal commander’s order, but cannot change it',
@@ -224,7 +232,7 @@ export const GENERALS = [
       'With signatures, three generals tolerate one traitor',
       'With signatures, three generals are enough for one traitor',
       'If messages arrive in time, SM(m) tolerates m traitors in m + 1 rounds, among any number of generals',
-      'Signed messages work with any number',
+      'Signed messages work with any number of generals',
     ],
     source: `${LAMPORT}, theorem 2`,
     always(pick) {
@@ -243,12 +251,12 @@ export const GENERALS = [
   },
   {
     says: [
-      'Loyal generals must do the same, and obey a loyal commander',
-      'OM(m) checks each general with an OM(m − 1)',
+      'Loyal lieutenants must agree, and obey a loyal commander',
+      'OM(m) checks each lieutenant with an OM(m − 1)',
     ],
     source: `${LAMPORT}, conditions IC1 and IC2, and section 3`,
   },
-  { says: ['Both take m + 1 rounds'], source: `${LAMPORT}, sections 3 and 4` },
+  { says: ['Both algorithms take m + 1 rounds'], source: `${LAMPORT}, sections 3 and 4` },
   {
     says: [
       ...about(
@@ -302,7 +310,7 @@ export const GENERALS = [
         'Bivouac only records who signed what, and does not compute real signatures',
         'Every message arrives within its round',
       ),
-      'The two traitors cannot wait until round 3: the third signer would be loyal, and would already have told everybody',
+      'A real third signature would come from a loyal lieutenant, who would already have passed the order on',
     ],
     source: `${LAMPORT}, assumption A4 and theorem 2`,
     always(pick) {

@@ -145,9 +145,9 @@ function decidesTooEarly(pick) {
 export const NEIGHBOURS = [
   {
     says: [
-      'Take a connected graph, random turns and no faults',
-      'A value’s chance is its nodes’ share of all degrees',
-      'The hub of a star has half of them',
+      'Suppose that the graph is connected, the turns are random, and no node is faulty',
+      'Then a value’s chance of winning is the share of all degrees that its nodes have at the start',
+      'The hub of a star has half of all degrees',
     ],
     source: 'Sood and Redner (2005)',
     always: winsWithShare(connectedGraph, 'degrees'),
@@ -159,14 +159,14 @@ export const NEIGHBOURS = [
     tries: SOME_TRIES,
   },
   {
-    says: ['With equal degrees, that chance is the starting share'],
+    says: ['With equal degrees, a value’s chance is its initial share'],
     always: winsWithShare(regularGraph, 'nodes'),
     butNot: winsWithShare(connectedGraph, 'nodes'),
     tries: FEW_TRIES,
   },
   {
     says: [
-      'On a large complete graph, asking three amplifies a lead',
+      'On a large complete graph, asking three nodes amplifies a lead',
       'They need no leader, and asking a few nodes can amplify a lead',
     ],
     source: 'Becchetti and others (2014)',
@@ -181,8 +181,8 @@ export const NEIGHBOURS = [
   },
   {
     says: [
-      'With this rule, two values and no faults, every vote ends in a fixed point or a cycle of two rounds',
-      'With this rule, two values and no faults, every vote ends in a fixed point or a cycle of two rounds (Goles and Olivos, 1980)',
+      'With this rule, two values and no faults, the nodes always reach a fixed point or a cycle of two rounds',
+      'With this rule, two values and no faults, the nodes always stop changing or end in a cycle of two rounds (Goles and Olivos, 1980)',
     ],
     source: 'Goles and Olivos (1980)',
     always: hasShortPeriod('tie=own'),
@@ -190,9 +190,9 @@ export const NEIGHBOURS = [
   },
   {
     says: [
-      'Take complete graphs of 16, 64 and 256 nodes that vote at once',
-      'Copying one neighbour took 20, 79 and 346 rounds',
-      'Asking three took 5, 8 and 11 rounds',
+      'We let complete graphs of 16, 64 and 256 nodes vote in synchronous rounds',
+      'Copying one neighbour took 20, 79 and 346 rounds on average',
+      'Asking three neighbours took only 5, 8 and 11 rounds',
     ],
     always() {
       const scenario = 'v=2&alg=neighbours&graph=complete&update=sync&tie=random&rounds=5000';
@@ -205,8 +205,8 @@ export const NEIGHBOURS = [
   },
   {
     says: [
-      'Following your neighbours is simple, but it guarantees nothing',
-      'A fixed point need not be an agreement',
+      'Following your neighbours is simple, but it does not guarantee agreement',
+      'Even at a fixed point, they may still disagree',
       ...about('about-neighbours', 'In general, nothing is guaranteed'),
     ],
     examples: [
