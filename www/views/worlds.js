@@ -89,7 +89,8 @@ function displayedWorlds(state) {
 function lessonCaption(show, world, i) {
   const { run, tick } = world;
   const { header } = run.trace;
-  const heading = { name: t('worlds-number', { world: i + 1 }), title: show.worlds[i]?.label };
+  const number = show.worlds.length > 1 ? t('worlds-number', { world: i + 1 }) : '';
+  const heading = { name: number, title: show.worlds[i]?.label };
   const parts = run.ui.lesson?.world;
   const name =
     firstViolatedProperty(run, tick) ?? parts?.property(world) ?? header.properties[0]?.name;

@@ -76,7 +76,7 @@ class Figures(InAFolder):
             page.get_by_label("Without answers").set_checked(not answers)
             if not answers and view != "tree":
                 # Only the tree shows each report of OM(2).
-                with self.assertRaisesRegex(bivouac.BivouacError, "fair question") as refusal:
+                with self.assertRaisesRegex(bivouac.BivouacError, "not suitable") as refusal:
                     GENERALS.figure(view, answers=False)
                 page.get_by_role("alert").get_by_text(str(refusal.exception)).wait_for()
                 self.assertEqual(page.get_by_role("button", name="Figure (").count(), 0)
@@ -131,7 +131,7 @@ class Figures(InAFolder):
         gif = self.folder / "a.gif"
         lottery = bivouac.run("lottery", n=4, blocks=6)
         cases = {
-            "no figure “map”. Allowed: stage, tree, blocks, space": lambda: lottery.figure("map"),
+            "“map”.* are stage, tree, blocks, space": lambda: lottery.figure("map"),
             "Allowed: 0 to 3": lambda: SMALL.figure(node=4),
             "first-lie": lambda: SMALL.figure(at="first-kiss"),
             "at.*-5": lambda: SMALL.figure(at=-5),

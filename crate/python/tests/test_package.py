@@ -188,7 +188,8 @@ class Settings(unittest.TestCase):
     def test_edges_of_a_graph_are_cleaned_and_its_labels_kept(self):
         graph = networkx.MultiDiGraph([("5%", (0, 1)), ((0, 1), "5%"), (7, 7), (7, "5%")])
         graph.add_node("# a b")
-        with self.assertWarnsRegex(bivouac.BivouacWarning, "parts: 2. Loops dropped: 1.*: 1.$"):
+        warning = "2 disconnected parts. One self-loop was removed. One duplicate .* removed.$"
+        with self.assertWarnsRegex(bivouac.BivouacWarning, warning):
             scenario = bivouac.run("neighbours", edges=graph).scenario
         self.assertIn("n=4&edges=0-1,1-2&names=7,5%25,%280%2C%201%29,%23%20a%20b", scenario)
 

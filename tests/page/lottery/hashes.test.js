@@ -231,7 +231,7 @@ slowTest(
         assertText(
           card,
           linesOf(card, block, false),
-          tries ? `${verdict} Found after ${tries} tries.` : verdict,
+          tries ? `${verdict} Found after ${tries} attempts.` : verdict,
         );
       }
       const count = invalid.length
