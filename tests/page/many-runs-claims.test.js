@@ -230,8 +230,8 @@ slowTest(
       });
       const counts = Array.from({ length: 96 }, (_, i) => i + 1);
       const safe = q < 0.5 ? counts.find((count) => risk(q, count) < 0.01) : undefined;
-      const said = safe ? `below 1 % at ${safe} conf` : q < 0.5 ? 'even 96 conf' : 'no number';
-      assert.match(note.replace(/\s+/g, ' '), new RegExp(`^Against ${percent} ?% .*${said}`));
+      const said = safe ? `takes ${safe} conf.* below 1 %` : q < 0.5 ? 'even 96 conf' : 'no number';
+      assert.match(note.replace(/\s+/g, ' '), new RegExp(`attacker has ${percent} ?% .*${said}`));
       const most = [6, 12, 24, 48].find((count) => count >= (safe ?? 96)) ?? 96;
       assert.equal(axes[0].values.at(-1), most, `${percent} %`);
     }

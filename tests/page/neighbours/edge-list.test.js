@@ -56,7 +56,7 @@ slowTest('a file that cannot be used leaves the run alone', async () => {
   const star = Array.from({ length: 10_000 }, (_, id) => `0 ${id}`).join('\n');
   for (const [content, reason] of /** @type {[BlobPart, RegExp][]} */ ([
     ['', /is empty/],
-    [new Uint8Array([31, 139, 8, 0]), /not text/],
+    [new Uint8Array([31, 139, 8, 0]), /not a UTF-8 text file/],
     [new Uint8Array([65, 32, 228]), /Line 1 is not valid UTF-8 text/],
     [new Uint8Array(100_000_000), /too large.*10,000,000/],
     ['*Vertices 2\n*Edges\n1 2', /Line 1 .* Pajek format, which is not supported/],

@@ -145,7 +145,7 @@ export const GENERALS = [
   {
     says: [
       'If messages arrive in time, four generals tolerate one traitor',
-      'Four can, by comparing their orders',
+      'If messages arrive in time, four can, by comparing their orders',
       'A search is not a proof, but Lamport, Shostak and Pease proved the general rule: in a synchronous network, OM(m) tolerates m traitors among at least 3m + 1 generals',
       'In a synchronous network, it tolerates m traitors among at least 3m + 1 generals',
     ],
@@ -168,11 +168,22 @@ export const GENERALS = [
         'OM gives each general just one vote, no matter how often its message is passed on',
       ),
     ],
-    always: tolerates('om', 7, 2),
+    always(pick) {
+      const [scenario, holds] = tolerates('om', 7, 2)(pick);
+      const { trace } = load(scenario);
+      const loyal = range(1, 7).filter((node) => !trace.header.faulty.includes(node));
+      const hasOneVoteEach = loyal.every((node) => {
+        const voters = votesOf(trace)
+          .list(Infinity, node)
+          .map(({ from }) => from);
+        return voters.length === 6 && new Set(voters).size === 6;
+      });
+      return [scenario, holds && hasOneVoteEach];
+    },
     butNot: tolerates('om', 7, 2, '&rule=flat'),
   },
   {
-    says: ['If only the commander lies, OM(1) gives all the same votes'],
+    says: ['If only the commander lies, all lieutenants count the same votes in OM(1)'],
     always: (pick) => countSameVotes(army(pick, 'om', pick(3, 4, 5, 8), 1, [0])),
     butNot: (pick) => countSameVotes(army(pick, 'om', 7, 1, [0, 6])),
   },
@@ -213,7 +224,7 @@ export const GENERALS = [
     says: [
       'A traitor cannot change the order of a loyal commander',
       'A traitor cannot change what a loyal general has signed',
-      'Two different signed orders prove that the commander is a traitor',
+      'Two different orders with valid signatures prove that the commander is a traitor',
       ...about(
         'about-sm',
         'A traitor can withhold a loyal commander’s order, but cannot change it',
@@ -229,7 +240,7 @@ export const GENERALS = [
   },
   {
     says: [
-      'With signatures, three generals tolerate one traitor',
+      'With signatures, three generals tolerate one traitor if messages arrive in time',
       'With signatures, three generals are enough for one traitor',
       'If messages arrive in time, SM(m) tolerates m traitors in m + 1 rounds, among any number of generals',
       'Signed messages work with any number of generals',
