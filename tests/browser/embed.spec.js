@@ -149,7 +149,7 @@ test('a srcdoc has no address, so Share offers no link', async ({ page }) => {
 test('in a sandbox, Enter submits a form, and the page adds nothing to the history @firefox', async ({
   page,
 }) => {
-  const frame = await host(page, sandbox('embed.html#lesson=own-rule.2'));
+  const frame = await host(page, sandbox('embed.html#lesson=own-rule.3'));
   const entries = () => page.evaluate(() => history.length);
   const before = await entries();
   const line = frame.getByRole('textbox', { name: 'The missing line' });

@@ -78,7 +78,7 @@ test('a program and a typed line are there at the next visit', async () => {
       '?view=code#v=2&alg=program&n=4',
       `${find('.program-editor')}?.shadowRoot?.querySelector('.cm-content')`,
     ],
-    ['#lesson=own-rule.2', find('.missing-line input')],
+    ['#lesson=own-rule.3', find('.missing-line input')],
   ];
   // Another port has another storage, so other tests do not find these drafts.
   const own = await serve();

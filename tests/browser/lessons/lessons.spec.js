@@ -80,25 +80,25 @@ test('a step that tells plays by itself, and its sentences come with their event
 
 test('with less motion, a step waits at its start, and does not tell its end', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('./#lesson=raft-log.3');
-  await expect(page.locator('#narration')).toContainText('nodes 0 and 1 have y');
+  await page.goto('./#lesson=raft-log.6');
+  await expect(page.locator('#narration')).toContainText('entry reaches only node 1');
   await expect(page.getByRole('button', { name: 'Play' })).toHaveCount(1);
   await page.locator('#timeline [role=slider]').press('End');
-  await expect(page.locator('#narration')).toContainText('have replaced y');
-  await expect(lessonOf(page)).not.toContainText('have replaced y');
+  await expect(page.locator('#narration')).toContainText('does not commit it');
+  await expect(lessonOf(page)).not.toContainText('does not commit it');
 });
 
 test('a presenter has the keys M, B, F and Page Up', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('./#lesson=raft-log.3');
+  await page.goto('./#lesson=raft-log.6');
   const narration = page.locator('#narration');
-  await expect(narration).toContainText('nodes 0 and 1 have y');
+  await expect(narration).toContainText('entry reaches only node 1');
   await page.keyboard.press('m');
-  await expect(narration).not.toContainText('nodes 0 and 1 have y');
+  await expect(narration).not.toContainText('entry reaches only node 1');
   await page.keyboard.press('b');
   await expect(page.locator('body')).toContainClass('blank');
   await page.keyboard.press('PageUp');
-  await expect(page).toHaveURL(/#lesson=raft-log\.2$/);
+  await expect(page).toHaveURL(/#lesson=raft-log\.5$/);
   await expect(page.locator('body')).not.toContainClass('blank');
   await page.keyboard.press('f');
   await expect(page.locator(':fullscreen')).toHaveCount(1);
@@ -185,7 +185,7 @@ test('on a small screen, the run of a goal can be played and paused', async ({ p
 test('a reader adds the missing line, and then no run breaks the program @main', async ({
   page,
 }) => {
-  await page.goto('./#lesson=own-rule.2');
+  await page.goto('./#lesson=own-rule.3');
   const line = page.getByRole('textbox', { name: 'The missing line' });
   const tryLine = page.locator('[data-action=try-line]');
   await line.fill('me.broadcast(');
@@ -197,13 +197,13 @@ test('a reader adds the missing line, and then no run breaks the program @main',
   await line.fill('me.broadcast(message.value)');
   await line.press('Enter');
   await goToEnd(page);
-  await expect(outcomeOf(page)).toContainText('A node passes the order on');
+  await expect(outcomeOf(page)).toContainText('Each node passes the order on');
 
-  await page.goto('./#lesson=own-rule.3');
+  await page.goto('./#lesson=own-rule.4');
   await expect(page.getByRole('heading', { name: 'Is it correct?' })).toBeVisible();
   await page.locator('[data-answer=yes]').click();
   await goToEnd(page);
-  await expect(outcomeOf(page)).toContainText('A check that finds nothing is no proof');
+  await expect(outcomeOf(page)).toContainText('A check that finds nothing is not a proof');
 });
 
 /** What is wrong with the areas of the run and the text. This runs in the page. */
@@ -250,7 +250,7 @@ test('in a frame of any size, the run and the text of a lesson do not overlap', 
 });
 
 test('the reader lets two proposers of Paxos outbid each other', async ({ page }) => {
-  await page.goto('./#lesson=paxos.6');
+  await page.goto('./#lesson=paxos.8');
   const position = page.locator('#timeline [aria-valuetext]');
   await expect(position).toHaveAttribute('aria-valuetext', /^8 ms/);
   await page.locator('[data-timeout="2"]').click();
@@ -281,7 +281,7 @@ test('with room for one picture, a step turns to the inbox, or to the world that
 });
 
 test('the lying primary of PBFT gives up after three tries', async ({ page }) => {
-  await page.goto('./#lesson=pbft.6');
+  await page.goto('./#lesson=pbft.9');
   const lies = page.locator('.lies .answer');
   await expect(lies).toHaveCount(6);
   await lies.nth(1).click();

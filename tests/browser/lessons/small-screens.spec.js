@@ -107,7 +107,7 @@ const SCROLL_SAMPLE = [
   'attacks.1',
   'three-generals.3',
   'paxos.1',
-  'own-rule.2',
+  'own-rule.3',
 ];
 
 for (const screen of [PHONES[0], { width: 360, height: 560 }]) {

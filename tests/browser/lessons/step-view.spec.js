@@ -71,7 +71,7 @@ test('in a large army, the inbox is on the stage instead of beside it', async ({
 });
 
 test('the remark appears after the answer, and follows the playhead', async ({ page }) => {
-  await page.goto('./#lesson=ben-or.5');
+  await page.goto('./#lesson=ben-or.8');
   await page.getByRole('button', { name: '5', exact: true }).click();
   await expect(page.locator('#narration')).toContainText('the longest of the 500 runs');
   await page.locator('#timeline [role=slider]').press('Home');
@@ -81,7 +81,7 @@ test('the remark appears after the answer, and follows the playhead', async ({ p
 test('the picture shows one of the 100 runs only after the reader has picked it', async ({
   page,
 }) => {
-  await page.goto('./#lesson=ben-or.2');
+  await page.goto('./#lesson=ben-or.5');
   await page.getByRole('button', { name: 'In all' }).click();
   await expect(page.locator('.lesson-runs')).toContainText('100 of 100');
   await expect(page.locator('.run-set')).toContainText('Choose one to watch it');
@@ -132,7 +132,7 @@ test('where a step invites it, the reader crashes a node, and the lesson stays',
   await expect(node).toContainText('follower');
   await expect(page.locator('.action-row')).toHaveCount(0);
 
-  await page.goto('./?again#lesson=raft-election.4');
+  await page.goto('./?again#lesson=raft-election.3');
   await expect(sentence).toContainText('as long as its heartbeats arrive');
   // The run waits for the crash, even if the reader presses Play.
   await page.locator('.tool-play').click();
@@ -142,7 +142,7 @@ test('where a step invites it, the reader crashes a node, and the lesson stays',
   await page.getByRole('button', { name: 'Crash' }).click();
   await expect(node).toContainText('crashed');
   await expect(sentence).not.toContainText('as long as its heartbeats arrive');
-  await expect(page).toHaveURL(/#lesson=raft-election\.4$/);
+  await expect(page).toHaveURL(/#lesson=raft-election\.3$/);
   await page.locator('#timeline [role=slider]').press('End');
   await page.locator('[data-action=lesson-again]').click();
   await expect(page.locator('.action-row')).toHaveCount(0);

@@ -77,7 +77,7 @@ async function expectAll(page) {
   await expectProgram(page, PROGRAM);
   // A link to the address that the page still has would do nothing.
   await expect(page).not.toHaveURL(/lesson=/);
-  await follow(page, 'lesson=own-rule.2');
+  await follow(page, 'lesson=own-rule.3');
   await expect(lineField(page)).toHaveValue(LINE);
 }
 
@@ -116,7 +116,7 @@ test('a program and a line of a lesson outlast every way to leave them', async (
   await page.reload();
   await openView(page, 'code');
   await expectProgram(page, PROGRAM);
-  await follow(page, 'lesson=own-rule.2');
+  await follow(page, 'lesson=own-rule.3');
   await lineField(page).fill(LINE);
   for (const [name, leave] of Object.entries(ways)) {
     await test.step(name, () => leave().then(() => expectAll(page)));

@@ -236,7 +236,7 @@ for (const { name, step, wrong, right } of [
   },
   {
     name: 'raft-election',
-    step: 3,
+    step: 2,
     wrong: { schedule: 'crash-0-at-300ms' },
     right: { schedule: 'crash-2-at-300ms' },
   },

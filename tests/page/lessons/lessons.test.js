@@ -54,10 +54,11 @@ for (const { language, name, lesson } of sampleOf(ALL, { quick: 7 })) {
   });
 }
 
-test('the six lessons on the three algorithms end with at most three sentences to remember', () => {
+test('the lessons end with at most three sentences to remember', () => {
   const names = 'three-generals oral-messages signed-messages neighbours lottery attacks'.split(
     ' ',
   );
+  names.push('two-generals', 'ben-or', 'raft-election', 'raft-log', 'paxos', 'pbft', 'own-rule');
   for (const { language, name, lesson } of ALL) {
     const summaries = lesson.steps.map(({ task }) => task?.explanation.filter(isSummary) ?? []);
     assert.equal(summaries.flat().length, Number(names.includes(name)), `${language}/${name}`);
@@ -359,10 +360,10 @@ test('progress is kept for the next visit if the browser can store it', () => {
 test('closing a lesson in an older tab keeps the line that was typed in another tab', () => {
   const storage = createStorage();
   const [older, newer] = [1, 2].map(() => createProgress(createDocuments(tabWith(storage))));
-  newer.saveLine(lessonAt('own-rule', 1), 'me.send(');
+  newer.saveLine(lessonAt('own-rule', 2), 'me.send(');
   older.save(lessonAt('own-rule', 0), lessonOf('own-rule'));
   older.leave();
-  assert.deepEqual(newer.read(lessonAt('own-rule', 0)).lines, { 1: 'me.send(' });
+  assert.deepEqual(newer.read(lessonAt('own-rule', 0)).lines, { 2: 'me.send(' });
 });
 
 const GUIDE = ['lessons', 'embedding']

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
+import { libraryAlgorithm } from '../../../www/programs/library.js';
 import { lieEntry, faultyMessageGroups } from '../../../www/store/fault-schedule.js';
 import { withLessonChange } from '../../../www/store/lesson-state.js';
 import { parseParams, splitNamedMoment, withParams } from '../../../www/trace/scenario.js';
@@ -17,7 +18,7 @@ import { load } from '../support/store.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
 
-const STEPS_MAX = 6;
+const STEPS_MAX = 10;
 const TERMS_MAX = 2;
 
 /**
@@ -25,6 +26,12 @@ const TERMS_MAX = 2;
  * @param {number} step from 1
  */
 const scenarioOf = (name, step) => splitNamedMoment(lessonOf(name).steps[step - 1].scenario).plain;
+
+/**
+ * The bold terms of a text. Unlike statements and the names of buttons, they are single words.
+ * @param {string} text
+ */
+const termsIn = (text) => text.split('**').filter((part, i) => i % 2 === 1 && !/ |:$/.test(part));
 
 /**
  * What stands on the lifeline of a node at a moment. A star marks a quorum.
@@ -71,6 +78,7 @@ const TOLD = {
         [40, 1, '1×A 2×B*, accepted B'],
       ],
     },
+    { decisions: 'aaa', notes: [[10, 1, 'promised 3']] },
     {
       decisions: '-b-',
       notes: [
@@ -80,6 +88,7 @@ const TOLD = {
         [40, 1, '2×B*, accepted B, decides B'],
       ],
     },
+    { decisions: 'bbb', notes: [[70, 1, 'promised 6']] },
     { decisions: 'aaa', notes: [[10, 1, 'promised 3']] },
   ],
   pbft: [
@@ -92,6 +101,9 @@ const TOLD = {
         [20, 3, '1×A 3×B*, decides B'],
       ],
     },
+    // This step has no picture.
+    { decisions: '--bb', notes: [] },
+    { decisions: '-aaa', notes: [[130, 2, '3×A*, decides A']] },
     {
       decisions: '-aab',
       notes: [
@@ -100,6 +112,13 @@ const TOLD = {
         [20, 3, '1×A 3×B*, decides B'],
         [100, 1, 'primary'],
         [130, 2, '3×A*, decides A'],
+      ],
+    },
+    {
+      decisions: 'aaaa',
+      notes: [
+        [20, 2, '4×A*, prepared A'],
+        [30, 2, '3×A*, decides A'],
       ],
     },
     {
@@ -148,7 +167,7 @@ for (const [name, steps] of Object.entries(TOLD)) {
       assert.ok(lesson.steps.length <= STEPS_MAX);
       assert.equal(lesson.steps.filter(({ task }) => task?.want).length, 1);
       for (const step of lessonText(name, language).split(/^## /m))
-        assert.ok((step.match(/\*\*.+?\*\*/g) ?? []).length <= TERMS_MAX, step);
+        assert.ok(termsIn(step).length <= TERMS_MAX, step);
     }
   });
 }
@@ -192,10 +211,10 @@ slowTest('the last picture of a step has its cause, also on a phone', () => {
   for (const [name, step, ...texts] of /** @type {const} */ ([
     ['paxos', 3, 'prepare', 'answer'],
     ['paxos', 4, 'prepare', 'answer'],
-    ['paxos', 5, 'promised 5', 'accept A too late: ballot 3 &lt; 5'],
-    ['pbft', 3, 'has decided B', 'decides A'],
-    ['pbft', 4, 'commits: 3×A'],
-    ['pbft', 5, 'wants A', 'view-change with proof of B', 'new-view B'],
+    ['paxos', 6, 'promised 5', 'accept A too late: ballot 3 &lt; 5'],
+    ['pbft', 5, 'has decided B', 'decides A'],
+    ['pbft', 7, 'commits: 3×A'],
+    ['pbft', 8, 'wants A', 'view-change with proof of B', 'new-view B'],
   ])) {
     for (const size of [undefined, { width: 390, height: 314 }]) {
       const svg = pictureAt(name, step, Infinity, size);
@@ -205,7 +224,7 @@ slowTest('the last picture of a step has its cause, also on a phone', () => {
 });
 
 test('the others accept only B from the new primary', () => {
-  const whole = withParams(scenarioOf('pbft', 5), { until: null });
+  const whole = withParams(scenarioOf('pbft', 8), { until: null });
   assert.equal(load(whole).report.decisions.join(''), 'bbbb');
   const lies = [0, 2, 3].map((to) => `alter-1-to-${to}-msg-4-says-a`);
   const schedule = [parseParams(whole).schedule, ...lies];
@@ -213,12 +232,40 @@ test('the others accept only B from the new primary', () => {
   assert.deepEqual([index.decision(200 * MS, 2), report.decisions[2]], [null, 'b']);
 });
 
+test('a quorum of seven nodes is five', () => {
+  const deciders = ['5,6', '4,5,6'].map((faulty) => {
+    const { report } = load(`v=2&alg=pbft&n=7&f=2&faulty=${faulty}&strategy=silent&until=50ms`);
+    return report.decisions.slice(0, 4).filter(Boolean).length;
+  });
+  assert.deepEqual(deciders, [4, 0]);
+});
+
+test('an acceptor that forgets its promise in a crash lets two values be chosen', () => {
+  // A second, different decision of the same node would end the run with an error.
+  const paxos = (libraryAlgorithm('paxos')?.program ?? '').replace(
+    'if len(acceptors) >',
+    'if not me.chosen and len(acceptors) >',
+  );
+  const forgetful = paxos.replace(
+    '= (me.ballot, me.promised,',
+    '= (me.ballot, me.accepted_ballot,',
+  );
+  const plain = scenarioOf('paxos', 6);
+  const schedule = [parseParams(plain).schedule, 'crash-1-at-22ms', 'restart-1-at-25ms'];
+  const decisions = [paxos, forgetful].map((py) =>
+    load(withParams(plain, { alg: 'program', py, schedule, until: '60ms' })).report.decisions.join(
+      '',
+    ),
+  );
+  assert.deepEqual(decisions, ['bb', 'aab']);
+});
+
 test('whoever follows the advice prevents a decision, and each prepare has a higher ballot', () => {
-  const { task: goal } = lessonOf('paxos').steps[5];
+  const { task: goal } = lessonOf('paxos').steps[7];
   // The prepare of node 2 arrives after 18 ms, and its promises after 28 ms.
   for (let ms = 18.5; ms < 28; ms++) {
     const schedule = `request-0-at-0ms('a'),timeout-2-at-8ms,timeout-0-at-${ms}ms`;
-    const text = withParams(scenarioOf('paxos', 6), { schedule });
+    const text = withParams(scenarioOf('paxos', 8), { schedule });
     assert.equal(ask(goal?.want ?? '', text).answer, 'yes', text);
     const names = findPhases(load(text)).map(({ name }) => name);
     const prepares = names.filter((name) => name.startsWith('prepare'));
@@ -229,8 +276,8 @@ test('whoever follows the advice prevents a decision, and each prepare has a hig
 slowTest(
   'none of the 64 choices of the lying primary keeps the others from deciding one value',
   () => {
-    const { task: goal } = lessonOf('pbft').steps[5];
-    const plain = scenarioOf('pbft', 6);
+    const { task: goal } = lessonOf('pbft').steps[8];
+    const plain = scenarioOf('pbft', 9);
     const targets = faultyMessageGroups(load(plain), 0)
       .filter(({ tick }) => tick <= (goal?.until ?? Infinity))
       .flatMap(({ messages }) => messages.map(({ target }) => target));

@@ -22,6 +22,7 @@ import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { slowTest } from '../support/slow-test.js';
 import { load } from '../support/store.js';
 import { draw, sceneAt } from '../support/stage.js';
+import { libraryAlgorithm } from '../../../www/programs/library.js';
 import { buildCard } from '../../../www/programs/cards/content.js';
 import { chainOf } from '../../../www/algorithms/lottery/chain.js';
 
@@ -245,12 +246,19 @@ test('the neighbours that decide too early would have to wait for three rounds',
 });
 
 test('the lesson on Ben-Or states the longest run with local coins', () => {
-  const ownCoins = withParams(scenarioOf('ben-or', 4), { coin: 'local', seed: 26 });
+  const ownCoins = withParams(scenarioOf('ben-or', 7), { coin: 'local', seed: 26 });
   assertStates('ben-or', Number(ask('greatest rounds in 500 runs', ownCoins).answer));
 });
 
+test('the lesson on Raft’s election states the timeouts of the program', () => {
+  const program = libraryAlgorithm('raft')?.program ?? '';
+  const timeouts = [...program.matchAll(/^\w*TIMEOUT\w* = (\d+)$/gm)].map(([, ms]) => Number(ms));
+  assert.equal(timeouts.length, 3);
+  assertStates('raft-election', ...timeouts);
+});
+
 test('two of four nodes of Raft never elect a leader, and three of five do', () => {
-  const { plain } = splitNamedMoment(scenarioOf('raft-election', 2));
+  const { plain } = splitNamedMoment(scenarioOf('raft-election', 6));
   /** @param {number} n */
   function hasLeader(n) {
     const known = load(withParams(plain, { n }));
@@ -273,7 +281,7 @@ test('no remark claims the time before the moment at which its step opens', () =
 });
 
 test('100 tries miss the late order that breaks a program, and 1,000 find it', () => {
-  const text = scenarioOf('own-rule', 2);
+  const text = scenarioOf('own-rule', 3);
   assert.equal(ask('breaks in 100 tries', text).answer, 'no');
   const found = ask('breaks in 1000 tries', text).scenario ?? '';
   assert.equal(ask('agreement', found).answer, 'violated');

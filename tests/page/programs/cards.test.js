@@ -234,7 +234,7 @@ test('a step shows its program only if it asks for it', () => {
 });
 
 test('at a partition, labels and crosses cover neither each other nor the tag of a client', () => {
-  const run = runOf('raft-log', 1);
+  const run = runOf('raft-log', 2);
   for (const size of [...SIZES, { width: 674, height: 550 }]) {
     for (const tick of [206_000, 209_000, 214_000, 296_000, 299_000]) {
       const frame = draw(at(tick, run), size);
@@ -255,7 +255,7 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
 
 test('the story of a log names the leaders, and how many nodes they reach', () => {
   assert.equal(
-    endingOf(runOf('raft-log', 1)),
+    endingOf(runOf('raft-log', 2)),
     'Node 0 is the leader in term 1, but can reach only 2 of 5 nodes. ' +
       'Node 3 is the leader in term 2 and can reach 3 of 5 nodes. 4 log entries are committed. ' +
       'The run ends at its time limit of 358 ms.',
@@ -264,12 +264,12 @@ test('the story of a log names the leaders, and how many nodes they reach', () =
 
 test('the cards of the library show the quorums that their lessons speak of', () => {
   for (const [name, step, tick, node, expected] of /** @type {const} */ ([
-    ['raft-election', 1, 24_000, 0, 'votes 2, needs 3'],
-    ['raft-log', 1, 300_000, 0, 'copies of entry 3 2, needs 3'],
-    ['raft-log', 3, 190_000, 0, 'copies of entry 1 3, but term 1'],
-    ['paxos', 5, 5_000, 0, 'promises 1, needs 2'],
-    ['pbft', 3, 25_000, 2, 'prepares 1×A 2×B, needs 3'],
-    ['pbft', 4, 115_000, 2, 'view-changes 4×B, needs 3'],
+    ['raft-election', 4, 24_000, 0, 'votes 2, needs 3'],
+    ['raft-log', 2, 300_000, 0, 'copies of entry 3 2, needs 3'],
+    ['raft-log', 5, 190_000, 0, 'copies of entry 1 3, but term 1'],
+    ['paxos', 7, 5_000, 0, 'promises 1, needs 2'],
+    ['pbft', 6, 25_000, 2, 'prepares 1×A 2×B, needs 3'],
+    ['pbft', 7, 115_000, 2, 'view-changes 4×B, needs 3'],
   ])) {
     const described = describeNode(at(tick, runOf(name, step)), node);
     assert.ok(described.includes(expected), described);
@@ -277,7 +277,7 @@ test('the cards of the library show the quorums that their lessons speak of', ()
 });
 
 test('a view change names the value that it proves, if it proves one', () => {
-  const proven = [3, 4].map((step) => {
+  const proven = [6, 7].map((step) => {
     const { trace, index } = runOf('pbft', step);
     return [...new Set(index.inFlight(105_000).map((id) => messageContent(trace, id).proven))];
   });
@@ -294,7 +294,7 @@ test('a promise names the ballot in which its value was accepted', () => {
 });
 
 test('the command of an isolated leader is open until it is replaced', () => {
-  const run = runOf('raft-log', 2);
+  const run = runOf('raft-log', 3);
   const fates = (/** @type {number} */ tick) =>
     ['x', 'y', 'z'].map((one) => commandStatus(run, tick, one));
   assert.deepEqual(fates(300_000), ['committed', 'open', 'open']);
@@ -334,13 +334,23 @@ function summary(run, id) {
 
 /** The cards at the end of each step, from the texts of the lessons and figure 8 of Raft's paper. */
 const ENDS = {
-  'raft-election': ['f 1 1, f 1 1, l 1 1*, f 1 1, f 1 1', 'f 2 2, l 2 2*, f 2 2, f 2 2'],
+  'raft-election': [
+    'f 1, f 1, l 1 1, f 1, f 1',
+    'f 1 1*, f 1 1*, l 1 1*, f 1 1*, f 1 1*',
+    'f 1 1*, f 1 1*, l 1 1*, f 1 1*, f 1 1*',
+    'f 2 1* 2*, l 2 1* 2*, f 2 1* 2*, f 2 1* 2*, f 2 1* 2*',
+    'c 1, f 1, c 1, f 1',
+    'f 2 2, l 2 2*, f 2 2, f 2 2',
+  ],
   'raft-log': [
+    'l 1 1* 1x, f 1 1* 1x, f 1 1* 1x, f 1 1* 1x, f 1 1* 1x',
     'l 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*',
     'l 1 1* 1x* 1y, f 1 1* 1x* 1y, f 2 1* 1x* 2* 2z*, l 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*',
     'f 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*, l 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*',
+    'l 1 1* 1x*, l 3 1* 1x 3, f 3 1* 1x 3, f 3 1* 1x, f 3 1* 1x',
     'l 3 1 3, f 3 1 3, f 3 1, f 3, l 2 2',
     'f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, l 4 2* 4*',
+    'l 3 1* 3*, f 4 1 3, f 4 1 3, f 4, c 4 2',
   ],
 };
 

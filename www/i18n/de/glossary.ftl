@@ -63,6 +63,24 @@ term-quorum = Quorum
         beschließen. Die Größe ist so gewählt, dass sich je zwei Quoren überschneiden. Raft und
         Paxos verwenden eine Mehrheit. PBFT verwendet 2f + 1 seiner 3f + 1 Knoten, damit je zwei
         Quoren auch bei f byzantinischen Knoten einen ehrlichen Knoten gemeinsam haben.
+term-leader = Leader
+    .text = Der Knoten, der die Reihenfolge aller Befehle festlegt, sodass die anderen ihm nur folgen
+        müssen. In Raft wird er von einer Mehrheit gewählt und zeigt mit regelmäßigen Heartbeats,
+        dass er noch läuft. In PBFT heißt er Primary.
+term-term = Term
+    .text = In Raft der nummerierte Zeitraum von einer Wahl bis zur nächsten. Ein Term hat höchstens
+        einen Leader, und ein Knoten, der einen höheren Term sieht, weiß, dass seiner veraltet ist.
+term-log = Log
+    .text = Die Liste der Befehle, die alle Knoten in derselben Reihenfolge ausführen. Ein Eintrag
+        ist festgeschrieben (englisch: committed), wenn er endgültig ist. Erst dann wird sein Befehl
+        ausgeführt.
+term-ballot = Ballot
+    .text = In Paxos die eindeutige Nummer eines Versuchs, einen Wert wählen zu lassen. Ein Proposer
+        sammelt zuerst von einer Mehrheit der Knoten die Zusage, keinen niedrigeren Ballot mehr
+        anzunehmen.
+term-view = View
+    .text = In PBFT der nummerierte Zeitraum, in dem ein Knoten der Primary ist. Warten die Knoten zu
+        lange auf eine Entscheidung, macht ein View-Wechsel den nächsten Knoten zum Primary.
 term-om = OM
     .text = Der Algorithmus für „mündliche Nachrichten“ (oral messages) von Lamport, Shostak und
         Pease (1982). Bei OM(m) geben die Leutnants m Runden lang weiter, was sie gehört haben, und

@@ -62,6 +62,22 @@ term-quorum = quorum
         chosen so that any two quorums overlap. Raft and Paxos use a majority. PBFT uses 2f + 1 of
         its 3f + 1 nodes, so that any two quorums share an honest node even if f nodes are
         Byzantine.
+term-leader = leader
+    .text = The node that puts all commands in order, so that the others only have to follow it. In
+        Raft, the leader is elected by a majority, and sends regular heartbeats to show that it is
+        still running. PBFT calls its leader the primary.
+term-term = term
+    .text = In Raft, the numbered period from one election to the next. A term has at most one
+        leader, and a node that sees a higher term knows that its own is out of date.
+term-log = log
+    .text = The list of commands that every node executes in the same order. An entry in the log is
+        committed when it is final, and only then is its command executed.
+term-ballot = ballot
+    .text = In Paxos, the unique number of one attempt to get a value chosen. A proposer first
+        collects promises from a majority of the nodes that they will accept no lower ballot.
+term-view = view
+    .text = In PBFT, the numbered period in which one node is the primary. If the nodes wait too
+        long for a decision, a view change makes the next node the primary.
 term-om = OM
     .text = The “oral messages” algorithm of Lamport, Shostak and Pease (1982). In OM(m), the
         lieutenants spend m rounds relaying what they have heard, and then decide by taking

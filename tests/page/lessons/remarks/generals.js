@@ -68,15 +68,17 @@ const bothRetreat = ({ record, heard, values }) =>
 /** @type {Record<string, Predicates>} */
 export const GENERALS = {
   'two-generals': {
-    'The commander sends its order.': ({ now }) => brief(now.sent({})) === '01a',
-    'The messenger was caught. The commander does not know that, and attacks alone.': ({ now }) =>
+    'The commander sends the order to attack.': ({ now }) => brief(now.sent({})) === '01a',
+    'The messenger was caught, but the commander does not know that and attacks alone.': ({
+      now,
+    }) =>
       now.sent({ from: 0, outcome: 'lose' }).length === 1 &&
       now.heard({}).length === 0 &&
       loyalOrder(now) === 'attack' &&
       now.values('decide')[1] === 'r',
-    'The commander sends its order, and waits for a receipt.': ({ now }) =>
+    'The commander sends the order and waits for a receipt.': ({ now }) =>
       brief(now.sent({ kind: 'order' })) === '01a' && now.values('decide')[0] === '-',
-    'No receipt came, so the commander retreats. Now General 1 attacks alone.': ({ now }) =>
+    'No receipt has arrived, so the commander retreats. Now General 1 attacks alone.': ({ now }) =>
       now.heard({ to: 0 }).length === 0 && now.values('decide') === 'ra',
   },
   'three-generals': {
@@ -192,11 +194,15 @@ export const GENERALS = {
       brief(now.sent({ outcome: 'reject' })) === '32r' && now.values('decide').slice(1, 3) === 'aa',
   },
   'own-rule': {
-    'Node 0 orders B. But it will stop the order on its way to node 1.': ({ now }) =>
+    'Node 0 sends its value, B, to the others as an order.': ({ now }) =>
+      now.record.inputs[0] === 'b' && brief(now.sent({})) === '01b 02b 03b',
+    'Nobody has lied, so all four nodes decide B.': ({ now }) =>
+      now.liars() === '' && now.values('decide') === 'bbbb',
+    'Node 0 orders B, but it withholds the message to node 1.': ({ now }) =>
       brief(now.sent({ from: 0 })) === '01b 02b 03b' &&
       brief(now.sent({ outcome: 'lose' })) === '01b' &&
       now.liars() === '0',
-    'Node 1 heard nothing, so it takes A. The others decide B.': ({ now }) =>
+    'Node 1 has received nothing, so it decides A. The others decide B.': ({ now }) =>
       now.heard({ to: 1 }).length === 0 && now.values('decide').slice(1) === 'abb',
     'Node 0 sends its order.': ({ now }) => now.sent({ from: 0, round: 1 }).length === 3,
   },

@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { built } from '../../../browser/support/site.js';
-import { tally } from './moment.js';
+import { brief, tally } from './moment.js';
 
 /** @import { Moment, Predicates } from './moment.js' */
 
@@ -90,19 +90,37 @@ export const VOTES = {
       },
   },
   'ben-or': {
-    'Nodes 3 and 4 have crashed. The others tell each other their values.': ({ now }) =>
+    'Nodes 3 and 4 have crashed. The other three send their values to everyone.': ({ now }) =>
       now.crashed() === '34' &&
       [0, 1, 2].every(
         (from) => tally(now.sent({ from, kind: 'report' })) === now.record.inputs[from].repeat(4),
       ),
-    'Their three values differ. They say so, with a question mark.': ({ now }) =>
+    'The three values are not all equal, so every node sends a question mark.': ({ now }) =>
       new Set(now.record.inputs.slice(0, 3)).size > 1 &&
       tally(now.sent({ kind: 'proposal', round: 1 })) === 'u'.repeat(3 * 4),
-    'So they toss coins: the circles in the table.': ({ now }) => coins(now, 1).length === 3,
-    'They have tossed again. This time all three coins are the same.': ({ now }) =>
+    'Nobody has proposed a value in round 1.': ({ now }) =>
+      tally(now.sent({ kind: 'proposal', round: 1 })) === 'u'.repeat(3 * 4),
+    'So all three toss coins, which are shown as circles in the table.': ({ now }) =>
+      coins(now, 1).length === 3,
+    'The coins differed, so the nodes have tossed again. This time all three show B.': ({ now }) =>
       coins(now, 1) === 'abb' && coins(now, 2) === 'bbb',
-    'All three have decided that value.': ({ now }) =>
-      now.values('decide') === `${coins(now, 2)}--`,
+    'In round 3, all three have proposed B and decided on it.': ({ now }) =>
+      tally(now.sent({ kind: 'proposal', round: 3 })) === 'b'.repeat(3 * 4) &&
+      now.record.all('decide').every(({ round }) => round === 3) &&
+      now.values('decide') === 'bbb--',
+    'Nodes 3 and 4 send A to nodes 0 and 2, but B to node 1.': ({ now }) =>
+      now.liars() === '34' &&
+      [3, 4].every((from) =>
+        [/^a+$/, /^b+$/, /^a+$/].every((lies, to) => lies.test(tally(now.sent({ from, to })))),
+      ),
+    'Node 1 has counted three proposals for B, two of them from the liars, and decides B.': ({
+      now,
+    }) =>
+      brief(now.heard({ to: 1, kind: 'proposal', round: 1, value: 'b' })) === '31b 41b' &&
+      tally(now.sent({ from: 1, kind: 'proposal', round: 1 })) === 'bbbb' &&
+      now.values('decide')[1] === 'b',
+    'Nodes 0 and 2 have decided A, but node 1 has decided B.': ({ now }) =>
+      now.values('decide').startsWith('aba'),
     'The node with the mask is the liar.': ({ now }) => now.liars().length === 1,
     'This is the longest of the 500 runs.': ({ now: { record } }) => {
       const sweep = ['sweep', record.scenario, 'seed=26', '--seeds', '500', '--each', 'run'];

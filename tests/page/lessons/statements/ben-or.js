@@ -95,12 +95,12 @@ const thrice = (values) =>
 export const RANDOMISED = [
   {
     says: [
-      'Each round has two exchanges:',
-      'Whoever gets three equal ones proposes that value',
-      'Others send “?”',
-      'With three, a node decides',
-      'With fewer, it adopts their value',
-      'With none, it tosses a coin',
+      'Each round of Ben-Or’s algorithm has two phases',
+      'If a node sees that a majority of all five nodes hold the same value, it proposes that value to everyone',
+      'Otherwise it sends “?”',
+      '| three | decides on that value |',
+      '| one or two | adopts that value |',
+      '| none | tosses a coin |',
     ],
     source: `${BEN_OR}, protocol A`,
     always: follow(
@@ -116,9 +116,10 @@ export const RANDOMISED = [
   },
   {
     says: [
-      'Against f crashes, Ben-Or needs more than 2f nodes',
-      'Where fixed rules can go on for ever, chance leads to a decision',
-      'To prevent it, the coins would have to fall badly for ever',
+      'Ben-Or needs more than 2f nodes against f crashes, and more than 5f against f liars',
+      'With coins, nodes decide with probability 1 even in an asynchronous network',
+      'The coins affect when the nodes decide, but they cannot make them disagree',
+      'The probability that they never match is zero',
       ...about('about-ben-or', 'Protocol A tolerates f crashes if n > 2f'),
     ],
     source: `${BEN_OR}, theorem 1`,
@@ -128,8 +129,8 @@ export const RANDOMISED = [
   },
   {
     says: [
-      'Six nodes tolerate one liar',
-      'Against f liars it needs more than 5f',
+      'Ben-Or’s stricter version tolerates f liars if there are more than 5f nodes',
+      'Ben-Or needs more than 2f nodes against f crashes, and more than 5f against f liars',
       ...about(
         'about-ben-or',
         'Agreement: No two honest nodes decide differently',
@@ -170,7 +171,7 @@ export const RANDOMISED = [
     tries: SOME_TRIES,
   },
   {
-    says: ['An algorithm against crashes can fail completely against lies'],
+    says: ['An algorithm that tolerates crashes does not necessarily tolerate lies'],
     examples: [
       [
         'ben-or&n=5&t=2&variant=crash&strategy=split&seed=17174819183172863288',
@@ -178,10 +179,13 @@ export const RANDOMISED = [
       ],
     ],
   },
-  { says: ['They need not wait until many coins fall the same way'], source: 'Rabin (1983)' },
+  {
+    says: ['The nodes no longer have to wait until many separate coins happen to match'],
+    source: 'Rabin (1983)',
+  },
   {
     says: [
-      'Fischer, Lynch and Paterson proved: if messages can take any time and one node may crash, no correct algorithm without chance is sure to end',
+      'If messages can take any length of time and one node may crash, no deterministic algorithm can guarantee both agreement and a decision',
       ...about(
         'about-ben-or',
         'If messages can be delayed for any length of time and even one node may crash, no deterministic algorithm can guarantee a decision (the FLP theorem)',
