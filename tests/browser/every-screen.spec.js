@@ -14,9 +14,9 @@ import { expect, test } from './support/test.js';
 /** @import { Frame, Page } from '@playwright/test' */
 /** @import { Step } from '../page/support/lessons.js' */
 
-/** An inbox, three worlds, a table of reports, a puzzle, two charts, the execution graph and the blocks. */
+/** An inbox, three worlds, a table of reports, choices, a puzzle, two charts, the execution graph and the blocks. */
 const SAMPLE =
-  /three-generals\.[123]|oral-messages\.2|neighbours\.4|attacks\.4|sample=3|view=(diagram|blocks)/;
+  /three-generals\.[123]|two-generals\.3|oral-messages\.2|neighbours\.4|attacks\.4|sample=3|view=(diagram|blocks)/;
 /** The largest army in which the stage follows one lieutenant. No lesson has that size. */
 const THIRTEEN = 'v=2&alg=om&n=13&t=2&messengers=lockstep';
 const PROJECTOR = { viewport: { width: 1920, height: 1080 } };
@@ -113,6 +113,7 @@ async function auditStep(frame, step, label = '') {
     isSlide: 'slide' in document.documentElement.dataset,
   }));
   if (isEnglish) await expect(frame.locator('#lesson h2')).toHaveText(heading);
+  await expect(frame.locator('#lesson')).not.toContainText('[object');
   const subject = subjectOf(step, isPhone);
   // Another view could give the answer away.
   const isViewHidden = task?.kind.directive === 'question' && !/stage|none/.test(show.view);

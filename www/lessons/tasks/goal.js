@@ -298,7 +298,7 @@ function stepper({ key, range, label }, current, choose) {
  */
 const choices = ({ key, choices: all }, current, choose) =>
   html`<ul class="answers">${all.map(({ value, label }) =>
-    answerButton(label, { value: `${key}=${value}`, isChosen: value === current }, () =>
+    answerButton(renderMarkdown(label), { value: `${key}=${value}`, isChosen: value === current }, () =>
       choose(value),
     ),
   )}</ul>`;
