@@ -263,7 +263,7 @@ test('a lesson has only the gestures that its step allows, also on a phone', asy
     'lottery.4': 'gap',
     'lottery.5': 'wall',
     'attacks.1': 'publish dice dice dice',
-    'attacks.5': '',
+    'selfish-mining.1': '',
   })) {
     const { store, control } = lessonPage();
     const [name, step] = address.split('.');

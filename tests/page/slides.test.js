@@ -27,9 +27,6 @@ const ANSWER_BY_TASK = {
   'Ask why Bitcoin aims at ten minutes': /waste|stale|fork/,
   'Let the class guess what share of them stays in the chain': /\d|half|third|quarter/,
   'ask what it could have known': /nothing|cannot/,
-  'ask which of the three cases applies': /lead|publish/,
-  'Let the class choose an algorithm for the servers of one bank, and one for a currency of strangers':
-    /bank|currency|strangers/,
 };
 
 /**

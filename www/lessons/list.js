@@ -39,7 +39,7 @@ const lessonLoader = (tag, name) => LESSON_FILES[`./content/${tag}/${name}.md`];
 const COURSES = {
   generals: ['three-generals', 'oral-messages', 'signed-messages', 'two-generals'],
   votes: ['neighbours', 'ben-or'],
-  payments: ['gossip', 'lottery', 'attacks', 'which-payment'],
+  payments: ['gossip', 'lottery', 'attacks', 'selfish-mining', 'which-payment'],
   replication: ['raft-election', 'raft-log', 'paxos', 'pbft'],
   programs: ['own-rule'],
 };

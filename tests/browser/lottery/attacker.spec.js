@@ -94,7 +94,7 @@ test('a clicker shows how to cheat the merchant', async ({ page }) => {
 });
 
 test('the curve of the risk agrees with the goal, and sets the confirmations', async ({ page }) => {
-  await page.goto('./#lesson=attacks.4');
+  await page.goto('./#lesson=attacks.10');
   const lesson = page.locator('#lesson');
   const chart = page.locator('#step-view');
   await chart.getByRole('radio').nth(3).click();

@@ -16,7 +16,7 @@ for (const address of [
   'neighbours.1',
   'neighbours.3',
   'lottery.7',
-  'attacks.5',
+  'selfish-mining.1',
 ]) {
   test(`Page Down rests on each remark of ${address}, and then leaves the slide`, async () => {
     const [name, number] = address.split('.');
@@ -52,7 +52,8 @@ test('Page Down shows how a rule ends before it tries the next one', async () =>
 });
 
 /** A question, a trial, lies to choose, a worksheet, a puzzle, and steps without a task that start at 0 or later. */
-const KINDS_OF_STEP = /three-generals\.[136]|oral-messages\.5|neighbours\.2|attacks\.5|lottery\.2/;
+const KINDS_OF_STEP =
+  /three-generals\.[136]|oral-messages\.5|neighbours\.2|which-payment\.1|lottery\.2/;
 
 for (const name of MAIN_LESSONS) {
   lessonOf(name).steps.forEach((_, index) => {

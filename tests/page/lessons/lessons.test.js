@@ -54,16 +54,11 @@ for (const { language, name, lesson } of sampleOf(ALL, { quick: 7 })) {
   });
 }
 
-test('the lessons end with at most three sentences to remember', () => {
-  const names = 'three-generals oral-messages signed-messages neighbours lottery attacks'.split(
-    ' ',
-  );
-  names.push('two-generals', 'ben-or', 'raft-election', 'raft-log', 'paxos', 'pbft', 'own-rule');
-  for (const { language, name, lesson } of ALL) {
+test('each lesson ends with at most three sentences to remember', () => {
+  for (const { language, name, lesson } of ALL.filter((one) => one.name !== 'practice')) {
     const summaries = lesson.steps.map(({ task }) => task?.explanation.filter(isSummary) ?? []);
-    assert.equal(summaries.flat().length, Number(names.includes(name)), `${language}/${name}`);
-    if (names.includes(name))
-      assert.match(toString(summaries.at(-1)), /^([^.]+\.){1,3}$/, `${language}/${name}`);
+    assert.equal(summaries.flat().length, 1, `${language}/${name}`);
+    assert.match(toString(summaries.at(-1)), /^([^.]+\.){1,3}$/, `${language}/${name}`);
   }
 });
 

@@ -53,7 +53,7 @@ function assertStates(name, ...numbers) {
 const LOSSES = 'percent of 100 runs where shipped_lost=1';
 const BLOCKS = 'mean faulty_blocks in 100 runs';
 const MERCHANT = 'v=2&alg=lottery&n=4&faulty=3&strategy=private&power=35,20,15,30';
-const SELFISH = withParams(scenarioOf('attacks', 5), { power: '0.3' });
+const SELFISH = withParams(scenarioOf('selfish-mining', 3), { power: '0.3' });
 
 /**
  * @param {string} question
@@ -92,7 +92,7 @@ test('there is no formula for runs that do not meet its assumptions', () => {
 });
 
 test('the merchant needs five confirmations, by the runs and by the formula', () => {
-  const { task: goal, scenario } = lessonOf('attacks').steps[3];
+  const { task: goal, scenario } = lessonOf('attacks').steps[9];
   for (const confirmations of [4, 5]) {
     const found = ask(goal?.want ?? '', withParams(scenario, { confirmations }));
     assert.equal(found.answer, confirmations === 5 ? 'yes' : 'no');
@@ -105,10 +105,16 @@ test('the merchant needs five confirmations, by the runs and by the formula', ()
   }
 });
 
-test('the lesson on attacks states the risk of two confirmations, and a selfish miner’s blocks', () => {
-  const risk = formulaOf(LOSSES, scenarioOf('attacks', 3), { confirmations: '2' });
-  const blocks = formulaOf(BLOCKS, scenarioOf('attacks', 5), {});
-  assertStates('attacks', Number(risk) / 10, Math.round(Number(blocks) / 1000));
+test('the lessons state the risk of two confirmations, and a selfish miner’s blocks', () => {
+  const risk = formulaOf(LOSSES, scenarioOf('attacks', 9), { confirmations: '2' });
+  assertStates('attacks', Number(risk) / 10);
+  const long = withParams(scenarioOf('selfish-mining', 3), { blocks: 1000 });
+  const [own, stale] = ['faulty_blocks', 'stale'].map((measure) =>
+    Number(ask(`mean ${measure} in 20 runs`, long).answer),
+  );
+  const [ownOf100, othersOf100] = [own, 1000 - own].map((kept) => (100 * kept) / (1000 + stale));
+  assert.ok(Math.abs(ownOf100 - 34) < 1 && Math.abs(othersOf100 - 36) < 1.5);
+  assertStates('selfish-mining', 34, 36);
 });
 
 test('a selfish miner answers a block with one of its own, or with both if it led by two', () => {
@@ -198,7 +204,8 @@ slowTest(
   () => {
     const blocksWith = (/** @type {number} */ power) =>
       Number(
-        ask(`mean faulty_blocks in 100 runs with power=${power}`, scenarioOf('attacks', 6)).answer,
+        ask(`mean faulty_blocks in 100 runs with power=${power}`, scenarioOf('selfish-mining', 5))
+          .answer,
       );
     assert.ok(blocksWith(0.3) < 30 && blocksWith(0.35) > 35);
   },
@@ -223,20 +230,21 @@ test('even a low tree shows the reports of the selected branch, and their count'
 });
 
 test('while a remark is read, the block tree already shows what it tells', () => {
-  const run = runOf('attacks', 4);
-  const { remarks, show } = lessonOf('attacks').steps[4];
+  const run = runOf('selfish-mining', 0);
+  const { remarks, show } = lessonOf('selfish-mining').steps[0];
   const lesson = withLessonChange(null, { remarks, show, phase: 'done' });
   const state = { phase: 'ready', lesson, playing: true, ticks: run.trace.header.ticks };
-  const shown = momentsOf('attacks', 4).map(
+  const shown = momentsOf('selfish-mining', 0).map(
     (now) => draw(sceneAt(run, { ...state, now })).text.match(/leads by \d/)?.[0],
   );
-  assert.deepEqual(shown.slice(1), ['leads by 1', 'leads by 2', 'leads by 1', undefined]);
+  assert.deepEqual(shown, ['leads by 2', 'leads by 1', undefined]);
 });
 
 test('the comparison of the algorithms states the messages of a round, and those of OM(1)', () => {
   const [ring, all, generals] = [1, 2, 4].map((step) => runOf('which-payment', step));
   const sent = (/** @type {typeof ring} */ { trace }) => trace.messages.from.length;
   assertStates('which-payment', sent(ring) / ring.report.rounds, sent(all), sent(generals));
+  assert.ok(lessonText('which-payment').includes(`{answer="${7 * sent(generals)}"}`));
 });
 
 test('the neighbours that decide too early would have to wait for three rounds', () => {

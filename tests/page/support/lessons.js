@@ -41,5 +41,6 @@ export const MAIN_LESSONS = [
   'neighbours',
   'lottery',
   'attacks',
+  'selfish-mining',
   'which-payment',
 ];

@@ -1,5 +1,5 @@
-// The predicates of the remarks in the lessons on gossip, on the lottery, and on which payment
-// counts. The record calls the second block of miner 3 `3_2`.
+// The predicates of the remarks in the lessons on gossip, on the lottery and its attacks, and on
+// which payment counts. The record calls the second block of miner 3 `3_2`.
 
 import { hashedBlocksOf } from '../../claims/record.js';
 import { brief, count, momentOf, tally } from './moment.js';
@@ -66,6 +66,13 @@ const goesVia0To1 = ({ then }) => brief(then.heard({})) === '01a 80a';
 /** @type {Predicates[string]} */
 const sendsBothVersions = ({ now }) => brief(now.sent({ from: 7 })) === '70a 74b';
 
+/** @type {(moment: Moment) => boolean} whether the merchant has shipped, and lost the payment */
+const isCheated = ({ eventsAt }) => eventsAt(0, 'ship', 'reverse').at(-1)?.kind === 'reverse';
+
+/** @type {(moment: Moment, miner: number) => number} its lead over the longest honest chain */
+const leadOf = (moment, miner) =>
+  chainOf(moment, miner).length - Math.max(...[0, 1].map((id) => chainOf(moment, id).length));
+
 /** The version that each of the seven nodes of the ring hears first. */
 const SPLIT = 'aaabbba';
 
@@ -73,35 +80,35 @@ const SPLIT = 'aaabbba';
 export const PAYMENTS = {
   gossip: {
     'The client sends its payment to node 0.': ({ now }) => brief(now.sent({ from: 7 })) === '70a',
-    'Each node keeps the payment, and passes it on to its neighbours.': ({ now }) =>
+    'Each node keeps the payment and passes it on to its neighbours.': ({ now }) =>
       now.values('store').includes('a') && passesOnWhatItKeeps(now),
     'All seven nodes have the payment.': ({ now }) => now.values('store') === 'aaaaaaa',
     'The payment goes to node 0, and from there to node 1.': goesVia0To1,
     'Node 1 sends a forged payment to node 3.': ({ now }) =>
       brief(now.sent({ from: 1, isLie: true })) === '13t',
-    'Node 3 cannot see that it is forged, and passes it on.': ({ now }) =>
+    'Node 3 cannot tell that the payment is forged, so it passes it on.': ({ now }) =>
       now.values('store')[3] === 't' && now.sent({ from: 3, value: 't' }).length > 0,
-    'The signed payment takes the same way.': (context) =>
+    'The signed payment also goes to node 0, and from there to node 1.': (context) =>
       context.now.record.settings.signatures === 'on' && goesVia0To1(context),
-    'Node 1 forges the payment again. But it cannot sign the forgery.': ({ now }) =>
+    'Node 1 forges the payment again, but it cannot forge the signature.': ({ now }) =>
       brief(now.sent({ isLie: true, outcome: 'reject' })) === '13t',
-    'The signature does not fit, so node 3 rejects the forgery.': ({ now }) =>
+    'The signature does not match, so node 3 rejects the forgery.': ({ now }) =>
       now.eventsAt(3, 'reject')[0]?.value === 't' && now.values('store')[3] === '-',
-    'The real payment has reached node 3 by another way.': ({ now }) =>
+    'The real payment has reached node 3 by another route.': ({ now }) =>
       now.values('store')[3] === 'a' && now.eventsAt(3, 'store')[0].peer !== 1,
-    'The client sends A to node 0, and B to node 4.': sendsBothVersions,
+    'The client sends A to node 0 and B to node 4.': sendsBothVersions,
     'Each node keeps the version that it hears first, and passes it on.': ({ now }) =>
       /a.*b/.test(now.values('store')) && passesOnWhatItKeeps(now),
-    'Four nodes have A, and three have B.': ({ now }) =>
+    'The network is split: four nodes hold A, and three hold B.': ({ now }) =>
       count(now.values('store'), 'a') === 4 && count(now.values('store'), 'b') === 3,
   },
   lottery: {
-    'Three miners throw ten dice. A faster computer has more of them.': ({ now }) =>
+    'Three miners throw ten dice. A faster computer has more dice.': ({ now }) =>
       dice(now).join() === '4,3,3',
-    'Miner 1 has thrown a star. It writes block 1, and sends it to all.': ({ now }) =>
+    'Miner 1 has thrown a star, so it writes block 1 and sends it to the others.': ({ now }) =>
       mined(now).startsWith('1_1') &&
       [0, 2].every((to) => now.sent({ from: 1, to }).some((one) => isAbout(one, '1_1'))),
-    'All have the same chain of three blocks. Nobody has voted.': ({ now }) =>
+    'All miners have the same chain of three blocks, although nobody has voted.': ({ now }) =>
       chainOf(now, 0).length === 3 &&
       allHave(now, chainOf(now, 0).join(' ')) &&
       now.sent({}).every(({ kind }) => kind === 'block'),
@@ -112,86 +119,126 @@ export const PAYMENTS = {
       mined(now) === '1_1 1_2 0_1' &&
       hasPayment(now, '1_1') &&
       confirmed(now, 0) === 'a',
-    'The cheat’s three miners have one die each. Together they still have three of ten.': ({
+    'The cheat’s three miners have one die each, so it still has three of the ten dice.': ({
       now,
     }) => now.record.faulty.map((miner) => dice(now)[miner]).join() === '1,1,1',
     'Block 1 has reached all four miners.': ({ now }) =>
       now.byNode((miner) => chainOf(now, miner)[0]) === mined(now).split(' ')[0].repeat(4),
-    'After six seconds, the chain of miners 0 and 1 has three blocks. That of the other two has four.':
-      ({ now }) => {
-        const chains = [0, 1, 2, 3].map((miner) => chainOf(momentOf(now.record, 6e6), miner));
-        return (
-          chains.map(({ length }) => length).join('') === '3344' &&
-          new Set(chains.map(String)).size === 2
-        );
-      },
-    'The next winner makes one branch the longer one.': ({ now, end }) =>
+    'After six seconds, miners 0 and 1 have a chain of three blocks, and the others have four.': ({
+      now,
+    }) => {
+      const chains = [0, 1, 2, 3].map((miner) => chainOf(momentOf(now.record, 6e6), miner));
+      return (
+        chains.map(({ length }) => length).join('') === '3344' &&
+        new Set(chains.map(String)).size === 2
+      );
+    },
+    'The next winner will make one of the two branches longer.': ({ now, end }) =>
       mined(now) === '0_1 2_1' &&
       ['0_1', '2_1'].every((block) => chainTo(now, block).length === 1) &&
       chainTo(end, mined(end).split(' ')[2]).length === 2,
-    'Block 2 follows the block with A. That is the second confirmation.': ({ now }) =>
+    'Block 2 builds on the block with A, so A has two confirmations.': ({ now }) =>
       allHave(now, '0_1 0_2', [0]) && hasPayment(now, '0_1') && confirmed(now, 0) === 'a',
-    'All miners have the chain with A. The block with B is stale.': ({ now }) =>
+    'All miners have the chain with A, so the block with B is stale.': ({ now }) =>
       now.byNode((miner) => confirmed(now, miner)) === 'aaaa' &&
       now.values('store')[2] === 'b' &&
       hasPayment(now, '2_1') &&
       now.record.nodes.every((miner) => chainOf(now, miner)[0] === '0_1'),
   },
   attacks: {
-    'The attacker has mined one secret block before it pays.': ({ now }) =>
+    'You mined one secret block before you paid the merchant.': ({ now }) =>
       mined(now) === '2_1' &&
       !isPublic(now, '2_1') &&
       now.record.all('mine', 'produce')[0].kind === 'mine',
-    'Miner 2 is the attacker.': ({ now }) => now.liars() === '2',
+    'In this lucky run, the attacker has found the next block and won at once.': ({ now }) =>
+      mined(now) === '2_1 0_1 2_2' && allHave(now, '2_1 2_2') && isCheated(now),
+    'In this lucky run, the attacker fell behind, but then gained twice.': ({ now }) =>
+      mined(now) === '2_1 0_1 1_1 2_2 2_3' &&
+      chainTo(now, '1_1').length === 2 &&
+      allHave(now, '2_1 2_2 2_3') &&
+      isCheated(now),
+    'In this run, two secret blocks have beaten the one confirmation.': ({ now }) =>
+      mined(now) === '2_1 2_2 0_1' && allHave(now, '2_1 2_2') && isCheated(now),
+    'In this run, both blocks were honest, so the attacker is one behind when the merchant ships.':
+      ({ now }) =>
+        mined(now) === '2_1 0_1 1_1' &&
+        allHave(now, '0_1 1_1', [0, 1]) &&
+        now.eventsAt(0, 'ship').length === 1,
+  },
+  'selfish-mining': {
+    'Miner 2 leads by two, while the honest miners still build on block 1.': ({ now }) =>
+      allHave(now, '0_1 2_1 2_2', [2]) && allHave(now, '0_1', [0, 1]),
     // The first block of a height has the letter a, and the second b.
-    'It wins block 2a, and keeps it secret.': ({ now }) =>
-      mined(now) === '1_1 2_1' && chainTo(now, '2_1').length === 2 && !isPublic(now, '2_1'),
-    'It wins again, and leads by two. The others still build on block 1.': ({ now }) =>
-      allHave(now, '1_1 2_1 2_2', [2]) && allHave(now, '1_1', [0, 1]),
-    'Miner 1 wins block 2b.': ({ now }) =>
-      mined(now) === '1_1 2_1 2_2 1_2' && chainTo(now, '1_2').length === 2,
-    'The attacker was lucky. It has published its longer chain, and block 2b is stale.': ({
+    'Miner 1 finds block 2b.': ({ now }) =>
+      mined(now) === '0_1 2_1 2_2 1_1' && chainTo(now, '1_1').length === 2,
+    'Miner 2 has published both blocks. Its chain is longer, so block 2b is stale.': ({ now }) =>
+      allHave(now, '0_1 2_1 2_2'),
+    'In this run, an honest miner has won the tie, so the selfish miner’s block is stale.': ({
       now,
-    }) => allHave(now, '1_1 2_1 2_2'),
+    }) => mined(now) === '0_1 2_1 1_1 0_2' && isPublic(now, '2_1') && allHave(now, '0_1 1_1 0_2'),
+    'Miner 1 has found a block. Miner 2 has published only one, and still leads by two.': ({
+      now,
+    }) =>
+      mined(now) === '2_1 2_2 2_3 1_1' &&
+      ['2_1', '2_2', '2_3'].filter((block) => isPublic(now, block)).join() === '2_1' &&
+      leadOf(now, 2) === 2,
+    'Miner 0 has found another block.': ({ now }) => mined(now) === '2_1 2_2 2_3 1_1 0_1',
+    'Miner 2 has published the rest of its chain, so both honest blocks are stale.': ({ now }) =>
+      mined(now) === '2_1 2_2 2_3 1_1 0_1' && allHave(now, '2_1 2_2 2_3'),
+    'Runs vary. In this one, the selfish miner gets 51 of the 100 blocks in the chain.': ({
+      now,
+    }) =>
+      chainOf(now, 0).length === 100 &&
+      chainOf(now, 0).filter((block) => block.startsWith('2_')).length === 51,
   },
   'which-payment': {
-    'The client sends A to node 0, and B to node 4.': sendsBothVersions,
-    'Nodes 0, 1, 2 and 6 hold A. Nodes 3, 4 and 5 hold B.': ({ now }) =>
+    'The client sends payment A to node 0 and payment B to node 4.': sendsBothVersions,
+    'The network is split: four nodes hold A, and three hold B.': ({ now }) =>
       now.values('store') === SPLIT,
-    'Each node hears its two neighbours.': ({ now }) =>
+    'Each node hears from its two neighbours.': ({ now }) =>
       now.record.nodes.every((to) => now.heard({ to, round: 1 }).length === 2),
-    'Nobody has two neighbours with the other version. So nobody changes.': ({ now }) =>
+    'No node has two neighbours that disagree with it, so no node changes.': ({ now }) =>
       now.record.nodes.map((to) => tally(now.heard({ to, round: 1 }))).join() ===
         'aa,aa,ab,ab,bb,ab,ab' &&
       now.record.all('hold').length === 7 &&
       now.values('hold') === SPLIT,
-    'Each node tells the six others its version.': ({ now }) =>
+    'Each node sends its vote to the other six.': ({ now }) =>
       [...SPLIT].every((value, from) => tally(now.sent({ from, round: 1 })) === value.repeat(6)),
-    'Each node has counted four A against three B. Now all hold A.': ({ now }) =>
+    'Every node has counted four votes for A and three for B, so all hold A.': ({ now }) =>
       [...SPLIT].every((value, to) => tally([{ value }, ...now.heard({ to })]) === 'aaaabbb') &&
       now.values('hold') === 'aaaaaaa',
-    'Node 6 tells even nodes A, and odd nodes B.': ({ now }) =>
-      brief(now.sent({ from: 6, round: 1 })) === '60a 61b 62a 63b 64a 65b',
-    'Nodes 0, 2 and 4 hold A. Nodes 1, 3 and 5 hold B. Nobody changes any more.': ({ now }) =>
-      now.values('hold').startsWith('ababab') && now.record.report.measures.stuck_period === 1,
-    'The commander sends its order. Then the others compare.': ({ worlds }) =>
-      worlds.every(
-        ({ sent }) => sent({ from: 0, round: 1 }).length === 6 && sent({ round: 2 }).length === 30,
-      ),
-    'The loyal generals agree: on A in world 1, and on B in world 2.': ({
-      worlds: [first, second],
+    'Node 0 sends A to nodes 2, 4 and 6, and B to nodes 1, 3 and 5.': ({ now }) =>
+      brief(now.sent({ from: 0, round: 1 })) === '01b 02a 03b 04a 05b 06a',
+    'Nodes 2, 4 and 6 hold A, and nodes 1, 3 and 5 hold B. This will never change.': ({ now }) =>
+      now.values('hold').endsWith('bababa') && now.record.report.measures.stuck_period === 1,
+    // The same nodes get A as in the vote of the step before.
+    'The commander tells three lieutenants to attack, and three to retreat.': ({ now }) =>
+      brief(now.sent({ from: 0 })) === '01r 02a 03r 04a 05r 06a',
+    'Each lieutenant tells the other five what it was told.': ({ then }) =>
+      then
+        .sent({ from: 0 })
+        .every(({ to, value }) => tally(then.sent({ from: to, round: 2 })) === value.repeat(5)),
+    'All six count three against three. That is a tie, so they all retreat.': ({ now }) =>
+      now.record.nodes.slice(1).every((to) => tally(now.heard({ to })) === 'aaarrr') &&
+      now.values('decide').slice(1) === 'rrrrrr',
+    'The liar’s false reports are outvoted, so all honest nodes record attack, which is A.': ({
+      now,
     }) =>
-      first.liars() === '6' &&
-      first.values('decide').slice(1, 6) === 'aaaaa' &&
-      second.liars() === '0' &&
-      tally(second.sent({ from: 0 })) === 'aaarrr' &&
-      second.values('decide').slice(1) === 'rrrrrr',
-    'The miners hear of A or B, and throw their dice.': ({ then }) =>
-      then.values('store') === SPLIT && mined(then) === '',
-    'Miner 2 has won block 1, and has put A into it.': ({ now }) =>
+      now.liars() === '6' &&
+      now.sent({ from: 6, value: 'r' }).length > 0 &&
+      now.values('decide').slice(1, 6) === 'aaaaa',
+    'Nodes 7 and 8 belong to the cheat, and both vote for B.': ({ now }) =>
+      now.liars() === '78' &&
+      [7, 8].every((from) => tally(now.sent({ from, round: 1 })) === 'b'.repeat(8)),
+    'B wins by five votes to four, so the cheat has chosen the result.': ({ now }) =>
+      [...SPLIT].every(
+        (value, to) => tally([{ value }, ...now.heard({ to, round: 1 })]) === 'aaaabbbbb',
+      ) && now.values('hold').startsWith('bbbbbbb'),
+    'Miners 0, 1, 2 and 6 heard of A first, and miners 3, 4 and 5 heard of B first.': ({ now }) =>
+      now.values('store') === SPLIT && mined(now) === '',
+    'Miner 2 wins block 1 and puts payment A into it.': ({ now }) =>
       mined(now).startsWith('2_1') && hasPayment(now, '2_1') && now.values('store')[2] === 'a',
-    'All seven have the same chain. It contains A, and not B.': ({ now }) =>
+    'All seven miners have the same chain. It contains A, but not B.': ({ now }) =>
       allHave(now, '2_1 4_1 4_2') && now.byNode((miner) => confirmed(now, miner)) === 'aaaaaaa',
-    'This was the conflict: four A against three B.': ({ now }) => now.values('store') === SPLIT,
   },
 };

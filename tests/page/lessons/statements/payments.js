@@ -7,7 +7,17 @@ import { strategiesOf } from '../../claims/strategies.js';
 import { run } from '../../support/core.js';
 import { lessonText } from '../../support/lessons.js';
 import { load } from '../../support/store.js';
-import { about, answer, FEW_TRIES, mean, percent, seeded, SOME_TRIES } from './trials.js';
+import {
+  about,
+  answer,
+  FEW_TRIES,
+  mean,
+  percent,
+  seeded,
+  SOME_TRIES,
+  someOf,
+  succeeds,
+} from './trials.js';
 
 /** @import { Pick } from '../../support/random.js' */
 /** @import { Entry, Trial } from './trials.js' */
@@ -99,7 +109,16 @@ function risk(q, confirmations, headStart) {
 }
 
 /**
- * The same in Nakamoto's approximation, in which the attacker mines a Poisson number of blocks.
+ * The chances, in percent, that an attacker finds no block, one or more during two confirmations.
+ * @param {number} q
+ */
+function threeCases(q) {
+  const [none, one] = [1, 2 * q].map((factor) => 100 * factor * (1 - q) ** 2);
+  return [none, one, 100 - none - one];
+}
+
+/**
+ * The risk in Nakamoto's approximation, in which the attacker mines a Poisson number of blocks.
  * @type {(q: number, confirmations: number) => number}
  */
 function nakamotosRisk(q, confirmations) {
@@ -120,14 +139,26 @@ const selfishShare = (a, gamma) =>
   (100 * (a * (1 - a) ** 2 * (4 * a + gamma * (1 - 2 * a)) - a ** 3)) / (1 - a * (1 + (2 - a) * a));
 
 /**
- * Whether a step of the lesson on attacks has some numbers, to one decimal place, in each language.
+ * How many of 100 found blocks enter the chain, for a selfish miner without help in a tie and for the
+ * others (Eyal and Sirer 2014, equations 2, 3 and 7).
+ * @type {(power: number) => number[]}
+ */
+function blocksInChain(a) {
+  const noLead = (1 - 2 * a) / (2 * a ** 3 - 4 * a ** 2 + 1);
+  const lostTies = noLead * a * (1 - a) ** 2;
+  return [a - lostTies, noLead * (1 - a) + 2 * lostTies].map((share) => Math.round(100 * share));
+}
+
+/**
+ * Whether a step of a lesson has some numbers, to one decimal place, in each language.
+ * @param {string} name
  * @param {number} step from 1
  * @param {(text: string) => number[]} expected computes them from the assumptions in the step's text
  * @returns {Trial}
  */
-const stepStates = (step, expected) => () => {
+const stepStates = (name, step, expected) => () => {
   const texts = Object.keys(LANGUAGES).map((language) => {
-    const steps = lessonText('attacks', language).split(/^## /m);
+    const steps = lessonText(name, language).split(/^## /m);
     return steps[step].replace(/^::.*$/gm, '');
   });
   const wrong = texts.find((text) => {
@@ -159,6 +190,19 @@ const spreadsFast =
     return [scenario, verdict.delivery === 'held' && rounds <= Math.log2(n) + Math.log(n) + 9];
   };
 
+/**
+ * Whether OM(m) among seven nodes spreads one vote correctly, although some of the nodes lie.
+ * @type {(...counts: number[]) => Trial}
+ */
+const checksVote =
+  (...counts) =>
+  (pick) => {
+    const m = pick(...counts);
+    const liars = `faulty=${someOf(pick, m, 7)}&strategy=${pick(...strategiesOf('om'))}`;
+    const scenario = seeded(pick, `om&n=7&m=${m}&order=${pick('attack', 'retreat')}&${liars}`);
+    return [scenario, succeeds(scenario)];
+  };
+
 /** @type {Entry[]} */
 export const PAYMENTS = [
   { says: ['Honest miners follow the longest chain'], source: `${NAKAMOTO}, section 5` },
@@ -172,10 +216,10 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'With less than half of the power, the chance ever to gain k blocks is $(q/p)^k$',
-      'Let $x$ be its chance ever to gain one block on them',
-      'The attacker has the share q of the power, and the others p = 1 − q',
-      'If q is below one half, its chance ever to gain k blocks is (q/p)<sup>k</sup>',
+      'With less than half of the hash power, the chance of ever gaining $k$ blocks is $(q/p)^k$',
+      'If $q < p$, then $x = q/p$',
+      'The attacker has a share q of the hash power, and the honest miners have p = 1 − q',
+      'If q is less than one half, the attacker’s chance of ever gaining k blocks is (q/p)<sup>k</sup>',
     ],
     source: `${NAKAMOTO}, section 11, also near one half, where a race outlasts a run`,
     always: gainsByFormula(0.15, 0.25, 0.35),
@@ -183,8 +227,8 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'More miners on one computer get no more dice',
-      'Computing power, not a vote, decides who writes the next block',
+      'The chance of winning a block depends on hash power, not on the number of names',
+      'A miner’s chance of writing the next block is its share of the hash power',
     ],
     always(pick) {
       const [names, power] = [pick(1, 3, 5), pick(0.1, 0.3, 0.6)];
@@ -198,7 +242,7 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'Once the fork heals, all agree on one version',
+      'Once all miners have switched to it, they agree on one version',
       ...about(
         'about-lottery',
         'A chain puts its payments in a single order and contains only one version of each',
@@ -222,9 +266,8 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'Each confirmation makes that less likely, if the attacker has under half of the power',
-      'A payment then gets safer with each block, but is never quite final',
-      'The others mine faster, so it needs more luck',
+      'If the attacker has less than half of the hash power, each confirmation makes that less likely',
+      'A payment becomes safer with each block, but it is never completely final',
       ...about(
         'about-lottery',
         'Each block added after a payment makes it less likely that the payment will be reversed, but never impossible',
@@ -239,8 +282,8 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'But look at the stale ones: with 40 %, it loses a smaller share than the others, on average',
-      'Above a third, selfish mining beats its share in the long run',
+      'Its share grows because the others lose a larger part of their blocks',
+      'With more than a third of the hash power, it gets more than its fair share in the long run',
     ],
     source: 'Eyal and Sirer (2014), observation 1, also just above a third',
     always: selfishGains(0.4, 0.45, 0.6),
@@ -249,8 +292,8 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'Suppose that honest miners have most of the power, and blocks spread fast',
-      'Then strangers very likely agree on all but the newest blocks',
+      'Suppose that honest miners have most of the hash power, and that blocks spread fast',
+      'Then strangers are very likely to agree on all but the newest blocks',
     ],
     source: 'Garay, Kiayias and Leonardos (2015), the common prefix property',
     always: agreesOnOldBlocks('1ms', '50ms'),
@@ -265,7 +308,8 @@ export const PAYMENTS = [
     says: [
       'A client can promise the same coin to two merchants',
       'Passing payments on is not enough',
-      'A signature proves who wrote a message, not that all got the same one',
+      'A signature proves who wrote a message, but not that everybody got the same one',
+      'Gossip alone cannot make the nodes agree',
       ...about(
         'about-gossip',
         'If a client attempts a double spend, the nodes can end up with different versions of a payment',
@@ -282,17 +326,17 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'The deeper a block, the more work you must catch up',
-      'The deeper a block, the harder it is to replace',
-      'To change a block, one must mine it again, and all blocks after it',
+      'The deeper a block lies, the more work it takes to replace it',
+      'The deeper a block lies, the harder it is to replace',
+      'Anyone who changes a block must mine it again, and also every block after it',
     ],
     source: `${NAKAMOTO}, section 4`,
   },
   {
     says: [
-      'A payment is never quite final',
-      'With more than half, the equation’s other root holds: $x=1$, so it always wins',
-      'But its chance is never zero',
+      'With more than half of the hash power, it always gets ahead in the end',
+      'With more than half, no number of confirmations is safe',
+      'Proof of work lets anyone join, but it uses much energy and is never completely final',
       ...about(
         'about-lottery',
         'Each block added after a payment makes it less likely that the payment will be reversed, but never impossible',
@@ -302,34 +346,71 @@ export const PAYMENTS = [
     source: `${NAKAMOTO}, section 11`,
   },
   {
-    says: ['In all: 0.2 + 0.8 × 1/4 = 40 %', 'When it buys, it is already one secret block ahead'],
+    says: ['Together, the chance is 25 %'],
+    always: stepStates('attacks', 2, (text) => [100 / (1 / firstShareIn(text) - 1)]),
+    tries: 1,
+  },
+  {
+    says: ['Adding both cases gives 20 % + 80 % × 1/4 = 40 %'],
     source: `${ROSENFELD}, table 1`,
-    always: stepStates(3, (text) => [risk(firstShareIn(text), 1, headStartIn(text))]),
-    butNot: stepStates(3, (text) => [risk(firstShareIn(text), 1, 0)]),
+    always: stepStates('attacks', 7, (text) => [risk(firstShareIn(text), 1, headStartIn(text))]),
+    butNot: stepStates('attacks', 7, (text) => [risk(firstShareIn(text), 1, 0)]),
+    tries: 1,
+  },
+  {
+    says: ['In the remaining 10.4 % of cases, it finds two or more'],
+    always: stepStates('attacks', 8, (text) => threeCases(firstShareIn(text))),
     tries: 1,
   },
   {
     says: [
-      'During two confirmations, the attacker finds no block (pp: 64 %), one (qpp+pqp: 25.6 %) or more (10.4 %)',
-      'It must gain two, one or none: 64/16 + 25.6/4 + 10.4 = 20.8 %',
+      'The three cases add up to 20.8 %, so the second confirmation has almost halved the risk',
     ],
     source: `${ROSENFELD}, table 1`,
-    always: stepStates(4, (text) => {
+    always: stepStates('attacks', 9, (text) => {
       const q = firstShareIn(text);
-      const [none, one] = [1, 2 * q].map((factor) => 100 * factor * (1 - q) ** 2);
-      return [none, one, 100 - none - one, risk(q, 2, headStartIn(text))];
+      const cases = threeCases(q);
+      const risks = cases.map((chance, found) => chance * (q / (1 - q)) ** (2 - found));
+      return [...cases, ...risks, risk(q, 2, headStartIn(text))];
     }),
-    butNot: stepStates(4, (text) => [risk(firstShareIn(text), 2, 0)]),
+    butNot: stepStates('attacks', 9, (text) => [risk(firstShareIn(text), 2, 0)]),
     tries: 1,
   },
   {
-    says: ['It gets 48 on average, though it finds no more blocks than before'],
-    always: stepStates(6, (text) => {
-      const isAlone = /nobody helps it in a tie|bei Gleichstand niemand hilft/.test(text);
-      // Unless the step says otherwise, half of the others may follow either block of a tie.
-      return [Math.round(selfishShare(firstShareIn(text), isAlone ? 0 : 0.5))];
+    says: ['Five confirmations lower the risk to about 4 %, but waiting never brings it to zero'],
+    source: `${NAKAMOTO}, section 11`,
+    always: stepStates('attacks', 10, (text) => [Math.round(risk(firstShareIn(text), 5, 1))]),
+    tries: 1,
+  },
+  {
+    says: [
+      'The selfish miner finds no more blocks than before, but it gets almost half of the chain',
+    ],
+    always: stepStates('selfish-mining', 4, (text) => {
+      const power = firstShareIn(text);
+      const [own, others] = blocksInChain(power);
+      assert.match(text, /nobody helps it in a tie|bei Gleichstand niemand hilft/);
+      assert.ok(Math.abs((100 * own) / (own + others) - selfishShare(power, 0)) < 0.5);
+      assert.equal(Math.round(selfishShare(power, 0)), 48);
+      return [own, others];
     }),
     tries: 1,
+  },
+  {
+    says: [
+      'At first, it earns 34 rewards a day instead of 40',
+      'That becomes a profit only after the difficulty has dropped',
+    ],
+    source: 'Grunspan and Pérez-Marco (2018)',
+    always: stepStates('selfish-mining', 5, () => {
+      const [own, others] = blocksInChain(0.4);
+      return [own, own + others];
+    }),
+    tries: 1,
+  },
+  {
+    says: ['A selfish miner hides blocks to make honest blocks stale'],
+    examples: [['lottery&n=3&t=1&strategy=selfish&power=0.4', 'stale is at least 10']],
   },
   {
     says: about(
@@ -410,17 +491,15 @@ export const PAYMENTS = [
         'Then it is not enough to agree on each payment separately',
         'All nodes must agree on a single ordered list of payments, which is what a blockchain provides',
       ),
-      'A hash is a block’s fingerprint: any change gives a new, unpredictable one',
+      'Each block has a hash, a fingerprint that changes unpredictably whenever the block changes',
     ],
     source: `${NAKAMOTO}, sections 2 to 4; the entries of the other algorithms`,
   },
   {
     says: [
-      'Suppose that messages arrive in time, and long before the next block',
-      '| Tolerates | no liar | $m$ liars of $3m+1$ | under half the power |',
-      '| Rounds | may not end | $m+1$ | 1 block, then wait |',
-      '| Strangers may join | no | no | yes |',
-      '| Knows the result | never for sure | at the end | almost for sure |',
+      '| Tolerates | no liar | under 1/3 liars | under 1/2 of the hash power |',
+      '| Open to all | no | no | yes |',
+      '| Result | may never come | final | almost final |',
     ],
     source: `Lamport, Shostak and Pease (1982), theorem 1; ${NAKAMOTO}, sections 4 and 11`,
     // The column of the neighbours: one liar, a vote without an end, and a decision that is too early.
@@ -431,7 +510,30 @@ export const PAYMENTS = [
     ],
   },
   {
-    says: ['Only a fork could undo the choice, so a merchant waits for more blocks'],
+    says: [
+      'A single liar can still choose its vote, but that vote is now the same at every honest node',
+      'Now all honest nodes hold the same list of votes, with every honest vote correct',
+      'A known group can reach a final decision if messages arrive in time and fewer than a third of its members lie',
+    ],
+    source: 'Pease, Shostak and Lamport (1980), section 3',
+    always: checksVote(1, 2),
+    butNot: checksVote(3),
+    tries: SOME_TRIES,
+  },
+  {
+    says: [
+      'It also beats OM(m) for any m, because that algorithm needs more than two thirds of the names to be honest',
+      'Counting votes is safe only if nobody can invent voters',
+    ],
+    source: 'Douceur (2002); Lamport, Shostak and Pease (1982), section 2',
+    // Three honest generals, and four false names.
+    examples: range(1, 6).map((m) => [
+      `om&n=7&m=${m}&t=4&messengers=lockstep`,
+      'validity is violated',
+    ]),
+  },
+  {
+    says: ['Only a fork, in which a longer chain replaces this one, could undo the choice'],
     always(pick) {
       const network = `n=${pick(4, 7)}&graph=${pick('ring', 'complete')}&delay=${pick(10, 200)}ms`;
       const scenario = seeded(
