@@ -101,6 +101,7 @@ blocks-legend = Die längste Kette gewinnt.
     .dice = Würfel: Rechenleistung
     .split = Netz teilen
     .dot = Miner, nach Zweig gefärbt
+    .version = Version des Miners
     .secret = geheim
     .merchant = zahlt an Händler
     .attacker = zahlt an Angreifer

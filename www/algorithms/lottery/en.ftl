@@ -99,6 +99,7 @@ blocks-legend = The longest chain wins.
     .dice = dice show hash power
     .split = split the network
     .dot = miner, coloured by branch
+    .version = the miner’s version
     .secret = secret
     .merchant = pays the merchant
     .attacker = pays the attacker

@@ -9,10 +9,13 @@ import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { RED } from '../../../draw/styles.js';
 import { boxAround, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
 import { formatPercent, t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { highlightStyle, isByzantine, isCrashed, nodeOpacity } from '../../../views/stage/scene.js';
+import { versionLetter } from '../../gossip/names.js';
+import { gossipQueries } from '../../gossip/queries.js';
 import { minersOf } from '../miners.js';
 import { chipBox, drawChip, minerHue, blockStyles } from './blocks.js';
 import { drawDie, DIE_SIDE } from './glyphs.js';
@@ -30,6 +33,8 @@ const EXACT_DICE = { totalMin: 7, panelMax: 6 };
 const THROW_MS = 200;
 /** The height of a miner with its helmet, at scale 1. */
 const MINER_HEIGHT = 104;
+/** The least radius in px of a disc that has room for the letter of a version. */
+const VERSION_RADIUS_MIN = 8;
 
 /**
  * Draws all miners, with their panels unless they are dots. The newest winner has a star.
@@ -54,7 +59,43 @@ export function drawMiners(pen, tree) {
       });
       if (form !== 'dots') drawPanel(pen, tree, node, node === winner);
     });
+    const version = heldVersion(tree, node);
+    if (!version) continue;
+    const size = Math.max(VERSION_RADIUS_MIN, 0.5 * r);
+    const { x, y } = nodes[node];
+    const offset = personHeight ? r + size / 2 : 0.7 * r;
+    pen.group({ x: x - offset, y: y - r, opacity, data: { holder: node } }, () =>
+      drawVersion(pen, version, size),
+    );
   }
+}
+
+/**
+ * The letter of the version that an honest miner holds of the payment that the merchant is shown
+ * with: the version in its chain, or else the one that it heard first. Null unless the client sends
+ * conflicting versions and the miners have room for a letter.
+ * @param {PlacedTree} tree
+ * @param {number} node
+ */
+export function heldVersion({ scene, chain, purchase }, node) {
+  const { trace, layout, now } = scene;
+  if (trace.header.settings.client !== 'conflicting' || layout.form !== 'row') return null;
+  if (!purchase || isByzantine(scene, node) || isCrashed(scene, node)) return null;
+  const { id, position } = purchase.entry.payment;
+  const inChain = chain.depthIn(id, chain.head(now, node));
+  return versionLetter((inChain ?? gossipQueries(scene).payments.held(now, node, position))?.value);
+}
+
+/**
+ * Draws a disc with the letter and the colour of a version at the pen's origin.
+ * @param {Pen} pen
+ * @param {string} version
+ * @param {number} [r]
+ */
+export function drawVersion(pen, version, r = VERSION_RADIUS_MIN) {
+  pen.ellipse(0, 0, r).paint(`flag.${version}`);
+  const size = Math.max(FONT_SIZE_MIN, 1.3 * r);
+  drawCenteredText(pen, valueStyle(version).letter, ORIGIN, 'flag-text', size);
 }
 
 /**

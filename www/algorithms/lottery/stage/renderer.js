@@ -16,7 +16,7 @@ import { drawLink, drawPayee, drawTree, isDoubleSpend } from './blocks.js';
 import { blocksInTransit } from './blocks-in-transit.js';
 import { drawDie, drawScissors, drawWall } from './glyphs.js';
 import { layOut, placeTree } from './layout.js';
-import { drawMiners, panelBox } from './miners.js';
+import { drawMiners, drawVersion, heldVersion, panelBox } from './miners.js';
 import { publishTargets, targets } from './targets.js';
 import { drawConfirmation, drawSecretBand, drawTreeLabels } from './tree-labels.js';
 import { drawWalls, gapTargets, minersBehindWalls } from './walls.js';
@@ -108,9 +108,10 @@ function drawLinks(pen, frame) {
  */
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
-  const { chain, mined, minedTips, publicHead, winner, purchase, isSecret, isStale, grid } =
-    placeTree(frame);
-  const { isMining } = minersOf(frame.run);
+  const tree = placeTree(frame);
+  const { chain, mined, minedTips, publicHead, winner, purchase, isSecret, isStale, grid } = tree;
+  const { ids, isMining } = minersOf(frame.run);
+  const version = ids.map((id) => heldVersion(tree, id)).find(Boolean);
   // The schedule can let a miner without power win. Nobody extends its secret blocks, so they may
   // be drawn as stale from the start, and then need no legend entry for secret blocks.
   const hasSecret = chain.blocks.some(
@@ -144,6 +145,7 @@ function legend(frame) {
         short: t('stage-group.short'),
       }),
     form === 'dots' && symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g')),
+    !!version && legendEntry(t('blocks-legend.version'), (pen) => drawVersion(pen, version)),
     isPaid(VERSION.a) && symbol('merchant', (pen) => drawPayee(pen, true)),
     isPaid(VERSION.b) && symbol('attacker', (pen) => drawPayee(pen, false)),
     hasStale && symbol('stale', block('block-stale')),

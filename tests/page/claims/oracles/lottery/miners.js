@@ -2,8 +2,8 @@
 
 import { range } from 'd3-array';
 import { colourOf, fact, labels, take } from '../oracle.js';
-import { claim, hasBranches, isShare, lotteryOf } from './lottery.js';
-import { drawnBlocks, kindOf, kindsOf } from './tree.js';
+import { claim, hasBranches, isShare, lotteryOf, placeOf } from './lottery.js';
+import { drawnBlocks, kindOf, kindsOf, purchasesIn } from './tree.js';
 
 /** @import { Mark, Moment } from '../../observe.js' */
 
@@ -112,6 +112,31 @@ const miners = [
     }
   }),
 
+  fact(
+    'a miner shows the version in its chain, or else the one that it heard first',
+    (moment, run, expect) => {
+      if (run.settings.client !== 'conflicting' || run.nodes.length > PANELS_MAX) return;
+      const { tick, pictures } = moment;
+      const shown = run.nodes.map((node) => {
+        const [disc, letter] = take(pictures.stage, /^flag/, ({ data }) => data.holder === node);
+        if (disc) expect(letter.text, colourOf(disc).toUpperCase(), `the letter at ${node}`);
+        return disc ? colourOf(disc) : '-';
+      });
+      /** @type {(payment: string, node: number) => string | null | undefined} */
+      const versionOf = (payment, node) =>
+        run.followsStrategy(tick, node) || run.isCrashed(tick, node)
+          ? undefined
+          : (placeOf(lotteryOf(run).head(tick, node), payment)?.version ??
+            run.upTo(tick, 'store').find((one) => one.node === node && one.subject === payment)
+              ?.value);
+      const candidates = purchasesIn(moment, run).map((payment) =>
+        run.nodes.map((node) => versionOf(payment, node) ?? '-').join(''),
+      );
+      const wanted = candidates.find((one) => one === shown.join('')) ?? candidates[0];
+      expect(shown.join(''), wanted ?? '-'.repeat(shown.length), 'the versions');
+    },
+  ),
+
   fact('only the newest winner has a star', (moment, run, expect) => {
     const { mined, isWon, choiceOf, mining } = lotteryOf(run);
     const { tick } = moment;
@@ -191,6 +216,7 @@ const legend = [
   }),
   ...labels(
     'latest winner',
+    'the miner’s version',
     'split the network',
     'dice show hash power',
     'miner, coloured by branch',

@@ -93,7 +93,7 @@ const MERCHANT_LINE = /Waiting|Shipped|Closed|No sale/;
  * @param {Moment} moment
  * @param {RunRecord} run
  */
-function purchasesIn({ pictures, tick }, run) {
+export function purchasesIn({ pictures, tick }, run) {
   const { payments, isUnpaid, shipment } = lotteryOf(run);
   const line = pictures.stage.find(({ text }) => MERCHANT_LINE.test(text ?? ''))?.text ?? '';
   const number = line.match(/^Payment (\d+):/)?.[1];
