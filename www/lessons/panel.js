@@ -191,8 +191,8 @@ export const mount = defineView(({ el, store, query }, control) => {
       ${stepShowsPart(state, 'program') ? programListing(programIn(scenario)) : nothing}
       ${task ? taskPart(task, control, tools) : tools}
       ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
-      ${lessonFooter(lesson, text.steps.length, control)}
-      ${lessonHeader(text.title, stepLinks(lesson, text, control), control)}</div>${endMark}`;
+      ${endMark}${lessonFooter(lesson, text.steps.length, control)}
+      ${lessonHeader(text.title, stepLinks(lesson, text, control), control)}</div>`;
   };
   return {
     reads: ['lesson', 'preview', 'phase', 'playing', hasEnded, isWaiting],

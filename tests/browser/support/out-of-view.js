@@ -29,6 +29,9 @@ export function outOfView({ required, optional }) {
   /** @param {Element} el */
   function isCovered(el) {
     const box = el.getBoundingClientRect();
+    const isPressedAt = (/** @type {number} */ share) =>
+      el.contains(document.elementFromPoint(box.x + share * box.width, box.y + box.height / 2));
+    if (el.matches('.lesson button')) return ![0.15, 0.5, 0.85].every(isPressedAt);
     return shown('.lesson-bar, .lesson-foot').some((bar) => {
       const { left, top, bottom } = bar.getBoundingClientRect();
       return (
@@ -43,7 +46,7 @@ export function outOfView({ required, optional }) {
       return [`${selector} is too small`];
     const pixels = Math.round(hiddenPixels(el));
     if (pixels > 2) return [`${pixels} px of ${selector} are out of view`];
-    return isCovered(el) ? [`${selector} is covered by the bar of the lesson`] : [];
+    return isCovered(el) ? [`${selector} is covered`] : [];
   }
   return [
     ...required.flatMap((selector) => check(selector, shown(selector)[0])),
