@@ -87,7 +87,9 @@ export const PAYMENTS = {
     'Node 1 sends a forged payment to node 3.': ({ now }) =>
       brief(now.sent({ from: 1, isLie: true })) === '13t',
     'Node 3 cannot tell that the payment is forged, so it passes it on.': ({ now }) =>
-      now.values('store')[3] === 't' && now.sent({ from: 3, value: 't' }).length > 0,
+      now.values('store')[3] === 't' &&
+      now.sent({ from: 3, value: 't' }).length > 0 &&
+      now.record.settings.gossip === 'flood',
     'The signed payment also goes to node 0, and from there to node 1.': (context) =>
       context.now.record.settings.signatures === 'on' && goesVia0To1(context),
     'Node 1 forges the payment again, but it cannot forge the signature.': ({ now }) =>

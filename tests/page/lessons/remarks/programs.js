@@ -218,7 +218,8 @@ export const PROGRAMS = {
       now.values('decide') === 'aa-' &&
       now.heard({ to: 2, kind: 'accepted' }).length === 1 &&
       tally(now.sent({ from: 2, kind: 'accept' })) === 'bb',
-    'Node 1 accepts B, which replaces its vote for A.': ({ now }) => accepted(now) === 'abb',
+    'Node 1 accepts B, which replaces its vote for A.': ({ now }) =>
+      accepted(now) === 'abb' && now.sent({ from: 1, kind: 'accepted', value: 'a' }).length > 0,
     'Node 2 counts two votes for B, so it decides differently from the others.': ({ now }) =>
       counted(now, 2, 'votes') === 'bb' && now.values('decide') === 'aab',
     'Node 2 wants B, but asks first. Node 1 answers that it has accepted A.': ({ now }) =>

@@ -185,7 +185,7 @@ export const RANDOMISED = [
   },
   {
     says: [
-      'If messages can take any length of time and one node may crash, no deterministic algorithm can guarantee both agreement and a decision',
+      'If messages can take any length of time and one node may crash, no deterministic algorithm can guarantee that the nodes agree on one of their initial values',
       ...about(
         'about-ben-or',
         'If messages can be delayed for any length of time and even one node may crash, no deterministic algorithm can guarantee a decision (the FLP theorem)',

@@ -309,7 +309,7 @@ export const PAYMENTS = [
       'A client can promise the same coin to two merchants',
       'Passing payments on is not enough',
       'A signature proves who wrote a message, but not that everybody got the same one',
-      'Gossip alone cannot make the nodes agree',
+      'If the client cheats, gossip alone cannot guarantee that the nodes agree',
       ...about(
         'about-gossip',
         'If a client attempts a double spend, the nodes can end up with different versions of a payment',
@@ -497,6 +497,7 @@ export const PAYMENTS = [
   },
   {
     says: [
+      'Messages arrive in time, and long before the next block',
       '| Tolerates | no liar | under 1/3 liars | under 1/2 of the hash power |',
       '| Open to all | no | no | yes |',
       '| Result | may never come | final | almost final |',

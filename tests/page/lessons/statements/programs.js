@@ -91,6 +91,8 @@ const SIZES = {
 /** @type {Model} */
 const REPLICAS = { sizes: SIZES.above2F, restarts: true, isAsync: true };
 const RAFT = { ...REPLICAS, keys: '&loss=0.1&requests=on&stop=decided&until=20s' };
+/** A command is committed within three seconds only if an early election succeeds. */
+const ELECTION = { sizes: [[4, 0]], keys: '&jitter=0&requests=on&stop=decided&until=3s' };
 const PAXOS = { ...REPLICAS, keys: '&loss=0.1&until=20s' };
 const COMMIT = { sizes: SIZES.allButOne, keys: '&shares=9,1' };
 
@@ -268,12 +270,12 @@ export const PROGRAMS = [
       'Any three of the four nodes include one of them',
       'So the new primary has to show a proof for B, and the others refuse any other value',
       'Only one value can get a quorum in your view, and if a node decides it, the proofs carry it into the next view',
-      'PBFT tolerates f Byzantine nodes among 3f + 1, with quorums of 2f + 1',
+      'If messages eventually arrive in time, PBFT tolerates f Byzantine nodes among 3f + 1, with quorums of 2f + 1',
       'The prepare vote ensures that only one value can win in a view',
       'The commit vote ensures that a decided value survives every view change',
     ],
     source: 'Castro and Liskov (1999), section 4.5',
-    ...toleratesF('pbft', { sizes: SIZES.oneFault, lies: true, isAsync: true }),
+    ...toleratesF('pbft', { sizes: SIZES.above3F, lies: true, isAsync: true }),
   },
   {
     says: about(
@@ -325,8 +327,16 @@ export const PROGRAMS = [
     }),
   },
   {
-    says: ['If messages are much faster than the timers, repeated split votes are unlikely'],
+    says: [
+      'If the timers are random and much longer than a message takes, repeated split votes are unlikely',
+    ],
     source: 'Ongaro and Ousterhout (2014), sections 5.6 and 9.3',
+    always: holds('raft', ELECTION),
+    butNot: holds('raft', {
+      ...ELECTION,
+      keys: `${ELECTION.keys}&constants=ELECTION_TIMEOUT_MAX:150`,
+    }),
+    tries: SOME_TRIES,
   },
   {
     says: about(
@@ -387,7 +397,7 @@ export const PROGRAMS = [
   },
   {
     says: [
-      'One failing run proves that a program is wrong',
+      'One failing run proves that a program does not tolerate the faults in that run',
       'A check that finds nothing is not a proof, however many random runs it tries',
       ...about(
         'about-program',
