@@ -18,37 +18,39 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
-By default, a check tries 20000 random runs, or fewer if they are slow. Finding no
-violation is not a proof, because a run that was not tried may still fail. Add seed=N
-to try a different set of runs. You can check several programs at once.
+By default, a check tries 20000 random runs, or fewer if the runs are slow. Passing a
+check does not prove that an algorithm is correct, because an untried run may still fail.
+To try a different set of runs, add `seed=N`.
+
+To check several programs at once, pass several `.py` files.
 
 Exit codes:
   0    No violation was found
   1    A property was violated or raised an error
   2    The input is invalid, or a file could not be read
-  130  The check was interrupted with Ctrl+C, and the result so far was printed
+  130  The check was interrupted with Ctrl+C (the partial result is still printed)
 
-With several files, the highest exit code is returned.";
+If you check several files, the command exits with the highest code that occurred.";
 
 /// What to check.
 #[derive(clap::Args)]
 pub(crate) struct CheckArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// Try at most this many random runs.
+    /// The maximum number of random runs to try.
     #[arg(long, default_value_t = check::DEFAULT_RUNS)]
     #[arg(value_parser = value_parser!(u32).range(1..=1_000_000_000))]
     runs: u32,
-    /// The number of the first random run. Use it to continue where an earlier check stopped.
+    /// Start at the run with this number. Use this option to resume an earlier check.
     #[arg(long, default_value_t = 0, value_parser = value_parser!(u32).range(..=2_000_000_000))]
     from: u32,
     #[command(flatten)]
     threads: Threads,
-    /// Also print the properties and limits of the search, and the minor steps that are omitted
-    /// from a long counterexample.
+    /// Show every step of a long counterexample, and list the properties and limits used in the
+    /// search.
     #[arg(long)]
     verbose: bool,
-    /// The output format: readable text, or one line of JSON for each file.
+    /// The output format. With `json`, each result is printed as one line of JSON.
     #[arg(long, value_enum, default_value_t = CheckFormat::Text)]
     format: CheckFormat,
 }
@@ -118,7 +120,7 @@ fn write_text(
         writeln!(out, "To watch this run: bivouac open {}", input.replay_arguments(scenario))?;
     }
     if let Some(run) = line["next_run"].as_u64() {
-        writeln!(out, "To continue with more runs, add --from {run}")?;
+        writeln!(out, "To continue the search, repeat the command with `--from {run}`.")?;
     }
     Ok(())
 }

@@ -41,7 +41,8 @@ struct DescribedColumn {
     algorithms: Vec<&'static str>,
 }
 
-const KEY_HELP: &str = "One column for each varied setting, named after its key.";
+const KEY_HELP: &str = "The value of a varied setting. Each such setting has its own column, \
+                        named after the setting.";
 const NO_SUFFIX: &[&str] = &[""];
 
 const fn share_group(name: &'static str, help: &'static str) -> ColumnGroup {
@@ -51,10 +52,14 @@ const fn share_group(name: &'static str, help: &'static str) -> ColumnGroup {
 const VERDICTS: [ColumnGroup; 3] = [
     share_group(
         "PROPERTY_held",
-        "The runs in which the property held, out of those in which it applies (is not vacuous).",
+        "The number of runs in which the property held. Runs to which the property does not apply \
+         are not counted.",
     ),
-    share_group("PROPERTY_violated", "The runs in which the property was violated."),
-    share_group("PROPERTY_open", "The runs that ended before the property's verdict was known."),
+    share_group("PROPERTY_violated", "The number of runs in which the property was violated."),
+    share_group(
+        "PROPERTY_open",
+        "The number of runs that ended before it was known whether the property held.",
+    ),
 ];
 
 /// Prints all algorithms, parameters, measures and table columns as JSON, with their English help
@@ -100,8 +105,8 @@ fn describe_tables() -> Tables {
         single("at_limit", "The number of runs that were cut off by a limit."),
     ];
     cell.extend(VERDICTS);
-    let rounds =
-        "The number of rounds, for runs in which no liveness property is violated or open.";
+    let rounds = "The number of rounds per run. A run is left out if a liveness property, such as \
+                  termination, was violated or was still open at the end.";
     cell.push(distribution("rounds", "rounds", rounds));
     cell.push(distribution("messages", "messages", "The number of messages sent."));
     cell.extend(bivouac::sweep::all_measures(&REGISTRY).map(|measure| {
@@ -112,8 +117,8 @@ fn describe_tables() -> Tables {
             distribution(measure.name, texts::unit_name(measure.unit), help)
         }
     }));
-    let key = "One column of numbers or strings for each varied setting, named after its key. If \
-               another column already has that name, the prefix key_ is added.";
+    let key = "The value of a varied setting. Each such setting has its own column, named after \
+               the setting. If that name is already taken, it is prefixed with `key_`.";
     let key = run_column(RunColumn::new("KEY", ColumnType::Int, key));
     let key = DescribedColumn { kind: "int64 or dictionary of strings", ..key };
     let [first, second, scenario, seed] = identity_columns().map(run_column);

@@ -23,13 +23,13 @@ use std::{fs, io, panic};
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
-If a property raises an error, the case is marked ERROR and earns no points.
+If a property raises an error, the test case is marked `ERROR` and earns no points.
 
 Exit codes:
-  0    All cases passed
-  1    A case failed, or the output could not be written
-  2    The assignment, one of its properties or an option is invalid
-  130  Grading was interrupted with Ctrl+C, and only finished submissions were written";
+  0    All test cases passed
+  1    A test case failed, or the output could not be written
+  2    An option, the assignment or one of its properties is invalid
+  130  Grading was interrupted with Ctrl+C (the grades completed so far are still written)";
 
 /// The maximum size of a submission, in bytes. A larger file is not read.
 const FILE_MAX: u64 = 1 << 20;
@@ -37,20 +37,20 @@ const FILE_MAX: u64 = 1 << 20;
 /// What to grade.
 #[derive(clap::Args)]
 pub(crate) struct GradeArguments {
-    /// The assignment: a TOML file, or one of the built-in assignments floodset, double-spend,
-    /// raft-election and replicated-store.
+    /// The assignment to grade against. Pass a TOML file or the name of a built-in assignment:
+    /// `floodset`, `double-spend`, `raft-election` or `replicated-store`.
     assignment: String,
     /// The Python programs to grade.
     #[arg(required = true)]
     submissions: Vec<PathBuf>,
-    /// Grade only the test case with this number, counting from 1.
+    /// Run only the test case with this number. Test cases are numbered from 1.
     #[arg(long)]
     case: Option<usize>,
     /// The output format.
     #[arg(long, value_enum, default_value_t = GradeFormat::Table)]
     format: GradeFormat,
-    /// Write the grades to this file instead of standard output. An existing program or assignment
-    /// is never overwritten.
+    /// Write the grades to this file instead of standard output. Programs and assignments are never
+    /// overwritten.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     #[command(flatten)]
@@ -59,13 +59,13 @@ pub(crate) struct GradeArguments {
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
 enum GradeFormat {
-    /// The counterexamples, then a table of points.
+    /// Feedback on each failed test case, followed by a table of points.
     Table,
     /// CSV with one row for each submission.
     Csv,
     /// One line of JSON for each submission.
     Json,
-    /// The contents of Gradescope's results.json, for a single submission.
+    /// A `results.json` file for Gradescope (one submission only).
     Gradescope,
 }
 
@@ -96,11 +96,14 @@ pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
         && cases.is_empty()
     {
         let count = assignment.cases.len();
-        return Err(Error::Usage(format!("--case {number}: choose a case from 1 to {count}.")));
+        return Err(Error::Usage(format!(
+            "--case {number}: there is no such test case. Choose a case from 1 to {count}."
+        )));
     }
     let count = arguments.submissions.len();
     if arguments.format == GradeFormat::Gradescope && count > 1 {
-        let error = format!("--format gradescope accepts only one submission, but got {count}.");
+        let error =
+            format!("--format gradescope accepts only one submission, but {count} were given.");
         return Err(Error::Usage(error));
     }
     let mut inputs: Vec<&Path> = arguments.submissions.iter().map(PathBuf::as_path).collect();
@@ -170,7 +173,9 @@ fn read_assignment(name: &str) -> Result<Assignment> {
 fn read_submission(path: &Path) -> io::Result<String> {
     let metadata = fs::symlink_metadata(path)?;
     if !metadata.is_file() {
-        return Err(io::Error::other("it is a link, a folder or a device, not a regular file"));
+        return Err(io::Error::other(
+            "it is not a regular file (links, folders and devices are not accepted)",
+        ));
     }
     if metadata.len() > FILE_MAX {
         return Err(io::Error::other(format!("it is too large ({} bytes)", metadata.len())));

@@ -25,16 +25,19 @@ const DISPLAYED_MAX: usize = 10_000;
 /// A scenario, a program and settings. Each of them is optional.
 #[derive(Clone, clap::Args)]
 pub(crate) struct InputArguments {
-    /// Settings such as alg=om n=7 delay=10ms loss=5%. The first argument may also be a name from
-    /// `bivouac list`, a scenario such as 'alg=om&n=7', a share link, or a file that contains one.
-    /// Any settings after it override the values that it contains.
+    /// The scenario, written as settings such as `alg=om n=7 delay=10ms loss=5%`.
     ///
-    /// An argument that ends in .py is a Python program for every node to run. By default there are
-    /// four nodes. A setting in capitals, such as TIMEOUT=200, overrides a constant in the program.
+    /// To start from an existing scenario, pass it as the first argument, followed by any settings
+    /// that you want to override. The scenario can be a name from `bivouac list`, a share link, a
+    /// string such as `'alg=om&n=7'`, or a file that contains such a link or string.
+    ///
+    /// To run your own Python program on every node, pass a `.py` file. Four nodes are used unless
+    /// `n` is set. To override one of the program's constants, add a setting such as `TIMEOUT=200`.
     #[arg(required = true, value_name = "SCENARIO")]
     words: Vec<String>,
-    /// Read the network from an edge list: a file with two node labels on each line, separated by
-    /// spaces, a tab, a comma or a semicolon. This sets n, edges and names.
+    /// Read the network from an edge list. Each line of the file names two connected nodes,
+    /// separated by spaces, a tab, a comma or a semicolon. This option sets `n`, `edges` and
+    /// `names`.
     #[arg(long, value_name = "FILE")]
     edges: Option<PathBuf>,
     /// The settings from the edge list, cached because each line of standard input needs them.
@@ -73,7 +76,8 @@ impl InputArguments {
         };
         if let Some(key) = ["n", "edges", "graph"].into_iter().find(|key| is_argument(key)) {
             return Err(Error::Usage(format!(
-                "--edges already defines the network, so it cannot be combined with {key}."
+                "--edges already defines the network, so it cannot be combined with the `{key}` \
+                 setting."
             )));
         }
         let network = self.network.get().cloned().map_or_else(|| edges::read(path), Ok)?;
@@ -210,8 +214,8 @@ fn misplaced_file_error(file: &str) -> Error {
              drop the file into the browser window."
         ),
         _ => format!(
-            "{file}: a scenario file must be the first argument and contain a single line of \
-             settings (at most 1 MiB). If this is an edge list, write --edges {file}"
+            "{file}: a scenario file must be the first argument and must contain a single line of \
+             settings (at most 1 MiB). If this file is an edge list, use `--edges {file}`."
         ),
     })
 }
@@ -261,7 +265,7 @@ pub(crate) fn read_text(path: &Path) -> io::Result<String> {
     String::from_utf8(fs::read(path)?).map_err(|error| {
         let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
         let line = valid.split(|&byte| byte == b'\n').count();
-        let advice = format!("line {line} is not valid UTF-8. Save the file in that encoding");
+        let advice = format!("line {line} is not valid UTF-8. Save the file as UTF-8");
         io::Error::new(io::ErrorKind::InvalidData, advice)
     })
 }

@@ -20,10 +20,9 @@ const SYNONYMS: &[(&str, &str)] =
 /// What to list.
 #[derive(clap::Args)]
 pub(crate) struct ListArguments {
-    /// Print the settings of this algorithm, with their defaults.
+    /// Show this algorithm's settings and their default values.
     algorithm: Option<String>,
-    /// Print the algorithm's Python source instead of its settings, so that you can read or change
-    /// it.
+    /// Print the algorithm's Python source code instead of its settings.
     #[arg(long, requires = "algorithm")]
     program: bool,
 }

@@ -46,9 +46,9 @@ Exit codes:
   0  Success
   1  The program or a property raised an error, or a file could not be read or written
   2  The input is invalid
-  3  The run would send too many messages
+  3  The run was refused because it would send too many messages
 
-With several scenarios, the highest exit code is returned.";
+If you run several scenarios, the command exits with the highest code that occurred.";
 
 /// Simulate how distributed systems reach agreement, and how they can fail.
 #[derive(Parser)]
@@ -60,32 +60,35 @@ struct CommandLine {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Open Bivouac in a browser, showing the given scenario or program, or else the first lesson.
+    /// Open a scenario or program in the browser. With no arguments, open the first lesson.
     Open(open::OpenArguments),
-    /// List the algorithms and examples, or print the settings or the Python source of one
-    /// algorithm.
+    /// List the available algorithms and examples, or show the details of one algorithm.
     List(list::ListArguments),
-    /// Run a scenario and print the result. If the scenario is given as -, run each line of
-    /// standard input as a scenario.
+    /// Run a scenario and print the result.
+    ///
+    /// To run several scenarios, pass `-` as the scenario and write one scenario per line to
+    /// standard input.
     #[command(after_help = EXIT_CODES)]
     Run(run::RunArguments),
-    /// Search for a run in which an algorithm violates a property, using only the faults that its
-    /// fault model allows.
+    /// Search for a run in which an algorithm violates one of its properties.
+    ///
+    /// The search injects only faults that the fault model allows.
     #[command(after_help = check::EXIT_CODES)]
     Check(check::CheckArguments),
     /// Grade Python programs against the test cases of an assignment.
     #[command(after_help = grade::EXIT_CODES)]
     Grade(grade::GradeArguments),
-    /// Run scenarios with many seeds each, on all cores, and print a table of the results.
+    /// Run each scenario with many seeds in parallel and print a table of the results.
     Sweep(sweep::SweepArguments),
     /// Print a JSON description of all algorithms, settings, measures and table columns.
     Describe,
-    /// Print a script that sets up tab completion for this command in a shell.
+    /// Generate a tab completion script for your shell.
     #[command(
-        after_help = "For example, add this line to ~/.bashrc: source <(bivouac completions bash)"
+        after_help = "To enable completion in Bash, add `source <(bivouac completions bash)` to \
+                      ~/.bashrc."
     )]
     Completions {
-        /// The shell to print the script for.
+        /// The shell to generate the script for.
         shell: Shell,
     },
     /// Convert a graph to settings, for the Python package.
@@ -123,7 +126,7 @@ fn parse(words: Vec<OsString>) -> Result<Command> {
     if is_check && ["exhaustive", "timers", "repeats", "memory"].contains(&key) {
         return Err(Error::Usage(format!(
             "{option} was removed along with the exhaustive search. To try more random runs, use \
-             --runs."
+             `--runs`."
         )));
     }
     if error.kind() != clap::error::ErrorKind::UnknownArgument
@@ -131,7 +134,7 @@ fn parse(words: Vec<OsString>) -> Result<Command> {
     {
         error.exit();
     }
-    Err(Error::Usage(format!("{option} is not an option. Write the setting as {key}=VALUE.")))
+    Err(Error::Usage(format!("{option} is not an option. Write the setting as `{key}=VALUE`.")))
 }
 
 /// Prints the completion script for `shell`. Bash completes algorithm names and falls back to

@@ -41,7 +41,8 @@ const HEADER_MAX: usize = 60_000;
 pub(crate) struct OpenArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// The port to listen on at 127.0.0.1. The default is the first free port from 8462 upwards.
+    /// The port to listen on. The default is the first free port, starting at 8462. The server
+    /// listens only on 127.0.0.1.
     #[arg(long)]
     port: Option<u16>,
     /// Print the URL without opening a browser.
@@ -114,7 +115,10 @@ fn listen(port: Option<u16>) -> io::Result<TcpListener> {
     let ports = port.map_or_else(|| PORTS.collect(), |port| vec![port]);
     let addresses: Vec<_> = ports.iter().map(|&port| (Ipv4Addr::LOCALHOST, port).into()).collect();
     TcpListener::bind(&addresses[..]).map_err(|error| {
-        io::Error::other(format!("port {}: {error}. Choose another port with --port.", ports[0]))
+        io::Error::other(format!(
+            "cannot listen on port {}: {error}. Choose another port with `--port`.",
+            ports[0]
+        ))
     })
 }
 

@@ -56,8 +56,8 @@ impl Output {
         };
         if let Some(reason) = reason_to_keep(path, inputs) {
             return Err(Error::Usage(format!(
-                "--out: {} {reason}, so it will not be overwritten. Choose a different file, \
-                 such as results.csv.",
+                "--out: {} will not be overwritten. {reason} Choose a different file, such as \
+                 results.csv.",
                 path.display()
             )));
         }
@@ -101,18 +101,17 @@ impl Output {
     }
 }
 
-/// The reason why `path` must not be overwritten, such as "is an input of this command", or `None`
-/// if it may be.
+/// A sentence that says why `path` must not be overwritten, or `None` if it may be.
 ///
 /// Comparing with the inputs is not enough: the shell expands `--out *.py` to `--out a.py b.py`,
 /// and then `a.py` is not an input.
 fn reason_to_keep(path: &Path, inputs: &[&Path]) -> Option<&'static str> {
     if is_input(path, inputs) {
-        return Some("is an input of this command");
+        return Some("This command uses the file as input.");
     }
     let target = fs::canonicalize(path).unwrap_or(path.into());
     (has_source_extension(path) || has_source_extension(&target) || has_source_line(path))
-        .then_some("looks like a program, an assignment or a scenario")
+        .then_some("The file looks like a program, an assignment or a scenario.")
 }
 
 /// Whether `path` is the same file as one of `inputs` or as standard input, also through a link.

@@ -231,7 +231,11 @@ fn print_holders(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let row = |(value, count): (&str, u32)| vec![value.into(), count.to_string()];
     let rows: Vec<_> = holders.into_iter().map(row).collect();
     style::write_table(&["value", "correct nodes that hold it"], &rows, out)?;
-    writeln!(out, "\nFor a run this large, the trace records only value changes, not messages.")
+    writeln!(
+        out,
+        "\nBecause this run is so large, only value changes were recorded, not individual \
+         messages."
+    )
 }
 
 /// The final displayed state of each node of a program, such as `role='leader', term=2`. All are
@@ -313,7 +317,11 @@ fn print_payments(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
         "\nTo decide payment {id} with Ben-Or's algorithm: bivouac run {}",
         shell_quote(scenario)
     )?;
-    writeln!(out, "For other payments and algorithms, see the `decide` field of --format json.")
+    writeln!(
+        out,
+        "For other payments and algorithms, see the `decide` field in the output of `--format \
+         json`."
+    )
 }
 
 /// Formats the non-zero counts by value, as in `a: 3, b: 1`.

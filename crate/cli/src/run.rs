@@ -14,16 +14,14 @@ use std::path::PathBuf;
 pub(crate) struct RunArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// The output format: a readable summary (text), the report as JSON (json), the events as CSV
-    /// (csv), the changes of node states and timers as CSV (states), or the blocks of a lottery
-    /// with their hashes as CSV (blocks).
+    /// The output format.
     #[arg(long, value_enum, default_value_t = RunFormat::Text)]
     format: RunFormat,
-    /// Use a new random seed instead of the scenario's own. The seed is printed to standard error,
-    /// so that the run can be repeated.
+    /// Use a random seed instead of the scenario's seed. The chosen seed is printed to standard
+    /// error so that you can repeat the run.
     #[arg(long)]
     random_seed: bool,
-    /// Write to this file instead of standard output. An input file or a program is never
+    /// Write the output to this file instead of standard output. Input files and programs are never
     /// overwritten.
     #[arg(long)]
     out: Option<PathBuf>,
@@ -31,10 +29,15 @@ pub(crate) struct RunArguments {
 
 #[derive(Clone, Copy, ValueEnum, PartialEq, Eq)]
 enum RunFormat {
+    /// A readable summary of the run.
     Text,
+    /// The full report, as JSON.
     Json,
+    /// Every event of the run, as CSV.
     Csv,
+    /// Every change to a node's state or timers, as CSV.
     States,
+    /// The mined blocks and their hashes, as CSV (requires `alg=lottery`).
     Blocks,
     // The bytes that the page gets. Tests compare them with those of WebAssembly.
     #[value(hide = true)]
@@ -50,8 +53,8 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
         && PICTURE_EXTENSIONS.contains(&&*ending.to_lowercase())
     {
         return Err(Error::Usage(format!(
-            "--out: cannot write a .{ending} file, only text, JSON or CSV. To save a figure, run \
-             `bivouac open` and choose Share."
+            "--out: cannot write a .{ending} file, because this command produces only text, JSON \
+             or CSV. To save a figure, run `bivouac open` and choose Share."
         )));
     }
     let mut out = Output::open(arguments.out.as_deref(), &arguments.input.input_files())?;
@@ -122,7 +125,8 @@ fn run_one(
         && let Some(parsed) = preview.parsed.as_ref().filter(|parsed| parsed.algorithm != "lottery")
     {
         eprintln!(
-            "bivouac: {label}--format blocks requires alg=lottery, but this scenario has alg={}.",
+            "bivouac: {label}`--format blocks` requires `alg=lottery`, but this scenario uses \
+             `alg={}`.",
             parsed.algorithm
         );
         return Ok(EXIT_INPUT);
@@ -186,7 +190,7 @@ fn digest_mismatch(run: &Run, report: &RunReport) -> Option<String> {
     let expected = run.scenario().expected_digest.as_ref()?;
     let digest = &report.digest;
     (!digest.starts_with(expected))
-        .then(|| format!("d: this run has the digest {digest}, but {expected} was expected."))
+        .then(|| format!("d: the digest of this run is {digest}, but {expected} was expected."))
 }
 
 fn write_run(

@@ -26,30 +26,33 @@ const BLOCKS_PER_THREAD: usize = 64;
 pub(crate) struct SweepArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// A setting to vary, with its values: n=4..16 or loss=0,0.05. Write n-t=9-3,4-2 for settings
-    /// that vary together, and put values that are lists in brackets: `faulty=[0,1],[5,6]`. Repeat
-    /// the option to run every combination; each combination is called a cell.
+    /// Vary a setting over a range or list of values, such as `n=4..16` or `loss=0,0.05`. Repeat
+    /// this option to run every combination of several settings. Each combination is called a cell.
+    ///
+    /// To vary two settings together, join their names and their values with hyphens, as in `--vary
+    /// n-t=9-3,4-2`. If a value is itself a list, enclose it in brackets, as in `--vary
+    /// faulty=[0,1],[5,6]`.
     #[arg(long)]
     vary: Vec<String>,
-    /// The number of runs for each combination of settings. Their seeds are derived from the
-    /// scenario's seed.
+    /// The number of runs for each combination of settings. Each run uses a different seed, derived
+    /// from the scenario's seed.
     #[arg(long, default_value_t = 100, allow_negative_numbers = true)]
     seeds: u64,
-    /// Whether the table has a row for each combination of settings (cell) or for each run.
+    /// What each row of the table represents.
     #[arg(long, value_enum, default_value_t = Each::Cell, default_value_if("shard", ArgPredicate::IsPresent, "run"))]
     each: Each,
-    /// Split the table of runs into N parts, and compute only part I. Concatenating all parts in
-    /// order gives the whole table.
+    /// Split the sweep into N parts and run only part I. The output has one row per run. To get the
+    /// full table, concatenate the parts in order.
     #[arg(long, value_name = "I/N", value_parser = Shard::parse)]
     shard: Option<Shard>,
     #[command(flatten)]
     threads: Threads,
     #[command(flatten)]
     destination: Destination,
-    /// The verdicts and measures to show for each combination of settings, such as
-    /// `agreement_held,rounds`. JSON output always has all of them. The algorithms om, majority and
-    /// neighbours report `duration_ms` only if it is listed here, even with --each run, because
-    /// computing it makes them slower.
+    /// The verdicts and measures to show in table or CSV output, such as `agreement_held,rounds`.
+    ///
+    /// To save time, sweeps of `om`, `majority` and `neighbours` do not compute `duration_ms` by
+    /// default. To include this measure in any output format, list it in `--measures`.
     #[arg(long, value_delimiter = ',')]
     measures: Vec<String>,
     /// Simulate every message, even if there is a faster way to the same result.
@@ -74,7 +77,7 @@ impl Shard {
         let numbers = text.split_once('/').map(|(part, count)| (part.parse(), count.parse()));
         match numbers {
             Some((Ok(part), Ok(count))) if (1..=count).contains(&part) => Ok(Self { part, count }),
-            _ => Err("expected I/N with I from 1 to N, such as 2/8".into()),
+            _ => Err("expected I/N, where I is between 1 and N (for example, 2/8)".into()),
         }
     }
 
@@ -120,7 +123,7 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
             eprintln!("bivouac: {}", texts::error_message(error));
             if error.code == "E_VALUE" && (error.got.contains("..") || error.got.contains(',')) {
                 eprintln!(
-                    "bivouac: to try several values, write --vary {}={}",
+                    "bivouac: to try several values, use `--vary {}={}`.",
                     error.key, error.got
                 );
             }
@@ -129,9 +132,7 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
         if first.parsed.is_none() {
             return Ok(EXIT_INPUT);
         }
-        return Err(Error::Usage(
-            "none of the combinations of settings in this sweep can be run.".into(),
-        ));
+        return Err(Error::Usage("none of the scenarios in this sweep can be run.".into()));
     }
     table.write_cells(&arguments.measures)?;
     Ok(table.finish()?)

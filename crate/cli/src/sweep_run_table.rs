@@ -84,9 +84,11 @@ impl ColumnSource<'_> {
 /// The columns that identify a run. In the table, the columns of the varied settings are inserted
 /// after the second of these.
 pub(crate) fn identity_columns() -> [RunColumn; 4] {
-    let cell = "The index of the cell, counting from 0. The last setting varies fastest.";
+    let cell = "The index of the cell (combination of settings), counting from 0. The last \
+                setting varies fastest.";
     let run = "The index of the run within its cell, counting from 0.";
-    let scenario = "The scenario of the cell. To repeat the run, add &seed= and the run's seed.";
+    let scenario = "The scenario of the run's cell. To repeat the run, append `&seed=N`, \
+                    where N is the value in the `seed` column.";
     [
         RunColumn::new("cell", ColumnType::Int, cell),
         RunColumn::new("run", ColumnType::Int, run),
@@ -98,14 +100,15 @@ pub(crate) fn identity_columns() -> [RunColumn; 4] {
 /// The columns with a run's results, which follow the identity columns. One placeholder column
 /// represents all properties.
 pub(crate) fn result_columns() -> Vec<(RunColumn, ColumnSource<'static>)> {
-    let refused = "Whether the run was refused because the scenario is invalid or too large. If \
-                   so, the other columns are empty.";
+    let refused = "Whether the run was refused because the scenario is invalid or too large. A \
+                   refused run has no results.";
     let rounds = "The number of rounds until the run ended or was stopped.";
-    let error = "Whether the program or a property raised an error. If so, the measures are empty.";
-    let limit = "The limit that cut off the run, such as rounds, until or messages. It is empty if \
-                 the run ended normally.";
-    let property = "One column for each property, named after it. It is empty for runs that do \
-                    not have the property.";
+    let error = "Whether the program or a property raised an error. If so, no measures are \
+                 reported for the run.";
+    let limit = "The name of the limit that cut off the run, such as `rounds`, `until` or \
+                 `messages`. This column is empty if the run ended normally.";
+    let property = "The verdict on a property. Each property has its own column, which is empty \
+                    if the run does not check that property.";
     let verdict = ColumnType::Text(&["held", "violated", "vacuous", "open"]);
     let programs = REGISTRY.params.all().iter().filter(|param| param.key == "py");
     let algorithms = programs.flat_map(|param| param.algorithms).copied().collect();
@@ -120,7 +123,7 @@ pub(crate) fn result_columns() -> Vec<(RunColumn, ColumnSource<'static>)> {
         (RunColumn::new("PROPERTY", verdict, property), ColumnSource::Verdict("")),
         (count_column("rounds", rounds), ColumnSource::Number(|run| run.rounds.into())),
         (
-            count_column("messages", "How many messages were sent."),
+            count_column("messages", "The number of messages sent."),
             ColumnSource::Number(|run| run.sent),
         ),
         (RunColumn::new("limit", ColumnType::Text(Limit::CODES), limit), ColumnSource::Limit),

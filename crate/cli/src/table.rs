@@ -16,12 +16,12 @@ use std::path::{Path, PathBuf};
 /// Where a table goes, and in which format.
 #[derive(clap::Args)]
 pub(crate) struct Destination {
-    /// The output format. The default is `table` when printing one row per cell to a terminal,
-    /// `json` if the output file ends in .json, and `csv` otherwise.
+    /// The output format. By default, a summary printed to a terminal uses `table`, a `.json` file
+    /// uses `json`, and all other output uses `csv`.
     #[arg(long, value_enum)]
     format: Option<TableFormat>,
-    /// Write to this file instead of standard output. The file appears only when it is complete. A
-    /// program is never overwritten.
+    /// Write the table to this file instead of standard output. The file is not created until the
+    /// sweep has finished. Programs are never overwritten.
     #[arg(long)]
     out: Option<PathBuf>,
 }
@@ -31,19 +31,19 @@ pub(crate) struct Destination {
 enum TableFormat {
     /// A readable table of the most important columns.
     Table,
-    /// CSV, with one line for each row.
+    /// Comma-separated values.
     Csv,
-    /// With --each cell, one JSON list that includes histograms. With --each run, one JSON object
-    /// per line.
+    /// A JSON array that includes histograms (`--each cell`), or one JSON object per line (`--each
+    /// run`).
     Json,
 }
 
 /// What a table has a row for.
 #[derive(Clone, Copy, ValueEnum, PartialEq, Eq, Debug)]
 pub(crate) enum Each {
-    /// One row for each combination of settings, which summarises its runs.
+    /// One summary row for each combination of settings.
     Cell,
-    /// One row for each run, with its seed and its result.
+    /// One row for each run, showing its seed and result.
     Run,
 }
 

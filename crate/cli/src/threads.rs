@@ -9,8 +9,8 @@ pub(crate) const STACK_BYTES: usize = 16 << 20;
 /// The option `--threads`.
 #[derive(clap::Args)]
 pub(crate) struct Threads {
-    /// The number of threads. By default there is one for each core. The result does not depend on
-    /// this number.
+    /// The number of threads to use. The default is one per CPU core. This option does not affect
+    /// the results.
     #[arg(long, allow_negative_numbers = true, value_parser = value_parser!(u16).range(1..=1024))]
     threads: Option<u16>,
 }

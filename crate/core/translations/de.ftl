@@ -369,8 +369,8 @@ core-allowed =
         Einrückung als „def { $name }(nodes):“
     .property_parameters = Eine Eigenschaft hat genau einen Parameter. Schreibe „def
         { $name }(nodes):“
-    .similar_property = „{ $name }“ wird nie als Eigenschaft geprüft. Vielleicht meinst du
-        „{ $nearest }“
+    .similar_property = „{ $name }“ ist kein gültiger Name für eine Eigenschaft und wird deshalb
+        nicht geprüft. Vielleicht meinst du „{ $nearest }“
     .property_result = „{ $name }“ muss True oder False zurückgeben, gibt aber { $found } zurück
     .not_copyable = Eine Eigenschaft liest „me.{ $name }“, das sich nicht kopieren lässt: Es ist zu
         groß oder enthält sich selbst, eine Funktion, einen Iterator oder eine Klasse, die nicht auf
@@ -429,29 +429,32 @@ core-algorithms =
 
 # What each key means. An algorithm can have its own sentence for a key, such as om-n.
 core-help =
-    .v = Die Version des Szenarioformats. Sie muss am Anfang stehen.
+    .v = Die Version des Szenarioformats. Diese Einstellung muss am Anfang stehen.
     .c = Eine Prüfsumme der anderen Einstellungen. An ihr lässt sich erkennen, ob ein Link
         abgeschnitten wurde.
     .alg = Der Algorithmus, der ausgeführt wird.
     .n = Die Anzahl der Knoten, einschließlich der fehlerhaften.
-    .faulty = Die IDs der fehlerhaften Knoten. Mit „random“ werden t Knoten zufällig ausgewählt.
+    .faulty = Die IDs der fehlerhaften Knoten. Mit „random“ werden sie zufällig ausgewählt; ihre
+        Anzahl legt „t“ fest.
     .t = Wie viele Knoten fehlerhaft sind: eine Zahl, ein Anteil wie 0.25 oder „random“.
         Standardmäßig sind es die Knoten mit den höchsten IDs.
-    .values = Wie viele Werte zur Wahl stehen: a, b, c und so weiter.
+    .values = Die Anzahl der Werte, die zur Wahl stehen. Sie heißen „a“, „b“, „c“ und so weiter.
     .inputs = Der Anfangswert jedes Knotens, nach IDs geordnet. Standardmäßig sind die Anfangswerte
         zufällig.
-    .shares = Die relative Wahrscheinlichkeit jedes Anfangswerts, beginnend mit a. Zum Beispiel
-        bedeutet 70,30: 70 % a und 30 % b. Standardmäßig sind alle Werte gleich wahrscheinlich.
+    .shares = Die relative Wahrscheinlichkeit jedes Anfangswerts, beginnend mit „a“. Bei „70,30“
+        beginnt ein Knoten zum Beispiel in 70 % der Fälle mit „a“ und in 30 % mit „b“. Standardmäßig
+        sind alle Werte gleich wahrscheinlich.
     .f = Wie viele fehlerhafte Knoten der Algorithmus tolerieren soll. Jeder Knoten wartet auf n - f
         Nachrichten.
     .rule = Wie viele Stimmen ein Wert braucht, um zu gewinnen: mehr als die Hälfte, mehr als jeder
         andere Wert oder zwei Drittel.
-    .tie = Welcher Wert bei Gleichstand gewinnt: der Wert des Nachbarn mit der kleinsten ID (first),
-        der eigene (own), ein zufälliger (random) oder der alphabetisch erste (lowest).
-    .stop = Wann die Abstimmung endet: wenn ein Beobachter von außen sieht, dass alle Knoten einig
-        sind (agreed), oder wenn jeder Knoten selbst entschieden hat aufzuhören (decided).
-    .stable = Mit stop=decided hört ein Knoten auf, sobald sein Wert so viele Runden gleich
-        geblieben ist. Mit stop=agreed geht der Lauf noch so viele Runden weiter, nachdem alle
+    .tie = Welcher Wert bei Gleichstand gewinnt: der Wert des Nachbarn mit der kleinsten ID
+        („first“), der eigene („own“), ein zufälliger („random“) oder der alphabetisch erste
+        („lowest“).
+    .stop = Wann die Abstimmung endet. Mit „agreed“ endet sie, wenn ein Beobachter von außen sieht,
+        dass alle Knoten einig sind. Mit „decided“ entscheidet jeder Knoten selbst, wann er aufhört.
+    .stable = Mit „stop=decided“ hört ein Knoten auf, sobald sein Wert so viele Runden gleich
+        geblieben ist. Mit „stop=agreed“ geht der Lauf noch so viele Runden weiter, nachdem alle
         korrekten Knoten einig sind.
     .rounds = Die maximale Anzahl der Runden. Danach endet der Lauf, auch wenn sich die Knoten nicht
         entschieden haben.
@@ -459,7 +462,7 @@ core-help =
     .graph = Die Topologie des Netzes. Sie legt fest, welche Knoten verbunden sind.
     .p = Die Wahrscheinlichkeit, dass zwei beliebige Knoten verbunden sind.
     .degree = Wie viele Nachbarn jeder Knoten hat.
-    .edges = Die Paare von Knoten, die verbunden sind, etwa 0-1,1-2. Diese Angabe ersetzt „graph“.
+    .edges = Die Paare von Knoten, die verbunden sind, etwa „0-1,1-2“. Diese Angabe ersetzt „graph“.
     .graph_seed = Der Seed, mit dem ein zufälliger Graph erzeugt wird.
     .messengers = Ob jeder General nur einen Boten hat, der vor der nächsten Nachricht zurückkommen
         muss, oder für jede Nachricht einen neuen. Mit „lockstep“ brechen alle Boten einer Runde
@@ -478,62 +481,63 @@ core-help =
     .ttl = Wie oft eine Zahlung nach dem ersten Hop weitergegeben wird.
     .interval = Wie oft ein Knoten andere nach Daten fragt, die ihm fehlen. Bei den
         uniform-Varianten von Gossip ist das die Dauer einer Runde.
-    .client = Ob ein Client Zahlungen sendet und ob er ehrlich ist oder von jeder Zahlung zwei
-        Versionen verschickt (conflicting). Der Client hat die ID n.
+    .client = Ob ein Client Zahlungen sendet und ob er ehrlich ist. Mit „conflicting“ verschickt er
+        von jeder Zahlung zwei Versionen. Seine ID ist gleich „n“.
     .payments = Die maximale Anzahl der Zahlungen. Der Client sendet alle 200 ms eine.
     .network = Das Netzmodell. Bei „ideal“ ist die Laufzeit überall gleich. „p2psimpy“ verwendet
         Laufzeiten, die zwischen Ohio, Irland und Tokio gemessen wurden; in diesem Modell tauschen
         Gossip- und Blockchain-Knoten außerdem Begrüßungen und Pings aus und brauchen Zeit, um
         Zahlungen zu prüfen.
     .latency = Die Laufzeiten zwischen den Regionen als Matrix, Zeile für Zeile. Ein Beispiel für
-        zwei Regionen ist 5ms,80ms,80ms,5ms.
-    .regions = Die Region jedes Knotens, nach IDs geordnet, etwa 0,0,1. Standardmäßig werden die
+        zwei Regionen ist „5ms,80ms,80ms,5ms“.
+    .regions = Die Region jedes Knotens, nach IDs geordnet, etwa „0,0,1“. Standardmäßig werden die
         Regionen zufällig zugewiesen.
     .churn = Der Anteil der Zeit, den ein Knoten offline ist. Die Knoten gehen zu zufälligen
         Zeitpunkten offline.
     .seed = Der Seed für alle Zufallsentscheidungen. Derselbe Seed ergibt immer denselben Lauf.
-    .disk = Der anfängliche Inhalt von me.disk als Python-Dictionary mit den IDs der Knoten als
+    .disk = Der anfängliche Inhalt von „me.disk“ als Python-Dictionary mit den IDs der Knoten als
         Schlüsseln. Die genannten Knoten rufen beim Start „recover“ auf.
-    .schedule = Der Fehlerplan. Zum Beispiel lässt crash-2-at-5ms Knoten 2 nach 5 ms ausfallen, und
-        drop-0-to-1-msg-3 verwirft die dritte Nachricht von Knoten 0 an Knoten 1.
+    .schedule = Der Fehlerplan. Zum Beispiel lässt „crash-2-at-5ms“ Knoten 2 nach 5 ms ausfallen,
+        und „drop-0-to-1-msg-3“ verwirft die dritte Nachricht von Knoten 0 an Knoten 1.
     .at = Der Zeitpunkt des Laufs, der zuerst angezeigt wird. Ein Link kann ihn auch mit einem Namen
-        angeben, etwa at=last-decision.
+        angeben, etwa „at=last-decision“.
     .title = Der Titel dieses Szenarios.
     .names = Die Namen der Knoten und Clients, nach IDs geordnet.
     .d = Der erwartete Digest (Fingerabdruck) des Laufs.
     .py = Das Python-Programm, das jeder Knoten ausführt.
     .faults = Welche Fehler bei einer Prüfung erlaubt sind: Abstürze, Abstürze mit möglichem
         Neustart oder byzantinisches Verhalten.
-    .t_max = Die maximale Anzahl fehlerhafter Knoten bei einer Prüfung. Standardmäßig gilt t oder,
-        wenn t nicht gesetzt ist, f.
+    .t_max = Die maximale Anzahl fehlerhafter Knoten bei einer Prüfung. Standardmäßig gilt der Wert
+        von „t“ oder, wenn „t“ nicht gesetzt ist, der von „f“.
     .trusted = Die Knoten, die bei einer Prüfung nie fehlerhaft sind.
-    .timing = Das Zeitmodell für eine Prüfung: Entweder kommt jede Nachricht rechtzeitig an (sync),
-        oder Nachrichten dürfen sich beliebig verspäten, bis das Netz stabil ist (async).
+    .timing = Das Zeitmodell für eine Prüfung: Entweder kommt jede Nachricht rechtzeitig an
+        („sync“), oder Nachrichten dürfen sich beliebig verspäten, bis das Netz stabil ist
+        („async“).
     .channels = Das Kanalmodell für eine Prüfung. Mit „lossy“ dürfen Nachrichten verloren gehen oder
         doppelt ankommen, bis das Netz stabil ist. Mit „fifo“ kommen sie zuverlässig und in der
         richtigen Reihenfolge an, auch in gewöhnlichen Läufen.
-    .signatures = Ob das Programm me.sign verwenden und Nachrichten in andere Nachrichten einbetten
-        darf. Standardmäßig ist das in einem Lauf erlaubt, bei einer Prüfung aber nicht.
+    .signatures = Ob das Programm „me.sign“ verwenden und Nachrichten in andere Nachrichten
+        einbetten darf. Standardmäßig ist das in einem Lauf erlaubt, bei einer Prüfung aber nicht.
     .problem = Das Problem, das das Programm lösen muss. Es bestimmt, welche Eigenschaften geprüft
         werden. Standardmäßig gilt das Problem aus der ersten Zeile des Programms, andernfalls
-        consensus.
+        „consensus“.
     .requests = Ob ein Client Befehle sendet und sie so lange wiederholt, bis sie festgeschrieben
         sind.
     .clients = Wie viele Clients Befehle senden. Standardmäßig sind es 3 bei einem
-        Key-Value-Speicher und 0 bei problem=custom.
+        Key-Value-Speicher und 0 bei „problem=custom“.
     .commands = Wie viele Befehle jeder Client nacheinander sendet.
     .operations = Die Operationen, die die Clients eines Key-Value-Speichers verwenden. Zur Wahl
-        stehen get, put und append.
+        stehen „get“, „put“ und „append“.
     .retry = Ob ein Client einen unbeantworteten Befehl erneut an einen anderen Knoten sendet.
         Andernfalls bleibt der Befehl offen, und der Client macht weiter.
-    .constants = Neue Werte für die Konstanten des Programms, etwa TIMEOUT:200. Eine Konstante ist
-        eine Zeile der Form NAME = Zahl auf oberster Ebene.
+    .constants = Neue Werte für die Konstanten des Programms, etwa „TIMEOUT:200“. Eine Konstante ist
+        eine Zeile der Form „NAME = Zahl“ auf oberster Ebene.
     .deadline = Die Frist, bis zu der Lebendigkeitseigenschaften wie die Terminierung erfüllt sein
         müssen. Sie verlängert sich um die vierfache Stabilisierungszeit des Netzes. Eine Prüfung
         wählt die Frist anhand der gemessenen Laufzeit des Programms.
     .steps_max = Die maximale Anzahl der Schritte eines Laufs, in Millionen. Der Standardwert ist
         50.
-    .properties = Python-Funktionen mit Namen der Form invariant_NAME oder eventually_NAME. Sie
+    .properties = Python-Funktionen mit Namen der Form „invariant_NAME“ oder „eventually_NAME“. Sie
         ersetzen die Eigenschaften des Programms, dessen erste Zeile dann ignoriert wird.
     .assignment = Die Aufgabe, die neben dem Programm angezeigt wird. Sie hat keinen Einfluss auf
         den Lauf.
@@ -541,14 +545,16 @@ core-help =
         dahin nicht erfüllt, bleibt ihr Ergebnis offen.
 
 program-help =
-    .values = Die möglichen Werte: entweder eine Anzahl von Buchstaben oder eine Liste wie 0,1 oder ['ja',
-        'nein']. Zufällige Eingaben, Münzwürfe und byzantinische Knoten verwenden diese Werte.
+    .values = Die möglichen Werte. Gib entweder eine Liste wie „0,1“ oder „['ja', 'nein']“ an oder
+        eine Zahl, um so viele Buchstaben zu verwenden. Zufällige Eingaben, Münzwürfe und
+        byzantinische Knoten verwenden diese Werte.
     .stop = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn nichts mehr
-        zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben Wert in me.value
+        zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben Wert in „me.value“
         haben.
     .messengers = Ob Boten die Nachrichten überbringen. Zu entfernten Knoten brauchen sie länger.
         Hat ein Knoten nur einen Boten, kann er erst nach dessen Rückkehr wieder senden.
-    .f = Wie viele fehlerhafte Knoten das Programm tolerieren soll. Es kann die Zahl als me.f lesen.
+    .f = Wie viele fehlerhafte Knoten das Programm tolerieren soll. Es kann die Zahl als „me.f“
+        lesen.
 
 core-units =
     .generals = Generäle
@@ -573,79 +579,87 @@ core-units =
 core-measures =
     .heard_attack = Die Gesamtzahl der Nachrichten mit „Angriff“, die die Generäle erhalten haben.
     .heard_retreat = Die Gesamtzahl der Nachrichten mit „Rückzug“, die die Generäle erhalten haben.
-    .winner = Der häufigste Wert unter den korrekten Knoten am Ende. Bei Gleichstand gibt es keinen,
-        ebenso wenig bei einer unvollendeten Abstimmung mit „sample“.
-    .winner_pm = Der Anteil der korrekten Knoten, die am Ende den häufigsten Wert haben.
-    .lost_rounds = Die Anzahl der Runden nach der ersten Einigung, in denen nicht alle korrekten
-        Knoten den gemeinsamen Wert hatten.
-    .stuck_period = Die Anzahl der Runden, nach der sich die Werte wiederholen, falls sich die
-        Knoten nie einigen. 1 bedeutet, dass sich die Werte nicht mehr ändern.
-    .stuck_since = Die Runde, nach der die wiederkehrenden Werte erstmals auftraten. 0 bedeutet,
-        dass es die Anfangswerte sind.
-    .wrong_stops = Wie viele korrekte Knoten mit einem anderen Wert aufgehört haben als dem, den die
-        meisten korrekten Knoten am Ende hatten.
+    .winner = Der häufigste Wert unter den korrekten Knoten am Ende des Laufs. Bei Gleichstand gibt
+        es keinen Gewinner, ebenso wenig, wenn die Abstimmung die Einstellung „sample“ verwendet und
+        noch nicht beendet ist.
+    .winner_pm = Der Anteil der korrekten Knoten, die am Ende des Laufs den häufigsten Wert haben.
+    .lost_rounds = Die Anzahl der Runden, in denen die Einigkeit wieder verloren war, weil
+        mindestens ein korrekter Knoten den zuerst vereinbarten Wert nicht mehr hatte.
+    .stuck_period = Die Länge des Zyklus in Runden, falls sich die Werte der Knoten ohne Einigung
+        ständig wiederholen. Die Länge 1 bedeutet, dass sich die Werte nicht mehr ändern.
+    .stuck_since = Die Runde, in der die Werte der Knoten in einen Zyklus gerieten. Sie ist 0, wenn
+        der Zyklus mit den Anfangswerten begann.
+    .wrong_stops = Die Anzahl der korrekten Knoten, die mit dem falschen Wert aufgehört haben. Als
+        richtig gilt der Wert, den die meisten korrekten Knoten am Ende des Laufs hatten.
     .tosses = Die Anzahl der Münzwürfe korrekter Knoten.
     .received = Die Anzahl der Nachrichten, die korrekte Knoten empfangen haben.
     .bytes = Die Gesamtgröße der Nachrichten, die korrekte Knoten empfangen haben, in Byte.
     .payments = Die Anzahl der Zahlungen, die Clients gesendet haben.
     .overdraft = Der größte Betrag, um den ein Client sein Guthaben überzogen hat.
-    .true_pm = Der Anteil aller Zahlungen, die den korrekten Knoten in der Version vorliegen, die
-        der Client verbucht hat.
-    .false_pm = Der Anteil aller Zahlungen, die den korrekten Knoten in einer anderen Version
-        vorliegen als dem Client.
-    .none_pm = Der Anteil aller Zahlungen, die den korrekten Knoten fehlen.
-    .coverage_pm = Der Anteil der Zahlungen, die die korrekten Knoten erreicht haben. Es zählen nur
-        Zahlungen, die mindestens zwei Sekunden vor dem Ende gesendet wurden.
-    .full_pm = Der Anteil der in coverage_pm gezählten Zahlungen, die jeden korrekten Knoten
-        erreicht haben.
-    .unanimous_pm = Der Anteil der in coverage_pm gezählten Zahlungen, bei denen alle Empfänger
-        dieselbe Version haben.
-    .holders_true_pm = Der Anteil der korrekten Empfänger einer in coverage_pm gezählten Zahlung,
-        die die vom Client verbuchte Version haben.
-    .tampered_pm = Der Anteil gefälschter Kopien an allen Kopien von Zahlungen bei korrekten Knoten.
-    .seen_pm = Wie viele Kopien einer Zahlung ein Knoten im Durchschnitt erhält.
-    .duration_ms = Der gerundete Zeitpunkt des letzten Ereignisses im Lauf. Bei om, majority und
-        neighbours wird er nur ausgegeben, wenn er in --measures steht.
+    .true_pm = Der Anteil der korrekten Knoten, deren Kopie einer Zahlung mit der Buchung des
+        Clients übereinstimmt, gemittelt über alle Zahlungen.
+    .false_pm = Der Anteil der korrekten Knoten, deren Kopie einer Zahlung von der Buchung des
+        Clients abweicht, gemittelt über alle Zahlungen.
+    .none_pm = Der Anteil der korrekten Knoten, die keine Kopie einer Zahlung haben, gemittelt über
+        alle Zahlungen.
+    .coverage_pm = Der Anteil der korrekten Knoten, die eine Zahlung im Durchschnitt erreicht hat.
+        Zahlungen aus den letzten zwei Sekunden des Laufs zählen nicht.
+    .full_pm = Der Anteil der Zahlungen, die jeden korrekten Knoten erreicht haben. Zahlungen aus
+        den letzten zwei Sekunden des Laufs zählen nicht.
+    .unanimous_pm = Der Anteil der Zahlungen, von denen es unter den korrekten Knoten keine
+        widersprüchlichen Versionen gibt. Zahlungen aus den letzten zwei Sekunden des Laufs zählen
+        nicht.
+    .holders_true_pm = Der Anteil der Zahlungskopien, die mit der Buchung des Clients
+        übereinstimmen. Gezählt werden nur Kopien bei korrekten Knoten. Zahlungen aus den letzten
+        zwei Sekunden des Laufs zählen nicht.
+    .tampered_pm = Der Anteil der Zahlungskopien, die gefälscht sind. Gezählt werden nur Kopien bei
+        korrekten Knoten.
+    .seen_pm = Wie oft ein Knoten jede Zahlung im Durchschnitt empfängt.
+    .duration_ms = Der Zeitpunkt des letzten Ereignisses im Lauf, auf ganze Millisekunden gerundet.
+        Bei „om“, „majority“ und „neighbours“ gibt ein Sweep diesen Messwert nur aus, wenn du ihn
+        mit „--measures“ anforderst.
     .delay_ms = Die durchschnittliche Zeit, bis eine Zahlung einen Knoten erreicht.
     .delay_p95_ms = Das 95. Perzentil der Zeit, bis eine Zahlung einen Knoten erreicht.
-    .contested = Die Anzahl der Zahlungen, bei denen nicht alle korrekten Knoten zuerst dieselbe
-        Version erhalten haben.
-    .blocks = Wie viele Blöcke geschürft wurden.
+    .contested = Die Anzahl der Zahlungen, die die korrekten Knoten in widersprüchlichen Versionen
+        erreicht haben. Für jeden Knoten zählt nur die Version, die er zuerst erhalten hat.
+    .blocks = Die Anzahl der geschürften Blöcke.
     .height = Die Anzahl der Blöcke in der längsten Kette.
-    .forks = Die Anzahl der Höhen mit zwei oder mehr Blöcken, ohne die letzte Höhe.
-    .stale = Die Anzahl der verwaisten Blöcke (außerhalb der längsten Kette), ohne die letzte Höhe.
-    .heads = Die Anzahl verschiedener Blöcke an den Spitzen der Ketten korrekter Knoten.
+    .forks = Die Anzahl der Höhen, auf denen Blöcke miteinander konkurrieren. Ein Fork ganz an der
+        Spitze der Kette zählt nicht.
+    .stale = Die Anzahl der verwaisten Blöcke, also der Blöcke außerhalb der längsten Kette. Blöcke
+        auf der Höhe der Spitze dieser Kette oder darüber zählen nicht.
+    .heads = Die Anzahl verschiedener Kettenspitzen unter den korrekten Knoten.
     .faulty_blocks = Die Anzahl der Blöcke in der längsten Kette, die von fehlerhaften Knoten
-        stammen. Liegt ein eigennütziger Miner am Ende vorn, zählt seine Kette bis zur Höhe der
+        stammen. Liegt ein eigennütziger Miner am Ende vorn, zählt seine Kette nur bis zur Höhe der
         öffentlichen Kette.
     .shipped = Die Anzahl der Zahlungen, für die der Händler die Ware geliefert hat.
-    .shipped_lost = Die Anzahl der Zahlungen, für die der Händler geliefert hat, die aber am Ende in
-        seiner Kette fehlen.
-    .settled = Die Anzahl der Zahlungen, bei denen alle korrekten Knoten am Ende dieselbe Version
-        haben.
+    .shipped_lost = Die Anzahl der Zahlungen, die am Ende in der Kette des Händlers fehlen, obwohl
+        er die Ware geliefert hat.
+    .settled = Die Anzahl der Zahlungen, über die sich am Ende des Laufs alle korrekten Knoten einig
+        sind.
     .missed_entries = Die Anzahl der Einträge im Fehlerplan, die keine Wirkung hatten.
-    .last_heard_ms = Die längste Zeit, die eine Zahlung bis zum letzten korrekten Knoten gebraucht
-        hat. Es zählen nur Zahlungen, die alle korrekten Knoten erreicht haben.
-    .settled_blocks = Die größte Anzahl von Blöcken, die nach einer Zahlung geschürft wurden, bis
-        alle korrekten Miner bei derselben Version blieben. Es zählen nur Zahlungen, die alle
-        bestätigt haben.
+    .last_heard_ms = Die längste Zeit, die eine Zahlung gebraucht hat, um alle korrekten Knoten zu
+        erreichen. Zahlungen, die nie alle erreicht haben, zählen nicht.
+    .settled_blocks = Die längste Zeit, die die korrekten Miner gebraucht haben, um sich auf eine
+        Version einer Zahlung festzulegen, gemessen in geschürften Blöcken. Es zählen nur Zahlungen,
+        die alle korrekten Miner bestätigt haben.
 
 # Only the command says these.
 core-sweep =
-    .at_limit = Die Spalte at_limit zeigt, wie viele Läufe durch welche Grenze abgebrochen wurden.
+    .at_limit = Die Spalte „at_limit“ zeigt, wie viele Läufe durch welche Grenze abgebrochen wurden.
     .shares = Die Prozentwerte zählen nur Läufe, in denen die Eigenschaft anwendbar ist. In Klammern
         steht das 95-%-Konfidenzintervall.
     .spreads = Messwerte werden als Mittelwert angegeben, mit dem 90. Perzentil in Klammern.
-    .more = Mit --measures wählst du andere Spalten, mit --format csv werden alle ausgegeben.
+    .more = Mit „--measures“ wählst du andere Spalten, mit „--format csv“ werden alle ausgegeben.
     .judged = von { $count }
-    .unknown_measure = --measures: „{ $got }“ ist unbekannt. Verwende rounds, messages, einen
-        Messwert aus „bivouac describe“ oder eines dieser Ergebnisse: { $shares }.
-    .measures_of_runs = Mit --each run enthält die Tabelle bereits alle Spalten. --measures kann
-        deshalb nur duration_ms ergänzen.
-    .table_of_runs = --format table kann keine einzelnen Läufe anzeigen. Verwende mit --each run das
-        Format csv oder json.
-    .shard_of_cells = --shard schreibt immer eine Zeile pro Lauf und lässt sich deshalb nicht mit
-        --each cell kombinieren.
+    .unknown_measure = --measures: „{ $got }“ ist kein bekannter Messwert. Verwende „rounds“,
+        „messages“, einen Messwert aus „bivouac describe“ oder eines dieser Ergebnisse: { $shares }.
+    .measures_of_runs = Mit „--each run“ lassen sich keine Spalten auswählen. Für „--measures“ ist
+        nur der Wert „duration_ms“ erlaubt.
+    .table_of_runs = „--format table“ kann keine einzelnen Läufe anzeigen. Verwende mit „--each run“
+        entweder „--format csv“ oder „--format json“.
+    .shard_of_cells = „--shard“ schreibt immer eine Zeile pro Lauf und lässt sich deshalb nicht mit
+        „--each cell“ kombinieren.
 
 core-check =
     .runs = { $runs ->
@@ -687,7 +701,7 @@ core-check =
     .rounds = Jeder Lauf ist auf { $rounds } Runden begrenzt.
     .chance = Der Algorithmus ist randomisiert. Ein Lauf, der die Frist überschreitet, könnte also
         später noch terminieren.
-    .no_faulty = In keinem Lauf war ein Knoten fehlerhaft. Setze f, um mit fehlerhaften Knoten zu
+    .no_faulty = In keinem Lauf war ein Knoten fehlerhaft. Setze „f“, um mit fehlerhaften Knoten zu
         testen.
     .unjudged = { $unjudged ->
             [one] Ein Lauf wurde nicht beurteilt, weil er eine Grenze erreichte oder außerhalb des
@@ -712,7 +726,7 @@ core-grade =
         { core-check.runs } aufgebraucht. Die Ursache kann in den Eigenschaften oder im Programm
         liegen, deshalb sollte sich die Lehrperson diesen Testfall ansehen.
     .refused = Das Programm konnte nicht geprüft werden.
-    .no_rounds = Dieser Testfall begrenzt die Zahl der Runden, deshalb muss das Programm end_round
+    .no_rounds = Dieser Testfall begrenzt die Zahl der Runden, deshalb muss das Programm „end_round“
         definieren.
     .unjudged = Die meisten Läufe erreichten eine Grenze, bevor sie beurteilt werden konnten. Das
         Programm braucht zu lange oder sendet zu viele Nachrichten.

@@ -344,7 +344,8 @@ core-allowed =
     .property_place = “{ $name }” is the name of a property. Define it only once and without
         indentation, as “def { $name }(nodes):”
     .property_parameters = a property takes exactly one parameter. Write “def { $name }(nodes):”
-    .similar_property = “{ $name }” is never checked as a property. Perhaps you mean “{ $nearest }”
+    .similar_property = “{ $name }” is not a recognised property name, so it will not be checked.
+        Perhaps you meant “{ $nearest }”
     .property_result = “{ $name }” must return True or False, but it returned { $found }
     .not_copyable = a property reads “me.{ $name }”, which cannot be copied: it is too large, or
         contains itself, a function, an iterator or a class that is not defined at the top level
@@ -398,35 +399,39 @@ core-algorithms =
 
 # What each key means. An algorithm can have its own sentence for a key, such as om-n.
 core-help =
-    .v = The version of the scenario format. It must come first.
-    .c = A checksum of the other settings. It is used to detect links that have been cut off.
+    .v = The version of the scenario format. This setting must come first.
+    .c = A checksum of the other settings, used to detect truncated links.
     .alg = The algorithm to run.
     .n = The number of nodes, including the faulty ones.
-    .faulty = The ids of the faulty nodes. Use “random” to choose t nodes at random.
+    .faulty = The ids of the faulty nodes. Use “random” to choose them at random, and set “t” to say
+        how many.
     .t = How many nodes are faulty: a number, a fraction such as 0.25, or “random”. By default, the
         faulty nodes are those with the highest ids.
-    .values = How many values there are to choose from: a, b, c and so on.
+    .values = The number of values to choose from. The values are named “a”, “b”, “c” and so on.
     .inputs = The initial value of each node, in order of id. By default, the initial values are
         random.
-    .shares = The relative probability of each initial value, starting with a. For example, 70,30
-        means 70% a and 30% b. By default, all values are equally likely.
+    .shares = The relative probability of each initial value, starting with “a”. For example,
+        “70,30” means that a node starts with “a” 70% of the time and with “b” 30% of the time. By
+        default, all values are equally likely.
     .f = How many faulty nodes the algorithm is designed to tolerate. Each node waits for n - f
         messages.
     .rule = How many votes a value needs to win: more than half, more than any other value, or two
         thirds.
-    .tie = Which value wins a tie: the value of the neighbour with the lowest id (first), the node’s
-        own value (own), a random value (random), or the first in alphabetical order (lowest).
-    .stop = When the vote ends: when an outside observer sees that all nodes agree (agreed), or when
-        each node has decided by itself to stop (decided).
-    .stable = With stop=decided, a node stops once its value has stayed the same for this many
-        rounds. With stop=agreed, the run continues for this many rounds after all correct nodes
+    .tie = Which value wins a tie: the value of the neighbour with the lowest id (“first”), the
+        node’s own value (“own”), a random value (“random”), or the first in alphabetical order
+        (“lowest”).
+    .stop = When the vote ends. With “agreed”, it ends when an outside observer sees that all nodes
+        agree. With “decided”, each node decides for itself when to stop.
+    .stable = With “stop=decided”, a node stops once its value has stayed the same for this many
+        rounds. With “stop=agreed”, the run continues for this many rounds after all correct nodes
         agree.
-    .rounds = The maximum number of rounds. The run then ends even if the nodes have not decided.
+    .rounds = The maximum number of rounds. The run ends after this many rounds, even if the nodes
+        have not decided.
     .strategy = What faulty nodes tell the other nodes.
     .graph = The network topology, which determines which nodes are connected.
     .p = The probability that any two nodes are connected.
     .degree = How many neighbours each node has.
-    .edges = The pairs of nodes that are connected, such as 0-1,1-2. Use this instead of “graph”.
+    .edges = The pairs of nodes that are connected, such as “0-1,1-2”. Use this instead of “graph”.
     .graph_seed = The seed used to generate a random graph.
     .messengers = Whether each general has a single messenger, who must return before carrying the
         next message, or a new messenger for every message. With “lockstep”, all messages of a round
@@ -436,77 +441,83 @@ core-help =
     .loss = The probability that a message is lost, such as 0.05 or 5%.
     .gossip = How nodes spread information. With “push”, they forward every copy that they receive.
         With “pull” and “ranged”, two nodes compare lists and send each other what is missing.
-        “push_pull” combines push and pull. With “flood”, every node informs all its neighbours,
-        whereas with “direct” only the original sender does. With “uniform_push”, “uniform_pull” and
-        “uniform_push_pull”, every node contacts one random node per round to send information, ask
-        for it, or both.
-    .fanout = How many nodes a node forwards a payment to, or how many it queries at a time.
+        “push_pull” combines push and pull. With “flood”, every node informs all its neighbours.
+        With “direct”, only the original sender informs its neighbours. With “uniform_push”,
+        “uniform_pull” and “uniform_push_pull”, every node contacts one random node per round to
+        send information, ask for it, or both.
+    .fanout = The number of nodes that each node forwards a payment to, or queries at a time.
     .ttl = How many times a payment is forwarded after its first hop.
     .interval = How often a node asks others for data that it is missing. With the uniform gossip
         variants, this is the length of a round.
-    .client = Whether a client makes payments, and whether it is honest or sends two versions of
-        each payment (conflicting). The client’s id is n.
-    .payments = The maximum number of payments. The client makes one every 200 ms.
-    .network = The network model. “ideal” has the same delay everywhere. “p2psimpy” uses delays
-        measured between Ohio, Ireland and Tokyo; in this model, gossip and blockchain nodes also
-        exchange greetings and pings, and take time to verify payments.
+    .client = Whether a client makes payments, and whether that client is honest. A “conflicting”
+        client sends two versions of each payment. The client’s id is equal to “n”.
+    .payments = The maximum number of payments. The client makes one payment every 200 ms.
+    .network = The network model. With “ideal”, the delay is the same everywhere. With “p2psimpy”,
+        the delays are those measured between Ohio, Ireland and Tokyo. In that model, gossip and
+        blockchain nodes also exchange greetings and pings, and take time to verify payments.
     .latency = The message delays between regions, as a matrix written row by row. An example for
-        two regions is 5ms,80ms,80ms,5ms.
-    .regions = The region of each node, in order of id, such as 0,0,1. By default, regions are
+        two regions is “5ms,80ms,80ms,5ms”.
+    .regions = The region of each node, in order of id, such as “0,0,1”. By default, regions are
         assigned at random.
     .churn = The fraction of time that a node spends offline. Nodes go offline at random moments.
     .seed = The seed for all random choices. The same seed always gives the same run.
-    .disk = The initial contents of me.disk, as a Python dictionary keyed by node id. The listed
-        nodes start by calling “recover”.
-    .schedule = The fault schedule. For example, crash-2-at-5ms crashes node 2 after 5 ms, and
-        drop-0-to-1-msg-3 drops the third message from node 0 to node 1.
-    .at = The moment of the run that is shown first. A link can also give it by name, as in
-        at=last-decision.
+    .disk = The initial contents of “me.disk”, as a Python dictionary keyed by node id. Each node in
+        the dictionary starts by calling “recover”.
+    .schedule = The fault schedule. For example, “crash-2-at-5ms” crashes node 2 after 5 ms, and
+        “drop-0-to-1-msg-3” drops the third message from node 0 to node 1.
+    .at = The point in the run to show first. In a link, you can also name an event, as in
+        “at=last-decision”.
     .title = The title of this scenario.
     .names = The names of the nodes and clients, in order of id.
     .d = The expected digest (fingerprint) of the run.
     .py = The Python program that each node runs.
     .faults = How nodes may fail during a check: by crashing, by crashing and possibly restarting,
         or by being Byzantine.
-    .t_max = The maximum number of faulty nodes in a check. The default is t, or f if t is not set.
+    .t_max = The maximum number of faulty nodes in a check. The default is the value of “t”, or of
+        “f” if “t” is not set.
     .trusted = The nodes that are never faulty in a check.
-    .timing = The timing model for a check: either every message arrives on time (sync), or messages
-        may be delayed arbitrarily until the network stabilises (async).
+    .timing = The timing model for a check. With “sync”, every message arrives on time. With
+        “async”, messages may be delayed arbitrarily until the network stabilises.
     .channels = The channel model for a check. With “lossy”, messages may be lost or duplicated
-        until the network stabilises. With “fifo”, they are delivered reliably and in order, which
-        also applies to ordinary runs.
-    .signatures = Whether the program may use me.sign and embed messages in other messages. By
+        until the network stabilises. With “fifo”, messages are delivered reliably and in order,
+        even in ordinary runs.
+    .signatures = Whether the program may use “me.sign” and embed messages in other messages. By
         default, this is allowed in a run but not in a check.
-    .problem = The problem that the program must solve, which determines the properties that are
-        checked. The default is the problem named in the program’s first line, or consensus if there
-        is none.
+    .problem = The problem that the program must solve. This determines which properties are
+        checked. The default is the problem named in the program’s first line, or “consensus” if
+        none is named.
     .requests = Whether a client submits commands and retries them until they are committed.
     .clients = How many clients send commands. The default is 3 for a key-value store and 0 for
-        problem=custom.
+        “problem=custom”.
     .commands = How many commands each client sends, one after the other.
-    .operations = The operations that clients of a key-value store use: any of get, put and append.
+    .operations = The operations that the clients of a key-value store may use. Choose from “get”,
+        “put” and “append”.
     .retry = Whether a client resends an unanswered command to another node. If not, the command
         remains pending and the client moves on.
-    .constants = New values for the program’s constants, such as TIMEOUT:200. A constant is a
-        top-level line of the form NAME = number.
-    .deadline = The time by which liveness properties, such as termination, must hold. It is
-        extended by four times the network’s stabilisation time. A check chooses the deadline by
-        timing the program.
+    .constants = New values for the program’s constants, such as “TIMEOUT:200”. A constant is
+        defined by a top-level line of the form “NAME = number”.
+    .deadline = The time by which liveness properties, such as termination, must hold. The deadline
+        is extended by four times the network’s stabilisation time. A check chooses the deadline by
+        measuring how long the program takes.
     .steps_max = The maximum number of steps in a run, in millions. The default is 50.
-    .properties = Python functions named invariant_NAME or eventually_NAME. They replace the
-        program’s own properties, and the program’s first line is then ignored.
+    .properties = The properties to check, as Python functions named “invariant_NAME” or
+        “eventually_NAME”. They replace the program’s own properties. If you set this, the program’s
+        first line is ignored.
     .assignment = The assignment that is shown next to the program. It does not affect the run.
-    .until = The time limit of the run. If a liveness property, such as termination, does not hold
-        by then, its verdict remains open.
+    .until = The time limit for the run. If a liveness property, such as termination, has not been
+        satisfied by then, its verdict remains open.
 
 program-help =
-    .values = The possible values: either a number of letters, or a list such as 0,1 or ['yes',
-        'no']. Random inputs, coin tosses and Byzantine nodes draw on these values.
-    .stop = When the run ends: when all honest nodes have decided, when nothing is left to
-        do, or when all honest nodes hold the same me.value after a round.
+    .values = The possible values. Give either a list, such as “0,1” or “['yes', 'no']”, or a number
+        to use that many letters. Random inputs, coin tosses and Byzantine nodes all use these
+        values.
+    .stop = When the run ends: when all honest nodes have decided, when nothing is left to do, or
+        when all honest nodes hold the same “me.value” after a round.
     .messengers = Whether messages are carried by messengers, who take longer to reach distant
-        nodes. A node with only one messenger must wait for it to return before sending again.
-    .f = How many faulty nodes the program should tolerate. The program reads it as me.f.
+        nodes. A node with only one messenger must wait for that messenger to return before sending
+        again.
+    .f = How many faulty nodes the program should tolerate. The program can read this number from
+        “me.f”.
 
 core-units =
     .generals = generals
@@ -531,78 +542,82 @@ core-units =
 core-measures =
     .heard_attack = The total number of “attack” messages that the generals received.
     .heard_retreat = The total number of “retreat” messages that the generals received.
-    .winner = The most common value among the correct nodes at the end. There is no winner if
-        several values are tied, or if a vote that uses “sample” has not finished.
-    .winner_pm = The share of the correct nodes that hold the most common value at the end.
-    .lost_rounds = The number of rounds after the first agreement in which not all correct nodes
-        held the agreed value.
-    .stuck_period = If the nodes never agree, the number of rounds after which their values repeat.
-        1 means that the values no longer change.
-    .stuck_since = The round after which the repeating values first appeared. 0 means that they are
-        the initial values.
-    .wrong_stops = How many correct nodes stopped with a value other than the one that most correct
-        nodes held at the end.
+    .winner = The most common value among the correct nodes at the end of the run. There is no
+        winner if there is a tie, or if the vote uses the “sample” setting and has not finished.
+    .winner_pm = The share of correct nodes that hold the most common value at the end of the run.
+    .lost_rounds = The number of rounds in which agreement was lost again, meaning that at least one
+        correct node no longer held the value first agreed on.
+    .stuck_period = The length of the cycle, in rounds, if the nodes’ values keep repeating without
+        agreement. A length of 1 means that the values have stopped changing.
+    .stuck_since = The round in which the nodes’ values entered a repeating cycle. This is 0 if the
+        cycle began with the initial values.
+    .wrong_stops = The number of correct nodes that stopped with the wrong value. The right value is
+        the one that most correct nodes held at the end of the run.
     .tosses = The number of coin tosses by correct nodes.
     .received = The number of messages received by correct nodes.
     .bytes = The total size of the messages received by correct nodes, in bytes.
     .payments = The number of payments made by clients.
     .overdraft = The largest amount by which a client overspent its balance.
-    .true_pm = The share of all payments that the correct nodes hold in the version that the client
-        recorded.
-    .false_pm = The share of all payments that the correct nodes hold in a different version from
-        the client’s.
-    .none_pm = The share of all payments that the correct nodes are missing.
-    .coverage_pm = The share of payments that have reached the correct nodes. Only payments made at
-        least two seconds before the end count.
-    .full_pm = The share of the payments counted in coverage_pm that have reached every correct
-        node.
-    .unanimous_pm = The share of the payments counted in coverage_pm for which all holders have the
-        same version.
-    .holders_true_pm = Among the correct nodes that hold a payment counted in coverage_pm, the share
-        that have the version the client recorded.
-    .tampered_pm = The share of forged copies among all copies of payments held by correct nodes.
-    .seen_pm = How many copies of a payment a node receives, on average.
-    .duration_ms = The time of the run’s last event, rounded. Sweeps of om, majority and neighbours
-        only report it if it is listed in --measures.
+    .true_pm = The share of correct nodes whose copy of a payment matches the client’s record,
+        averaged over all payments.
+    .false_pm = The share of correct nodes whose copy of a payment differs from the client’s record,
+        averaged over all payments.
+    .none_pm = The share of correct nodes that have no copy of a payment, averaged over all
+        payments.
+    .coverage_pm = The share of correct nodes that a payment reached, on average. Payments made in
+        the last two seconds of the run are ignored.
+    .full_pm = The share of payments that reached every correct node. Payments made in the last two
+        seconds of the run are ignored.
+    .unanimous_pm = The share of payments that have no conflicting versions among the correct nodes.
+        Payments made in the last two seconds of the run are ignored.
+    .holders_true_pm = The share of payment copies that match the client’s record, counting only
+        copies held by correct nodes. Payments made in the last two seconds of the run are ignored.
+    .tampered_pm = The share of payment copies that are forged, counting only copies held by correct
+        nodes.
+    .seen_pm = The average number of times that a node receives each payment.
+    .duration_ms = The time of the run’s last event, rounded to whole milliseconds. Sweeps of “om”,
+        “majority” and “neighbours” report this measure only if you request it with “--measures”.
     .delay_ms = The average time that a payment takes to reach a node.
     .delay_p95_ms = The 95th percentile of the time that a payment takes to reach a node.
-    .contested = The number of payments for which different correct nodes received different
-        versions first.
-    .blocks = How many blocks were mined.
+    .contested = The number of payments that reached the correct nodes in conflicting versions. Only
+        the first version that each node received is considered.
+    .blocks = The number of blocks mined.
     .height = The number of blocks in the longest chain.
-    .forks = The number of heights with two or more blocks, not counting the last height.
-    .stale = The number of stale blocks (blocks outside the longest chain), not counting the last
-        height.
-    .heads = The number of different blocks at the tips of the correct nodes’ chains.
+    .forks = The number of heights at which the chain has competing blocks. A fork at the very tip
+        of the chain is not counted.
+    .stale = The number of stale blocks, that is, blocks outside the longest chain. Blocks at or
+        above the height of that chain’s tip are not counted.
+    .heads = The number of distinct chain tips among the correct nodes.
     .faulty_blocks = The number of blocks in the longest chain that were mined by faulty nodes. If a
-        selfish miner is ahead at the end, its chain is counted up to the height of the public
-        chain.
+        selfish miner is ahead at the end of the run, its chain counts only up to the height of the
+        public chain.
     .shipped = The number of payments for which the merchant shipped the goods.
-    .shipped_lost = The number of payments for which the merchant shipped the goods, but which are
-        missing from the merchant’s final chain.
-    .settled = The number of payments for which all correct nodes end up with the same version.
+    .shipped_lost = The number of payments that are missing from the merchant’s final chain even
+        though the goods were shipped.
+    .settled = The number of payments that all correct nodes agree on at the end of the run.
     .missed_entries = The number of entries in the fault schedule that had no effect.
-    .last_heard_ms = The longest time that a payment took to reach the last correct node. Only
-        payments that reached every correct node count.
-    .settled_blocks = The largest number of blocks mined after a payment before all correct miners
-        settled on one version of it. Only payments that they have all confirmed count.
+    .last_heard_ms = The longest time that any payment took to reach all correct nodes. Payments
+        that never reached all correct nodes are ignored.
+    .settled_blocks = The longest time that the correct miners took to settle on one version of a
+        payment, measured in blocks mined. Only payments confirmed by all correct miners are
+        counted.
 
 # Only the command says these.
 core-sweep =
-    .at_limit = The at_limit column shows how many runs were cut off by each limit.
-    .shares = Percentages count only the runs in which the property applies. The 95 % confidence
-        interval is in brackets.
-    .spreads = Measures are shown as the mean, with the 90th percentile in brackets.
-    .more = Use --measures to choose other columns, or --format csv to print all of them.
+    .at_limit = The “at_limit” column shows how many runs were cut off by each limit.
+    .shares = Percentages are based only on the runs to which the property applies. The 95 %
+        confidence interval is shown in brackets.
+    .spreads = Each measure is shown as a mean, with the 90th percentile in brackets.
+    .more = Use “--measures” to choose other columns, or “--format csv” to print all columns.
     .judged = of { $count }
-    .unknown_measure = --measures: “{ $got }” is unknown. Use rounds, messages, a measure listed by
-        “bivouac describe”, or one of these verdicts: { $shares }.
-    .measures_of_runs = With --each run, the table already has all columns, so --measures can only
-        add duration_ms.
-    .table_of_runs = --format table cannot show individual runs. With --each run, use --format csv
-        or --format json.
-    .shard_of_cells = --shard always writes one row per run, so it cannot be combined with --each
-        cell.
+    .unknown_measure = --measures: “{ $got }” is not a known measure. Use “rounds”, “messages”, a
+        measure listed by “bivouac describe”, or one of these verdicts: { $shares }.
+    .measures_of_runs = With “--each run”, you cannot choose columns. The only value allowed for
+        “--measures” is “duration_ms”.
+    .table_of_runs = “--format table” cannot show individual runs. With “--each run”, use
+        “--format csv” or “--format json”.
+    .shard_of_cells = “--shard” always writes one row per run, so it cannot be combined with
+        “--each cell”.
 
 # The result of a check, and its fault model.
 core-check =
@@ -643,7 +658,7 @@ core-check =
     .rounds = Each run is limited to { $rounds } rounds.
     .chance = The algorithm is randomised, so a run that misses the deadline might still terminate
         later.
-    .no_faulty = No node was faulty in any run. To test with faulty nodes, set f.
+    .no_faulty = No node was faulty in any run. To test with faulty nodes, set “f”.
     .unjudged = { $unjudged ->
             [one] One run was not judged because it
            *[other] { $unjudged } runs were not judged because they
@@ -664,9 +679,9 @@ core-grade =
         { core-check.runs }. The cause may lie in the properties or in the program, so the lecturer
         should review this case.
     .refused = The program could not be checked.
-    .no_rounds = This case limits the number of rounds, so the program must define end_round.
-    .unjudged = Most runs reached a limit before they could be judged. The program takes too long or
-        sends too many messages.
+    .no_rounds = This case limits the number of rounds, so the program must define “end_round”.
+    .unjudged = Most runs reached a limit before they could be judged. The program either takes too
+        long or sends too many messages.
 
 # The titles of the built-in properties. One in Python has the name of its function.
 core-property =

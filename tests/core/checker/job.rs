@@ -105,7 +105,7 @@ def end_round(me, round):
 fn the_command_offers_to_go_on_with_other_runs() {
     let file = "tests/data/checks/random.py";
     let first = call(&["check", file, "--runs=2"], "").out;
-    assert!(first.ends_with(&format!("add --from {SERIES_RUNS}\n")), "{first}");
+    assert!(first.ends_with(&format!("with `--from {SERIES_RUNS}`.\n")), "{first}");
     let [early, late] =
         ["--from=0", "--from=5000"].map(|from| report_of(&[file, "--runs=300", from]));
     assert!(late["result"] == "violated" && late["scenario"] != early["scenario"]);
@@ -137,7 +137,7 @@ fn a_check_that_finds_nothing_names_its_runs_and_claims_no_proof() {
 fn a_removed_option_says_what_to_use_instead() {
     for option in ["--exhaustive", "--timers=3", "--repeats=2", "--memory=10"] {
         let answer = call(&["check", "floodset", option], "");
-        let says = ["was removed", "use --runs"].map(|part| answer.err.contains(part));
+        let says = ["was removed", "use `--runs`"].map(|part| answer.err.contains(part));
         assert_eq!((answer.code, says), (2, [true; 2]), "{answer:?}");
     }
 }

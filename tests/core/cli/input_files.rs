@@ -57,7 +57,7 @@ fn empty_binary_and_huge_files_are_refused() {
             let answer = call(&[verb, "neighbours", "--edges", &path], "");
             assert!(answer.code == 2 && answer.err.contains(sentence), "{}", answer.err);
             assert!(
-                call(&[verb, &path], "").err.contains("If this is an edge list, write --edges")
+                call(&[verb, &path], "").err.contains("If this file is an edge list, use `--edges")
             );
         }
     }

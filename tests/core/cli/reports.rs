@@ -223,7 +223,7 @@ fn a_wrong_word_gets_advice_that_fits_it() {
             &["run", "zookeeper"],
             "“zookeeper” is not a known algorithm or example. Run `bivouac list`",
         ),
-        (&["run", "om", "--n", "7"], "--n is not an option. Write the setting as n=VALUE."),
+        (&["run", "om", "--n", "7"], "--n is not an option. Write the setting as `n=VALUE`."),
         (&["list", "paxo"], "“paxo” is not a known algorithm. Did you mean paxos?"),
         (
             &["list", "om", "--program"],

@@ -209,7 +209,7 @@ fn measures_name_every_algorithm_that_has_them() {
 #[test]
 fn contradicting_arguments_are_refused() {
     for (more, said) in [
-        (&["--shard", "1/2", "--each", "cell"][..], "--shard always writes one row per run"),
+        (&["--shard", "1/2", "--each", "cell"][..], "“--shard” always writes one row per run"),
         (&["--vary", "n=4..5", "--vary", "n=6..7"], "vary: “n” is not allowed"),
         (&["--each", "block"], "cell"),
     ] {

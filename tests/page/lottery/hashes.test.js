@@ -334,5 +334,5 @@ slowTest('the view and the CLI end at height 1,000, and say so', async () => {
 test('the CLI prints no blocks for another algorithm', () => {
   const { status, stdout, stderr } = printBlocks('v=2&alg=om&n=4');
   assert.deepEqual([status, stdout], [2, '']);
-  assert.match(stderr, /--format blocks requires alg=lottery, but this scenario has alg=om/);
+  assert.match(stderr, /`--format blocks` requires `alg=lottery`, but this scenario uses `alg=om`/);
 });

@@ -247,8 +247,8 @@ exam-signed = Ergänze die fehlenden Entscheidungen. Hat ein loyaler Leutnant in
     einen gültigen Befehl, befolgt er ihn. Andernfalls zieht er sich zurück. Die Zahlen hinter einem
     Befehl geben an, wer ihn signiert hat. Verräter können füreinander signieren, aber nicht für
     einen loyalen General.
-worksheet-om = Diese Abfrage erfordert alg=om mit m={ $m }, die rekursive Regel und höchstens
-    { $most } Generäle.
+worksheet-om = Dieses Arbeitsblatt gibt es nur für OM({ $m }) mit der rekursiven Regel und höchstens
+    { $most } Generälen.
     .general = General { $node } ist kein loyaler Leutnant. Zur Wahl stehen: { $allowed }.
 worksheet-question =
     .decision = Wie entscheidet sich { $node }?

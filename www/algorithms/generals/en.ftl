@@ -241,8 +241,8 @@ exam-oral =
 exam-signed = Fill in the missing decisions. In SM({ $m }), a loyal lieutenant that has exactly one
     valid order obeys it. Otherwise it retreats. The numbers after an order show who signed it.
     Traitors can sign for each other, but not for a loyal general.
-worksheet-om = This query requires alg=om with m={ $m }, the recursive rule, and at most { $most }
-    generals.
+worksheet-om = This worksheet is available only for OM({ $m }) with the recursive rule and at most
+    { $most } generals.
     .general = General { $node } is not a loyal lieutenant. Choose one of these: { $allowed }.
 worksheet-question =
     .decision = What does { $node } decide?
