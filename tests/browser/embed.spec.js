@@ -265,9 +265,12 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
     await expect(lesson.locator('h2')).toHaveText(heading);
     await expect(shown(frame)).toBeAttached();
     await next();
-    await expect(lesson.locator('[data-action=to-end]')).toBeVisible();
-    await expect(frame.locator('.tool-play')).toHaveAttribute('aria-label', 'Pause');
-    await next();
+    // Only the question, which is a prediction, waits for the end of its run.
+    if (heading === 'Question') {
+      await expect(lesson.locator('[data-action=to-end]')).toBeVisible();
+      await expect(frame.locator('.tool-play')).toHaveAttribute('aria-label', 'Pause');
+      await next();
+    }
     await expect(lesson.locator('.outcome')).toContainText(outcome);
     await next();
   }

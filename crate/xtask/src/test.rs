@@ -239,7 +239,10 @@ mod tests {
     fn an_unknown_or_a_second_area_is_refused_with_the_list_of_areas() {
         for flags in [&["lotery"][..], &["lottery", "generals"]] {
             let error = Options::parse(flags).err().expect("an error").to_string();
-            assert!(error.contains("one of generals, neighbours, lottery, programs, lessons"), "{error}");
+            assert!(
+                error.contains("one of generals, neighbours, lottery, programs, lessons"),
+                "{error}"
+            );
         }
     }
 
