@@ -48,7 +48,6 @@ const PARTS = [
   '.world-inbox',
   '.same-inboxes',
   '.runs-legend',
-  '.lesson-foot button',
 ];
 const CONTROLS = '.lesson-task :is(button, input)';
 const STAGE_HEIGHT_MIN = 260;
@@ -60,13 +59,13 @@ const FONT_SIZE_MIN = 15;
  * @param {string[]} required selectors of what must be in view
  * @param {string[]} [optional] more of them, which may be absent
  */
-async function audit(frame, moment, required, optional = []) {
+async function audit(frame, moment, required, optional = PARTS) {
   await frame.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
   if (required.includes('.runs-figure'))
     await frame.locator('.runs-figure circle').first().waitFor();
   await frame.locator('[data-sweep=running]').waitFor({ state: 'detached' });
   const findings = async () => [
-    ...(await frame.evaluate(outOfView, { required, optional: [...PARTS, ...optional] })),
+    ...(await frame.evaluate(outOfView, { required, optional })),
     ...(await frame.evaluate(troubles)),
   ];
   await expect.configure({ soft: true }).poll(findings, moment).toEqual([]);
@@ -107,14 +106,18 @@ function pressUntilDone() {
  */
 async function auditStep(frame, step, label = '') {
   const { task, show, heading } = step;
-  const { isPhone, isEnglish, isSlide } = await frame.evaluate(() => ({
+  const { isPhone, isEnglish, isSlide, isHomework } = await frame.evaluate(() => ({
     isPhone: innerWidth < 640,
     isEnglish: navigator.language !== 'de',
+    isHomework: 'exits' in document.documentElement.dataset,
     isSlide: 'slide' in document.documentElement.dataset,
   }));
   if (isEnglish) await expect(frame.locator('#lesson h2')).toHaveText(heading);
   await expect(frame.locator('#lesson')).not.toContainText('[object');
-  const subject = subjectOf(step, isPhone);
+  // In Moodle's frame on a phone, some pictures show one part at a time.
+  const isCramped = isHomework && isPhone && show.view !== 'none';
+  const subject = isCramped ? ['#stage'] : subjectOf(step, isPhone);
+  const parts = isCramped ? [] : PARTS;
   // Another view could give the answer away.
   const isViewHidden = task?.kind.directive === 'question' && !/stage|none/.test(show.view);
   // Nobody can scroll through a slide with a clicker.
@@ -122,8 +125,11 @@ async function auditStep(frame, step, label = '') {
   await audit(
     frame,
     `${label} 1 start`,
-    [...(isViewHidden ? [SUBJECT_BY_VIEW.stage] : subject), task ? '.lesson-question' : 'h2'],
-    [CONTROLS, ...text],
+    [
+      ...(isViewHidden ? [SUBJECT_BY_VIEW.stage] : subject),
+      task ? '.lesson-question' : isSlide ? '.lesson-text' : 'h2',
+    ],
+    [...parts, CONTROLS, ...text],
   );
   const { stageHeight, fontSize } = await frame.evaluate(() => ({
     stageHeight: document.querySelector('#stage')?.clientHeight,
@@ -136,7 +142,12 @@ async function auditStep(frame, step, label = '') {
   expect.soft(fontSize, label).toBeGreaterThanOrEqual(FONT_SIZE_MIN);
   await frame.waitForFunction(pressUntilDone, null, { polling: 300 });
   const picture = show.view === 'none' ? [] : subject;
-  await audit(frame, `${label} 2 end`, [...picture, ...(task ? ['.outcome-head'] : [])], text);
+  await audit(
+    frame,
+    `${label} 2 end`,
+    [...picture, ...(task ? ['.outcome-head'] : [])],
+    [...parts, '.lesson-foot button', ...text],
+  );
 }
 
 /**

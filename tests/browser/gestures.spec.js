@@ -98,7 +98,7 @@ for (const [device, verb] of /** @type {const} */ ([
       await page.goto('./#lesson=attacks.1');
       for (const miner of [2, 0, 1, 2])
         await act(page, [`dice-${miner}`], () => press(page, `Miner ${miner}`));
-      await lessonSays(page, 'your longer chain replaced those blocks');
+      await lessonSays(page, 'Goal reached');
       await hears(page, 'The merchant was cheated');
     });
 
@@ -108,7 +108,7 @@ for (const [device, verb] of /** @type {const} */ ([
      */
     async function solves(page) {
       await expect(page.locator('.puzzle')).toContainText('0 moves left');
-      await (verb ? page.getByText('Try it')[verb]() : press(page, 'Try it'));
+      await (verb ? page.getByRole('button', { name: 'Try it' })[verb]() : press(page, 'Try it'));
       await lessonSays(page, 'Goal reached');
     }
 

@@ -105,8 +105,8 @@ lesson-problem-remark = Diese Anmerkung ist { $got } Zeichen lang, erlaubt sind 
     { $most }.
 lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.
 lesson-problem-no-worlds = :::try braucht mindestens ein ::world in seinem Schritt.
-lesson-problem-groups = Gruppen der Größe { $size } erfordern einen Algorithmus mit Befehlshaber und
-    genau drei Gruppen von Generälen.
+lesson-problem-groups = Für Gruppen der Größe { $size } brauchst du einen Algorithmus mit
+    Befehlshaber und genau 3 × { $size } Generälen.
 
 ## Mistakes in the text of a lesson, for its author
 

@@ -106,8 +106,8 @@ lesson-problem-remark = This remark is { $got } characters long, but it must hav
     { $most } characters.
 lesson-problem-worlds = A step can have at most { $most } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.
-lesson-problem-groups = Groups of { $size } require an algorithm with a commander, and exactly three
-    groups of generals.
+lesson-problem-groups = To show groups of { $size }, use an algorithm with a commander and exactly
+    3 × { $size } generals.
 
 ## Mistakes in the text of a lesson, for its author
 

@@ -173,6 +173,8 @@ export const mount = defineView(({ el, store, query }, control) => {
     (entries) => el.toggleAttribute('data-more', !entries.at(-1)?.isIntersecting),
     { root: document },
   ).observe(endMark);
+  // While Bivouac starts, the header may be rendered after the lesson.
+  new ResizeObserver(() => shownStep && scrollToPicture()).observe(byId('header'));
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();
@@ -202,12 +204,12 @@ export const mount = defineView(({ el, store, query }, control) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       const previousStep = shownStep;
       shownStep = step;
-      // When a lesson first opens, the focus and the header stay where they are.
-      if (!lesson || !previousStep) return;
+      if (!lesson) return;
       if (step !== previousStep) {
         el.scrollTo(0, 0);
         scrollToPicture();
-        query('h2')?.focus({ preventScroll: true });
+        // When a lesson first opens, the focus stays where it is.
+        if (previousStep) query('h2')?.focus({ preventScroll: true });
         return;
       }
       if (playing && !before?.playing) scrollToPicture();

@@ -351,9 +351,9 @@ core-allowed =
         contains itself, a function, an iterator or a class that is not defined at the top level
     .changed_by_handler = a property cannot read “{ $name }”, because each node has its own copy of
         it. Store the value in a field of “me” instead
-    .copy_identity = a property only sees copies, so it cannot tell whether two values of type
-        { $found } are the same object. Compare their fields, or use a string, an Enum or a
-        dataclass
+    .copy_identity = a property sees only copies of the nodes’ state, so it cannot tell whether two
+        { $found } values are the same object. Compare their fields instead, or replace { $found }
+        with a string, an Enum or a dataclass
     .not_storable = “me.{ $name }” cannot be saved: it is too large, or contains a function or
         itself
     .no_timer_handler = “wake_in” requires a function “wake(me, name)”, but the program does not
@@ -579,8 +579,8 @@ core-measures =
         “majority” and “neighbours” report this measure only if you request it with “--measures”.
     .delay_ms = The average time that a payment takes to reach a node.
     .delay_p95_ms = The 95th percentile of the time that a payment takes to reach a node.
-    .contested = The number of payments that reached the correct nodes in conflicting versions. Only
-        the first version that each node received is considered.
+    .contested = The number of payments for which correct nodes disagree about which version arrived
+        first.
     .blocks = The number of blocks mined.
     .height = The number of blocks in the longest chain.
     .forks = The number of heights at which the chain has competing blocks. A fork at the very tip

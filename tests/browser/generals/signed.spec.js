@@ -14,7 +14,7 @@ test('signing the messages keeps the army, and Compare shows that three generals
   await page.getByRole('button', { name: 'Compare' }).click();
   await expect(page.locator('.world')).toContainText(['Messages: oral', 'Messages: signed']);
   await page.locator('.track').press('End');
-  await expect(page.locator('.world')).toContainText(['decide to retreat', 'decide to attack']);
+  await expect(page.locator('.world')).toContainText(['decided to retreat', 'decided to attack']);
 });
 
 test('a frame shows signed messages without loading the interpreter', async ({ page }) => {
@@ -32,7 +32,7 @@ test('two traitors among four break SM(1), as How it works warns and the checker
   page,
 }) => {
   await page.goto('./?view=code#v=2&alg=sm&n=4&t=2&m=1');
-  await expect(page.locator('.condition')).toContainText('at most one traitor, but this run had 2');
+  await expect(page.locator('.condition')).toContainText('at most one traitor, but this run has 2');
   await page.getByRole('button', { name: 'Find a run that fails' }).click();
   // Nothing fails while the commander is loyal.
   await expect(page.locator('#find-failure')).toContainText('A violation of “agreement”');

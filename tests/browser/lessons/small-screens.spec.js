@@ -163,6 +163,17 @@ test('on a phone, the feedback repeats the question and the answer below the pla
   await expect(page.locator('.lesson-guess')).toBeFocused();
 });
 
+test('on a phone, a lesson opens at its picture, and the header can be scrolled back', async ({
+  page,
+}) => {
+  await page.setViewportSize(PHONES[0]);
+  await page.goto('./#lesson=paxos');
+  await page.locator('[data-digest]').waitFor({ state: 'attached' });
+  await expect(page.locator('#header')).not.toBeInViewport({ ratio: 0.1 });
+  await page.mouse.wheel(0, -100);
+  await expect(page.locator('#header')).toBeInViewport({ ratio: 1 });
+});
+
 /** Answers below a table, answers below a large army, and a stepper. */
 const TASK_SAMPLE = ['three-generals.1', 'oral-messages.2', 'three-generals.4'];
 

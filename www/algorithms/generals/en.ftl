@@ -268,7 +268,7 @@ tree-branch = Branch
     .all = all
 tree-source = from { $node }
     .relayed = from { $node } via { $relay }
-tree-legend = Each leaf is a message. Every other circle shows the majority of the circles to its
+tree-legend = Each leaf is a message. Each inner circle shows the majority of the circles to its
     right.
     .flat = Each circle is a message, labelled with its sender’s number. Every message counts as one
         vote.
@@ -357,7 +357,7 @@ worlds-same = the same inbox
         } must { $order ->
             [a] attack
            *[r] retreat
-        } in world { $one }, and therefore also in world { $other }.
+        } in world { $one }, and so in world { $other } too.
     .rule = { CAPITALIZE($node) } receives the same messages in worlds { $one } and { $other }.
 inbox-of = Inbox of { $node }
 inbox-votes = Votes: { $a } × { $attack }, { $r } × { $retreat }

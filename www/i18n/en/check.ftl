@@ -1,7 +1,8 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Find a run that fails
-check-others = No run failed with the faulty nodes that you chose, so the search tried other ones.
+check-others = No run failed with the faulty nodes you chose, so the search tried making other
+    nodes faulty.
 check-folded = Other steps that led to the failure
 check-model-n = Nodes (n)
 check-model-t_max = Faulty (t)

@@ -224,7 +224,7 @@ const inbox = [
       decision(general) === value && Boolean(tie) === (general.tally[0] === general.tally[1]),
   ),
   ...labels(
-    'Each leaf is a message. Every other circle shows the majority of the circles to its right.',
+    'Each leaf is a message. Each inner circle shows the majority of the circles to its right.',
     'Each circle is a message, labelled with its sender’s number. Every message counts as one vote.',
   ),
   sentence('Each branch is a smaller run whose majority is one vote.', ({ run }) => !isFlat(run)),
