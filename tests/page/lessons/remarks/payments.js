@@ -86,7 +86,7 @@ export const PAYMENTS = {
     'The payment goes to node 0, and from there to node 1.': goesVia0To1,
     'Node 1 sends a forged payment to node 3.': ({ now }) =>
       brief(now.sent({ from: 1, isLie: true })) === '13t',
-    'Node 3 cannot tell that the payment is forged, so it passes it on.': ({ now }) =>
+    'Node 3 cannot tell that the payment is forged, and passes it on.': ({ now }) =>
       now.values('store')[3] === 't' &&
       now.sent({ from: 3, value: 't' }).length > 0 &&
       now.record.settings.gossip === 'flood',
@@ -99,7 +99,7 @@ export const PAYMENTS = {
     'The real payment has reached node 3 by another route.': ({ now }) =>
       now.values('store')[3] === 'a' && now.eventsAt(3, 'store')[0].peer !== 1,
     'The client sends A to node 0 and B to node 4.': sendsBothVersions,
-    'Each node keeps the version that it hears first, and passes it on.': ({ now }) =>
+    'Each node keeps the first version it receives and passes it on.': ({ now }) =>
       /a.*b/.test(now.values('store')) && passesOnWhatItKeeps(now),
     'The network is split: four nodes hold A, and three hold B.': ({ now }) =>
       count(now.values('store'), 'a') === 4 && count(now.values('store'), 'b') === 3,
@@ -121,7 +121,7 @@ export const PAYMENTS = {
       mined(now) === '1_1 1_2 0_1' &&
       hasPayment(now, '1_1') &&
       confirmed(now, 0) === 'a',
-    'The cheat’s three miners have one die each, so it still has three of the ten dice.': ({
+    'The cheat’s three miners have one die each, so the cheat still has three of the ten dice.': ({
       now,
     }) => now.record.faulty.map((miner) => dice(now)[miner]).join() === '1,1,1',
     'Block 1 has reached all four miners.': ({ now }) =>
@@ -154,7 +154,7 @@ export const PAYMENTS = {
       now.record.all('mine', 'produce')[0].kind === 'mine',
     'In this lucky run, the attacker has found the next block and won at once.': ({ now }) =>
       mined(now) === '2_1 0_1 2_2' && allHave(now, '2_1 2_2') && isCheated(now),
-    'In this lucky run, the attacker fell behind, but then gained twice.': ({ now }) =>
+    'In this lucky run, the attacker fell behind, but then gained two blocks.': ({ now }) =>
       mined(now) === '2_1 0_1 1_1 2_2 2_3' &&
       chainTo(now, '1_1').length === 2 &&
       allHave(now, '2_1 2_2 2_3') &&

@@ -372,8 +372,8 @@ export const GENERALS = [
       'However many receipts they exchange, losing the last one makes a general attack alone',
       'If any message can be lost, no algorithm can guarantee that two generals always act alike and also follow the order when nothing is lost',
       'This is the two generals problem',
-      'But General 1 cannot know whether its receipt arrived',
-      'But nobody confirms the last message, so its sender attacks whether or not it arrives',
+      'General 1 cannot know whether its receipt arrived, and attacks alone',
+      'But nobody confirms the last message, so its sender attacks whether or not that message arrives',
       ...about(
         'about-two-generals',
         'If the last message is lost, one general may attack alone, no matter how many receipts they exchange',

@@ -175,7 +175,9 @@ export const NEIGHBOURS = [
     tries: FEW_TRIES,
   },
   {
-    says: ['But a straight stripe from side to side, at least two nodes wide, stays for ever'],
+    says: [
+      'However, a straight stripe across the grid lasts for ever if it is at least two nodes wide',
+    ],
     always: stripeStays(2, 3),
     butNot: stripeStays(1),
   },

@@ -242,7 +242,7 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'Once all miners have switched to it, they agree on one version',
+      'Once all miners have switched to that branch, they agree on one version',
       ...about(
         'about-lottery',
         'A chain puts its payments in a single order and contains only one version of each',
@@ -336,7 +336,7 @@ export const PAYMENTS = [
     says: [
       'With more than half of the hash power, it always gets ahead in the end',
       'With more than half, no number of confirmations is safe',
-      'Proof of work lets anyone join, but it uses much energy and is never completely final',
+      'Proof of work lets anyone join, but it uses a lot of energy and is never completely final',
       ...about(
         'about-lottery',
         'Each block added after a payment makes it less likely that the payment will be reversed, but never impossible',
@@ -346,12 +346,14 @@ export const PAYMENTS = [
     source: `${NAKAMOTO}, section 11`,
   },
   {
-    says: ['Together, the chance is 25 %'],
+    says: ['Altogether, its chance is 25 %'],
     always: stepStates('attacks', 2, (text) => [100 / (1 / firstShareIn(text) - 1)]),
     tries: 1,
   },
   {
-    says: ['Adding both cases gives 20 % + 80 % × 1/4 = 40 %'],
+    says: [
+      'Adding the two cases gives 20 % + 80 % × 1/4 = 40 %, so one confirmation is not enough',
+    ],
     source: `${ROSENFELD}, table 1`,
     always: stepStates('attacks', 7, (text) => [risk(firstShareIn(text), 1, headStartIn(text))]),
     butNot: stepStates('attacks', 7, (text) => [risk(firstShareIn(text), 1, 0)]),
@@ -377,7 +379,9 @@ export const PAYMENTS = [
     tries: 1,
   },
   {
-    says: ['Five confirmations lower the risk to about 4 %, but waiting never brings it to zero'],
+    says: [
+      'Five confirmations lower the risk to about 4 %, but no amount of waiting reduces it to zero',
+    ],
     source: `${NAKAMOTO}, section 11`,
     always: stepStates('attacks', 10, (text) => [Math.round(risk(firstShareIn(text), 5, 1))]),
     tries: 1,
@@ -398,7 +402,7 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'At first, it earns 34 rewards a day instead of 40',
+      'At first, the selfish miner earns 34 rewards a day instead of 40',
       'That becomes a profit only after the difficulty has dropped',
     ],
     source: 'Grunspan and Pérez-Marco (2018)',
@@ -513,7 +517,7 @@ export const PAYMENTS = [
   {
     says: [
       'A single liar can still choose its vote, but that vote is now the same at every honest node',
-      'Now all honest nodes hold the same list of votes, with every honest vote correct',
+      'All honest nodes now hold the same list, and it shows each honest node’s vote correctly',
       'A known group can reach a final decision if messages arrive in time and fewer than a third of its members lie',
     ],
     source: 'Pease, Shostak and Lamport (1980), section 3',
@@ -523,7 +527,7 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'It also beats OM(m) for any m, because that algorithm needs more than two thirds of the names to be honest',
+      'The attack also defeats OM(m) for any m, because that algorithm needs more than two thirds of the names to be honest',
       'Counting votes is safe only if nobody can invent voters',
     ],
     source: 'Douceur (2002); Lamport, Shostak and Pease (1982), section 2',
@@ -534,7 +538,7 @@ export const PAYMENTS = [
     ]),
   },
   {
-    says: ['Only a fork, in which a longer chain replaces this one, could undo the choice'],
+    says: ['This choice could be undone only by a fork in which a longer chain replaces this one'],
     always(pick) {
       const network = `n=${pick(4, 7)}&graph=${pick('ring', 'complete')}&delay=${pick(10, 200)}ms`;
       const scenario = seeded(
