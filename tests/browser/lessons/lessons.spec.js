@@ -37,11 +37,11 @@ test('on the first visit the reader guesses, and only then sees the run and its 
 
   await lesson.getByRole('button', { name: 'It attacks' }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
-  await expect(lesson.getByText('enough for a tie')).toBeHidden();
+  await expect(lesson.getByText('enough to cause a tie')).toBeHidden();
   await goToEnd(page);
   await expect(outcomeOf(page)).toContainText('Not quite. The answer is: It retreats');
   await expect(lesson).toContainText('Your answer: It attacks');
-  await expect(outcomeOf(page)).toContainText('One lie is enough for a tie');
+  await expect(outcomeOf(page)).toContainText('One lie is enough to cause a tie');
 });
 
 test('a goal is reached with the keyboard, and the next visit continues after it', async ({
@@ -145,7 +145,7 @@ test('on a phone, the next step begins with its heading in sight', async ({ page
   await page.goto('./?first');
   await lessonOf(page).getByRole('button', { name: 'It retreats' }).click();
   await goToEnd(page);
-  await expect(outcomeOf(page)).toContainText('enough for a tie');
+  await expect(outcomeOf(page)).toContainText('enough to cause a tie');
   await page.locator('[data-action=lesson-next]').click();
   const heading = lessonOf(page).getByRole('heading', { name: 'Who lies?' });
   await expect(page.locator('#worlds').getByText('The commander lies').first()).toBeVisible();

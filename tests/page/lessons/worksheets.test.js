@@ -294,7 +294,7 @@ test('Oral messages has the votes A, A, A, R, R, and so attack', async () => {
 test('the texts of Practice state the rules that its runs follow', () => {
   const [first, second, third] = lessonOf('practice').steps.map(({ text }) => toString(text));
   for (const text of [first, second]) assert.match(text, /A tie counts as retreat/);
-  assert.match(third, /most of its neighbours hold\. In a tie it keeps its own/);
+  assert.match(third, /most of its neighbours hold, or keeps its own in a tie/);
 });
 
 test('only first choices count, and the picture gets its answers at the end', async () => {

@@ -100,7 +100,7 @@ export const GENERALS = {
       then
         .sent({ round: 2 })
         .every(({ from, value }) => value === then.heard({ to: from })[0].value),
-    'General 2 was ordered to attack. But it counts two orders to retreat, as the others do.': ({
+    'General 2 was ordered to attack, but like the others, it counts two orders to retreat.': ({
       now,
     }) =>
       tally(now.heard({ from: 0, to: 2 })) === 'a' &&
@@ -136,10 +136,9 @@ export const GENERALS = {
       tally(now.sent({ from: 0, round: 1 })) === 'aaaaaa' && end.liars() === '',
     'Round 2: each lieutenant passes on its order, as the commander of an OM(1).': ({ now }) =>
       LIEUTENANTS.every((general) => tally(now.sent({ path: [0, general] })) === 'aaaaa'),
-    'Round 3: the others compare what it said. The OM(1) led by General 6 fills column 6.': ({
-      now,
-      end,
-    }) => now.sent({ round: 3 }).length === 6 * 5 * 4 && branch(end, 2, 6).length === 5,
+    'Round 3: the lieutenants compare what they heard. The OM(1) led by General 6 fills column 6.':
+      ({ now, end }) =>
+        now.sent({ round: 3 }).length === 6 * 5 * 4 && branch(end, 2, 6).length === 5,
     'Each column gives one vote, and the majority of the votes is the decision.': ({ now }) =>
       votes(now, 2) === 'aaaaaa' && now.values('decide')[2] === 'a',
     'General 2 receives only 26 of the 156 messages. Each of the six lieutenants has such a table.':
@@ -178,7 +177,7 @@ export const GENERALS = {
       brief(now.sent({ from: 0 })) === '01a 02a 03a',
     'General 3 shows a signed retreat only to General 1.': ({ now }) =>
       brief(now.sent({ from: 3, value: 'r', outcome: 'arrive' })) === '31r',
-    'That order is new to General 1, so it passes it on.': ({ now }) =>
+    'General 1 has not seen that order before, and passes it on.': ({ now }) =>
       brief(now.heard({ to: 1, value: 'r' })) === '31r' &&
       brief(now.sent({ path: [0, 3, 1] })) === '12r',
     'Both loyal lieutenants have both orders, so they retreat.': ({ now }) => bothRetreat(now),

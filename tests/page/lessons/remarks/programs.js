@@ -82,17 +82,17 @@ const promisedTo = ({ sent }, to, ballot) =>
 /** @type {Record<string, Predicates>} */
 export const PROGRAMS = {
   'raft-election': {
-    'The ring around each node’s number is its timer, which is set to a random time.': ({ now }) =>
+    'The ring around each node’s number is its timer, which runs for a random time.': ({ now }) =>
       roles(now) === 'fffff' &&
       new Set(elections(now, 'timer_set').map(({ value }) => value)).size === 5,
-    'The timer of node 2 expires first, so it becomes a candidate and asks for votes.': ({ now }) =>
+    'Node 2’s timer expires first, so node 2 becomes a candidate and asks for votes.': ({ now }) =>
       timedOut(now) === '2' && asksForVotes(now, 2, 1),
     'Node 2 has three of the five votes, so it is now the leader.': ({ now }) =>
       leads(now, 2, 1) && now.field(2, 'quorum') === 3 && voters(now, 2, 1).length >= 3,
-    'Node 2 sends its first heartbeats. In Raft, these messages are called AppendEntries.': ({
+    'Node 2 sends its first heartbeats. In Raft, these are also AppendEntries messages.': ({
       now,
     }) => leads(now, 2, 1) && now.sent({ from: 2, kind: 'AppendEntries' }).length === 4,
-    'Each heartbeat restarts the follower’s timer before it can expire.': ({ now }) =>
+    'The heartbeats restart each follower’s timer before it can expire.': ({ now }) =>
       timedOut(now) === '2' &&
       now.heard({ kind: 'AppendEntries' }).length >= 4 &&
       now
@@ -112,7 +112,7 @@ export const PROGRAMS = {
       [0, 2].every((node) => voters(now, node, 1).length === 2) && roles(now) === 'cfcf',
     'There is no leader, so all four timers keep running.': ({ now }) =>
       roles(now) === 'cfcf' && timedOut(now) === '02',
-    'The timer of node 1 expires first, so it is the only candidate in term 2.': ({ now }) =>
+    'Node 1’s timer expires first, so node 1 is the only candidate in term 2.': ({ now }) =>
       timedOut(now) === '021' && asksForVotes(now, 1, 2),
     'Term 1 had no leader, but node 1 has won term 2.': ({ now }) =>
       leads(now, 1, 2) && now.record.changes.filter(({ value }) => value === 'leader').length === 1,
@@ -133,7 +133,7 @@ export const PROGRAMS = {
     'Node 0 is the leader of term 1. Every new leader first adds an entry without a command.': ({
       now,
     }) => leads(now, 0, 1) && logOf(now, 0) === '1',
-    'A client sends the command x. The leader appends it to its log and sends it to the others.': ({
+    'A client sends the command x. The leader appends x to its log and sends it to the others.': ({
       now,
     }) =>
       now.eventsAt(0, 'request').length === 1 &&
@@ -144,8 +144,9 @@ export const PROGRAMS = {
       holders(now, '1x') === '01234',
     'The followers tell the leader that they have stored x.': ({ now }) =>
       now.sent({ to: 0 }).filter((one) => fieldsOf(one).match_index === 2).length === 4,
-    'A majority has stored x, so the leader commits it. Its box is now filled.': ({ now }) =>
-      holders(now, '1x').length >= 3 && now.field(0, 'committed') === 2,
+    'A majority has stored x, so the leader commits it. The entry’s box is now filled in.': ({
+      now,
+    }) => holders(now, '1x').length >= 3 && now.field(0, 'committed') === 2,
     'The leader’s next regular message tells the followers that x is committed.': ({ now, then }) =>
       now.sent({ kind: 'AppendEntries' }).filter((one) => fieldsOf(one).leader_commit === 2)
         .length === 4 && then.byNode((node) => then.field(node, 'committed')) === '22222',
@@ -185,7 +186,7 @@ export const PROGRAMS = {
       now.crashed() === '4' && leads(now, 0, 3),
     'Three nodes now have the entry from term 1, but node 0 does not commit it.': ({ now }) =>
       holders(now, '1').length === 3 && now.field(0, 'committed') === 0,
-    'The log of node 4 ends in term 2.': ({ now }) => logOf(now, 4).endsWith('2'),
+    'Node 4’s log ends in term 2.': ({ now }) => logOf(now, 4).endsWith('2'),
     'Node 4 was too late for term 3, so it asks for votes in term 4.': ({ now }) =>
       voters(now, 0, 3).length >= 3 &&
       asksForVotes(now, 4, 3) &&
@@ -233,15 +234,15 @@ export const PROGRAMS = {
     'All three nodes have decided A.': ({ now }) => now.values('decide') === 'aaa',
     'Both proposers ask before anybody has accepted a value.': ({ now }) =>
       brief(now.sent({ to: 1, kind: 'prepare' })) === '01u 21u' && accepted(now) === '---',
-    'Node 1 tells both that it has accepted nothing, so each proposes its own value.': ({
+    'Node 1 tells both proposers that it has accepted nothing, so each proposes its own value.': ({
       now,
       end,
     }) =>
       brief(now.sent({ kind: 'answer' })) === '10u 12u' &&
       brief(end.sent({ to: 1, kind: 'accept' })) === '01a 21b',
-    'Node 1 accepts A. Together with node 0, that is a majority.': ({ now }) =>
+    'Node 1 accepts A, so nodes 0 and 1 form a majority for A.': ({ now }) =>
       accepted(now).startsWith('aa'),
-    'Node 1 then accepts B. Together with node 2, that is a majority too.': ({ now }) =>
+    'Node 1 then accepts B, so nodes 1 and 2 form a majority for B.': ({ now }) =>
       accepted(now).endsWith('bb'),
     'Nodes 1 and 2 promise to accept no ballot lower than 3.': ({ now }) =>
       promisedTo(now, 0, 3) === '10u 20u',
@@ -293,10 +294,11 @@ export const PROGRAMS = {
           tally(now.sent({ from: node, kind: 'prepare' })) ===
           tally(now.heard({ to: node, kind: 'pre-prepare' })).repeat(3),
       ),
-    'Nodes 2 and 3 count three votes for B and decide. Node 1 counts two against two, so it waits.':
-      ({ now }) =>
-        [1, 2, 3].map((node) => counted(now, node, 'prepares')).join() === 'aabb,abbb,abbb' &&
-        now.values('decide').endsWith('-bb'),
+    'Nodes 2 and 3 count three votes for B and decide. Node 1 counts a tie, so it waits.': ({
+      now,
+    }) =>
+      [1, 2, 3].map((node) => counted(now, node, 'prepares')).join() === 'aabb,abbb,abbb' &&
+      now.values('decide').endsWith('-bb'),
     'The primary has stayed silent, so the other three send view-change.': ({ now }) =>
       now.heard({ from: 0 }).length === 0 &&
       [1, 2, 3].every((from) => now.sent({ from, kind: 'view-change' }).length === 3),
@@ -305,7 +307,9 @@ export const PROGRAMS = {
     'The three honest nodes have voted for A, and have decided it.': ({ now }) =>
       [1, 2, 3].every((node) => counted(now, node, 'prepares') === 'aaa') &&
       now.values('decide').endsWith('aaa'),
-    'Node 3 has decided B. Its vote was lost, so nobody else has three equal votes.': ({ now }) =>
+    'Node 3 has decided B. Its vote was lost, so nobody else has three matching votes.': ({
+      now,
+    }) =>
       now.values('decide') === '---b' &&
       now.sent({ from: 3, outcome: 'lose' }).length === 3 &&
       [0, 1, 2].every((node) => !/aaa|bbb/.test(counted(now, node, 'prepares'))),
@@ -352,7 +356,7 @@ export const PROGRAMS = {
     'Each view-change contains a proof for B.': ({ now }) =>
       now.sent({ kind: 'view-change' }).length > 0 &&
       now.sent({ kind: 'view-change' }).every((one) => proofIn(one) === 'bbb'),
-    'Node 1 wants A, but the view-changes that it must show force it to propose B.': ({ now }) =>
+    'Node 1 wants A, but the proofs in the view-changes force it to propose B.': ({ now }) =>
       now.record.inputs[1] === 'a' &&
       now.heard({ to: 1, kind: 'view-change' }).every((one) => proofIn(one) === 'bbb') &&
       tally(now.sent({ from: 1, kind: 'new-view' })) === 'bbb' &&

@@ -95,16 +95,17 @@ export const VOTES = {
       [0, 1, 2].every(
         (from) => tally(now.sent({ from, kind: 'report' })) === now.record.inputs[from].repeat(4),
       ),
-    'The three values are not all equal, so every node sends a question mark.': ({ now }) =>
+    'The three values are not all the same, so every node sends a question mark.': ({ now }) =>
       new Set(now.record.inputs.slice(0, 3)).size > 1 &&
       tally(now.sent({ kind: 'proposal', round: 1 })) === 'u'.repeat(3 * 4),
     'Nobody has proposed a value in round 1.': ({ now }) =>
       tally(now.sent({ kind: 'proposal', round: 1 })) === 'u'.repeat(3 * 4),
-    'So all three toss coins, which are shown as circles in the table.': ({ now }) =>
+    'All three nodes therefore toss coins, which are shown as circles in the table.': ({ now }) =>
       coins(now, 1).length === 3,
-    'The coins differed, so the nodes have tossed again. This time all three show B.': ({ now }) =>
-      coins(now, 1) === 'abb' && coins(now, 2) === 'bbb',
-    'In round 3, all three have proposed B and decided on it.': ({ now }) =>
+    'The coins differed, so the nodes have tossed again. This time all three coins show B.': ({
+      now,
+    }) => coins(now, 1) === 'abb' && coins(now, 2) === 'bbb',
+    'In round 3, all three nodes have proposed B and decided on it.': ({ now }) =>
       tally(now.sent({ kind: 'proposal', round: 3 })) === 'b'.repeat(3 * 4) &&
       now.record.all('decide').every(({ round }) => round === 3) &&
       now.values('decide') === 'bbb--',

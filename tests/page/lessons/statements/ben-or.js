@@ -118,7 +118,7 @@ export const RANDOMISED = [
     says: [
       'Ben-Or needs more than 2f nodes against f crashes, and more than 5f against f liars',
       'With coins, nodes decide with probability 1 even in an asynchronous network',
-      'The coins affect when the nodes decide, but they cannot make them disagree',
+      'The coins affect when the nodes decide, but cannot cause a disagreement',
       'The probability that they never match is zero',
       ...about('about-ben-or', 'Protocol A tolerates f crashes if n > 2f'),
     ],

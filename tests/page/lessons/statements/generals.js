@@ -197,7 +197,7 @@ export const GENERALS = [
   {
     says: [
       'In the branch of a loyal lieutenant, three true reports outvote two lies',
-      'So the traitors win only their own two branches, and validity holds',
+      'The traitors therefore win only their own two branches, and validity holds',
     ],
     always(pick) {
       const traitors = someOf(pick, 2, 7, 1);
@@ -241,7 +241,7 @@ export const GENERALS = [
   {
     says: [
       'With signatures, three generals tolerate one traitor if messages arrive in time',
-      'With signatures, three generals are enough for one traitor',
+      'With signatures, three generals are enough to tolerate one traitor',
       'If messages arrive in time, SM(m) tolerates m traitors in m + 1 rounds, among any number of generals',
       'Signed messages work with any number of generals',
     ],
