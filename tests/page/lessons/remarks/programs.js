@@ -192,7 +192,7 @@ export const PROGRAMS = {
       asksForVotes(now, 4, 3) &&
       voters(now, 4, 3).length < 3 &&
       asksForVotes(now, 4, 4),
-    'The logs of nodes 2 and 3 are older, so they have elected node 4.': ({ now }) =>
+    'Nodes 2 and 3 have elected node 4, because their logs are less up to date.': ({ now }) =>
       leads(now, 4, 4) &&
       voters(now, 4, 4).sort().join('') === '234' &&
       now

@@ -116,8 +116,8 @@ export const RANDOMISED = [
   },
   {
     says: [
-      'Ben-Or needs more than 2f nodes against f crashes, and more than 5f against f liars',
-      'With coins, nodes decide with probability 1 even in an asynchronous network',
+      'To tolerate f crashes, Ben-Or’s algorithm needs more than 2f nodes',
+      'By tossing coins, the nodes reach a decision with probability 1, even in an asynchronous network',
       'The coins affect when the nodes decide, but cannot cause a disagreement',
       'The probability that they never match is zero',
       ...about('about-ben-or', 'Protocol A tolerates f crashes if n > 2f'),
@@ -130,7 +130,7 @@ export const RANDOMISED = [
   {
     says: [
       'Ben-Or’s stricter version tolerates f liars if there are more than 5f nodes',
-      'Ben-Or needs more than 2f nodes against f crashes, and more than 5f against f liars',
+      'To tolerate f liars, its stricter version needs more than 5f nodes',
       ...about(
         'about-ben-or',
         'Agreement: No two honest nodes decide differently',

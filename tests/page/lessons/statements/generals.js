@@ -370,9 +370,9 @@ export const GENERALS = [
   {
     says: [
       'However many receipts they exchange, losing the last one makes a general attack alone',
-      'If any message can be lost, no algorithm can guarantee that two generals always act alike and also follow the order when nothing is lost',
+      'If any message can be lost, no algorithm can guarantee both that two generals always act alike and that they follow the order when nothing is lost',
       'This is the two generals problem',
-      'General 1 cannot know whether its receipt arrived, and attacks alone',
+      'General 1 cannot know whether its receipt arrived, so it attacks alone',
       'But nobody confirms the last message, so its sender attacks whether or not that message arrives',
       ...about(
         'about-two-generals',
