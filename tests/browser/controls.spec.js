@@ -105,7 +105,7 @@ test('a selfish miner gets its power from a slider, and the keyboard undoes that
 }) => {
   await open(page, 'v=2&alg=lottery&n=3');
   await page.getByLabel('Attacker', { exact: true }).selectOption({ label: 'selfish miner' });
-  const power = page.getByRole('slider', { name: 'Attacker’s hash power' });
+  const power = page.getByRole('slider', { name: 'Attacker’s share' });
   await power.press('ArrowLeft');
   await addressHas(page, 'power=0.35');
   await expect(power).toHaveAttribute('aria-valuetext', /^35\s%$/);

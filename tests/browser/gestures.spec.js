@@ -114,7 +114,7 @@ for (const [device, verb] of /** @type {const} */ ([
 
     for (const [step, nodes, action] of /** @type {const} */ ([
       [2, [1, 5, 8], 'Change its initial value'],
-      [5, [4], 'Make it a liar'],
+      [5, [4], 'liar'],
     ]))
       test(`nodes solve the puzzle of neighbours.${step}`, async ({ page }) => {
         await page.goto(`./#lesson=neighbours.${step}`);

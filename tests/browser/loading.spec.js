@@ -145,7 +145,7 @@ test('the first answer plays its run without the full core, and outlasts a faile
   disconnect();
   await expect(page.getByText('A download failed.')).toBeVisible();
   await expect(page.locator('#lesson progress')).toBeHidden();
-  await expect(answer).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('.lesson-guess')).toContainText('It retreats');
   await page.unrouteAll();
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(page.locator('#lesson .outcome')).toContainText('Correct');
@@ -229,6 +229,6 @@ test('fonts that arrive during a click do not move the button away', async ({ pa
   await page.waitForFunction(() => document.fonts.size > 0);
   expect(await page.locator('[data-fonts]').count()).toBe(0);
   await page.mouse.up();
-  await expect(answer).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('.lesson-guess')).toContainText('It retreats');
   await page.locator('[data-fonts]').waitFor();
 });

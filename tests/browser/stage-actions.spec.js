@@ -110,7 +110,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await addressHas(page, 'strategy=private');
       await addressHas(page, 'power=40,30,20,10');
       if (name === 'touch') await reader.press(page.locator('.more-controls'));
-      await reader.slide(page.getByRole('slider', { name: 'Attacker’s hash power' }), 2);
+      await reader.slide(page.getByRole('slider', { name: 'Attacker’s share' }), 2);
       await addressHas(page, 'power=21.778,16.333,10.889,51');
     });
 
@@ -183,7 +183,9 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       if (name === 'keyboard') await page.locator('.track').press('4');
       else await readerOf(page).press(tab);
       await page.locator('select[name=against]').selectOption('confirmations');
-      await expect(page.locator('.runs-status')).toContainText('below 1 % at 20 confirmations');
+      await expect(page.locator('.runs-status')).toContainText(
+        '20 confirmations to bring the risk below 1 %',
+      );
     });
   });
 }

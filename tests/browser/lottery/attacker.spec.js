@@ -99,7 +99,7 @@ test('the curve of the risk agrees with the goal, and sets the confirmations', a
   const chart = page.locator('#step-view');
   await chart.getByRole('radio').nth(3).click();
   await expect(chart).toContainText('7 of 100 runs: the merchant loses money');
-  await expect(lesson).toContainText('Not yet');
+  await expect(lesson).toContainText('does not work yet');
   await page.keyboard.press('ArrowRight');
   await expect(chart).toContainText('4 of 100 runs: the merchant loses money');
   await expect(lesson).toContainText('Goal reached');

@@ -42,7 +42,11 @@ test('the keyboard edits, mines, copies and resets @main', async ({ page, contex
   await page.keyboard.type('-1');
   await expect(cards(page).first()).toContainText('must be a whole number');
   for (const key of ['Tab', 'Space']) await page.keyboard.press(key);
-  await expect(cards(page)).toContainText([/Found after [\d,]+ tries/, 'Broken link', 'Follows']);
+  await expect(cards(page)).toContainText([
+    /Found after [\d,]+ attempts/,
+    'Broken link',
+    'Follows',
+  ]);
   for (const key of ['Tab', 'Enter', 'Tab', 'Enter']) await page.keyboard.press(key);
   await expect(page.locator('.notice')).toContainText('has been copied');
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(

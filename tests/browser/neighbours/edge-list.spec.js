@@ -38,7 +38,9 @@ test('a large edge list runs as in the CLI, is shared as a file, and can be undo
   await expect(shown).toHaveAttribute('data-digest', digestOf('om'));
   await page.locator('#more input[type=file]').setInputFiles(path);
   await expect(shown).toHaveAttribute('data-digest', digest);
-  await expect(page.locator('#notices')).toContainText(/5,000 nodes and 15,000 .*: 50\..*: 15,000/);
+  await expect(page.locator('#notices')).toContainText(
+    /5,000 nodes and 15,000 .* 50 self-loops .* 15,000 duplicate/,
+  );
 
   await page.locator('[data-action=share]').click();
   const file = await saved(page, () => page.locator('[data-take=bivouac]').click());
@@ -58,5 +60,5 @@ test('the stage says when a network is too large for dragging edges', async ({ p
   await page.goto('./#v=2&alg=neighbours&n=60&graph=ring');
   await expect(page.locator('.drag-hint')).toContainText('Drag between nodes');
   await page.goto('./#v=2&alg=neighbours&n=61&graph=ring');
-  await expect(page.locator('.drag-hint')).toContainText('up to 60 nodes');
+  await expect(page.locator('.drag-hint')).toContainText('60 nodes or fewer');
 });

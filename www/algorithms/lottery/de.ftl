@@ -50,7 +50,7 @@ param-lottery-strategy = Angreifer
     .withhold = hält Blöcke zurück
     .silent = schweigt
     .honest = schürft ehrlich
-control-power = Angreifer-Rechenleistung
+control-power = Angreiferanteil
 control-block-time = Blockzeit
 control-confirmations = Bestätigungen
 

@@ -48,7 +48,7 @@ param-lottery-strategy = Attacker
     .withhold = withholds blocks
     .silent = stays silent
     .honest = mines honestly
-control-power = Attacker’s hash power
+control-power = Attacker’s share
 control-block-time = Block time
 control-confirmations = Confirmations
 
