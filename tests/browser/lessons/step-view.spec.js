@@ -176,7 +176,7 @@ test('a branch of the tree is selected by a click or from its list, at every dep
 test('the curve of selfish mining is in view while its question is open', async ({ page }) => {
   await page.goto('./#lesson=selfish-mining.6');
   await expect(page.locator('#step-view [data-line=baseline]')).toBeInViewport();
-  await page.getByRole('button', { name: 'A third' }).click();
+  await page.getByRole('button', { name: 'Over a third' }).click();
   await expect(page.locator('.outcome')).toContainText('Remember');
 });
 

@@ -170,14 +170,14 @@ export const GENERALS = {
       bothRetreat(now),
     'Watch what General 1 accepts in each world.': ({ worlds }) =>
       worlds.map((world) => brief(world.heard({ to: 1 }))).join() === '01a,01a 21r',
-    'General 1 has rejected retreat in world 1, and accepted it in world 2.': ({ worlds }) =>
+    'General 1 has rejected retreat in world 1 but accepted it in world 2.': ({ worlds }) =>
       worlds.map((world) => world.sent({ to: 1, value: 'r' })[0].outcome).join() ===
       'reject,arrive',
     'The commander orders everybody to attack.': ({ now }) =>
       brief(now.sent({ from: 0 })) === '01a 02a 03a',
     'General 3 shows a signed retreat only to General 1.': ({ now }) =>
       brief(now.sent({ from: 3, value: 'r', outcome: 'arrive' })) === '31r',
-    'General 1 has not seen that order before, and passes it on.': ({ now }) =>
+    'General 1 has not seen that order before, so it passes it on.': ({ now }) =>
       brief(now.heard({ to: 1, value: 'r' })) === '31r' &&
       brief(now.sent({ path: [0, 3, 1] })) === '12r',
     'Both loyal lieutenants have both orders, so they retreat.': ({ now }) => bothRetreat(now),

@@ -86,7 +86,7 @@ export const PAYMENTS = {
     'The payment goes to node 0, and from there to node 1.': goesVia0To1,
     'Node 1 sends a forged payment to node 3.': ({ now }) =>
       brief(now.sent({ from: 1, isLie: true })) === '13t',
-    'Node 3 cannot tell that the payment is forged, and passes it on.': ({ now }) =>
+    'Node 3 cannot tell that the payment is forged, so it passes it on.': ({ now }) =>
       now.values('store')[3] === 't' &&
       now.sent({ from: 3, value: 't' }).length > 0 &&
       now.record.settings.gossip === 'flood',
@@ -178,7 +178,7 @@ export const PAYMENTS = {
     'In this run, an honest miner has won the tie, so the selfish miner’s block is stale.': ({
       now,
     }) => mined(now) === '0_1 2_1 1_1 0_2' && isPublic(now, '2_1') && allHave(now, '0_1 1_1 0_2'),
-    'Miner 1 has found a block. Miner 2 has published only one, and still leads by two.': ({
+    'Miner 1 has found a block. Miner 2 has published only one and still leads by two.': ({
       now,
     }) =>
       mined(now) === '2_1 2_2 2_3 1_1' &&

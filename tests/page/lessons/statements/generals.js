@@ -128,7 +128,7 @@ export const GENERALS = [
     says: [
       'Without signatures, three generals cannot tolerate one traitor',
       'Without signatures, two traitors are too many for four generals',
-      'This proof, a reduction, also works with m roles each: without signatures, 3m generals cannot tolerate m traitors',
+      'It also works if each general plays m roles: without signatures, 3m generals cannot tolerate m traitors',
       'With six generals and two traitors, OM(2) can violate validity',
       'Oral messages need at least 3m + 1 generals',
       ...about(
@@ -145,7 +145,7 @@ export const GENERALS = [
   {
     says: [
       'If messages arrive in time, four generals tolerate one traitor',
-      'If messages arrive in time, four can, by comparing their orders',
+      'If messages arrive in time, four generals can do so by comparing their orders',
       'A search is not a proof, but Lamport, Shostak and Pease proved the general rule: in a synchronous network, OM(m) tolerates m traitors among at least 3m + 1 generals',
       'In a synchronous network, it tolerates m traitors among at least 3m + 1 generals',
     ],
@@ -262,7 +262,7 @@ export const GENERALS = [
   },
   {
     says: [
-      'Loyal lieutenants must agree, and obey a loyal commander',
+      'Loyal lieutenants must agree with each other and obey a loyal commander',
       'OM(m) checks each lieutenant with an OM(m − 1)',
     ],
     source: `${LAMPORT}, conditions IC1 and IC2, and section 3`,

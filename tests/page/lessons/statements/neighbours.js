@@ -176,7 +176,7 @@ export const NEIGHBOURS = [
   },
   {
     says: [
-      'However, a straight stripe across the grid lasts for ever if it is at least two nodes wide',
+      'But a run can also get stuck, because a straight stripe across the grid lasts for ever if it is at least two nodes wide',
     ],
     always: stripeStays(2, 3),
     butNot: stripeStays(1),
@@ -184,7 +184,7 @@ export const NEIGHBOURS = [
   {
     says: [
       'With this rule, two values and no faults, the nodes always reach a fixed point or a cycle of two rounds',
-      'With this rule, two values and no faults, the nodes always stop changing or end in a cycle of two rounds (Goles and Olivos, 1980)',
+      'If there are two values and no faults, nodes that follow this rule always stop changing or end in a cycle of two rounds (Goles and Olivos, 1980)',
     ],
     source: 'Goles and Olivos (1980)',
     always: hasShortPeriod('tie=own'),

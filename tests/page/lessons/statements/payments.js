@@ -216,7 +216,7 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'With less than half of the hash power, the chance of ever gaining $k$ blocks is $(q/p)^k$',
+      'If the attacker has less than half of the hash power, its chance of ever gaining $k$ blocks is $(q/p)^k$',
       'If $q < p$, then $x = q/p$',
       'The attacker has a share q of the hash power, and the honest miners have p = 1 − q',
       'If q is less than one half, the attacker’s chance of ever gaining k blocks is (q/p)<sup>k</sup>',
@@ -360,7 +360,7 @@ export const PAYMENTS = [
     tries: 1,
   },
   {
-    says: ['In the remaining 10.4 % of cases, it finds two or more'],
+    says: ['In the remaining 10.4 % of cases, the attacker finds two or more blocks'],
     always: stepStates('attacks', 8, (text) => threeCases(firstShareIn(text))),
     tries: 1,
   },
@@ -501,8 +501,9 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'Messages arrive in time, and long before the next block',
-      '| Tolerates | no liar | under 1/3 liars | under 1/2 of the hash power |',
+      'Messages arrive in time',
+      'In the lottery, they arrive long before the next block is found',
+      '| Tolerates | no liar | under 1/3 liars | under 1/2 of the com\u00adputing power |',
       '| Open to all | no | no | yes |',
       '| Result | may never come | final | almost final |',
     ],
@@ -517,7 +518,7 @@ export const PAYMENTS = [
   {
     says: [
       'A single liar can still choose its vote, but that vote is now the same at every honest node',
-      'All honest nodes now hold the same list, and it shows each honest node’s vote correctly',
+      'All honest nodes now hold the same list of votes, and it shows each honest node’s vote correctly',
       'A known group can reach a final decision if messages arrive in time and fewer than a third of its members lie',
     ],
     source: 'Pease, Shostak and Lamport (1980), section 3',
@@ -527,7 +528,8 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'The attack also defeats OM(m) for any m, because that algorithm needs more than two thirds of the names to be honest',
+      'The attack also defeats the oral-messages algorithm',
+      'However many rounds it uses, that algorithm needs more than two thirds of the names to be honest',
       'Counting votes is safe only if nobody can invent voters',
     ],
     source: 'Douceur (2002); Lamport, Shostak and Pease (1982), section 2',
@@ -538,7 +540,9 @@ export const PAYMENTS = [
     ]),
   },
   {
-    says: ['This choice could be undone only by a fork in which a longer chain replaces this one'],
+    says: [
+      'This choice could be undone only if the chain forks into two branches and the other branch grows longer',
+    ],
     always(pick) {
       const network = `n=${pick(4, 7)}&graph=${pick('ring', 'complete')}&delay=${pick(10, 200)}ms`;
       const scenario = seeded(
