@@ -106,6 +106,7 @@ function pressUntilDone() {
  */
 async function auditStep(frame, step, label = '') {
   const { task, show, heading } = step;
+  await frame.locator('[data-digest]').waitFor({ state: 'attached' });
   const { isPhone, isEnglish, isSlide, isHomework } = await frame.evaluate(() => ({
     isPhone: innerWidth < 640,
     isEnglish: navigator.language !== 'de',

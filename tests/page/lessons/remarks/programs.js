@@ -89,7 +89,7 @@ export const PROGRAMS = {
       timedOut(now) === '2' && asksForVotes(now, 2, 1),
     'Node 2 has three of the five votes, so it is now the leader.': ({ now }) =>
       leads(now, 2, 1) && now.field(2, 'quorum') === 3 && voters(now, 2, 1).length >= 3,
-    'Node 2 sends its first heartbeats. In Raft, these are also AppendEntries messages.': ({
+    'Node 2 sends its first heartbeats. In Raft, these messages are called AppendEntries.': ({
       now,
     }) => leads(now, 2, 1) && now.sent({ from: 2, kind: 'AppendEntries' }).length === 4,
     'The heartbeats restart each follower’s timer before it can expire.': ({ now }) =>
