@@ -28,7 +28,7 @@ test('the commander has an article in every case, a general has none', () => {
   for (const sentence of [
     'Ein Bote ritt mit der Nachricht „Angriff“ von General 1 zu General 3.',
     'Ein Bote ritt mit der Nachricht „Angriff“ vom Befehlshaber zu General 3.',
-    'General 3 hörte Angriff vom Befehlshaber.',
+    'General 3 hörte vom Befehlshaber: Angriff.',
   ]) {
     assert.ok(events.includes(sentence), sentence);
   }

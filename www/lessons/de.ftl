@@ -8,7 +8,7 @@ lesson-course =
     .programs = Algorithmen in Python
 lesson-tutorial = Tutorial: Schreibe und prüfe dein erstes Programm (auf Englisch)
 lesson-assignments = Aufgaben
-    .intro = Schreibe einen Algorithmus in Python und sieh, welche Testfälle er besteht.
+    .intro = Schreibe einen Algorithmus in Python und finde heraus, welche Testfälle er besteht.
 lesson-step = Schritt { $step } von { $steps }
 lesson-steps = Schritte
 lesson-step-link =
@@ -77,8 +77,8 @@ worksheet-go-on = richtig: zum Fortfahren drücken
 worksheet-right = Richtig. Hier ist die nächste Frage.
 worksheet-score = { $right } von { $count } richtig
 worksheet-another = Noch eine
-worksheet-own-picture = Ein Arbeitsblatt hat seine eigene Abbildung, deshalb darf sein Schritt kein
-    ::show, ::world oder ::remark enthalten.
+worksheet-own-picture = Da ein Arbeitsblatt eine eigene Abbildung hat, darf der zugehörige Schritt
+    kein ::show, ::world oder ::remark enthalten.
 worksheet-unfit = Die Abfrage „{ $query }“ passt nicht zu diesem Algorithmus. „decisions“ und „votes of 2“
     brauchen alg=om, „values after round 1“ braucht alg=neighbours, und „stale blocks“ braucht alg=lottery.
 worksheet-blanks = Dieser Lauf ergibt { $count } Lücken, ein Arbeitsblatt muss aber 1 bis { $most }
@@ -104,7 +104,7 @@ lesson-problem-value = „{ $got }“ ist bei { $name } nicht zulässig. Möglic
 lesson-problem-remark = Diese Anmerkung ist { $got } Zeichen lang, erlaubt sind aber 1 bis
     { $most }.
 lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.
-lesson-problem-no-worlds = :::try braucht mindestens ein ::world in seinem Schritt.
+lesson-problem-no-worlds = :::try braucht mindestens ein ::world im selben Schritt.
 lesson-problem-groups = Für Gruppen der Größe { $size } brauchst du einen Algorithmus mit
     Befehlshaber und genau 3 × { $size } Generälen.
 
@@ -149,7 +149,7 @@ lesson-problem-puzzle = Ein Rätsel braucht change="inputs", "edges" oder "fault
 lesson-problem-moves = Die Lösung darf nur { $key } setzen und muss vom Lauf des Schritts aus mit
     höchstens moves="{ $moves }" Zügen erreichbar sein.
 lesson-problem-reached-before = Das Ziel ist schon erreicht, bevor etwas geändert wurde.
-lesson-problem-not-reached = Die Lösung { $solution } erreicht das Ziel nicht.
+lesson-problem-not-reached = Mit der Lösung { $solution } wird das Ziel nicht erreicht.
 
 ## Links that lead to no lesson
 

@@ -67,9 +67,9 @@ story-clients =
        *[other] { $count } Clients senden Befehle.
     }
 story-command =
-    .requested = { CAPITALIZE($client) } fragte „{ $operation }“ an.
-    .answered = { CAPITALIZE($client) } erhielt von { $node } „{ $result }“ als Antwort auf
-        „{ $operation }“.
+    .requested = { CAPITALIZE($client) } sendete die Anfrage „{ $operation }“.
+    .answered = { CAPITALIZE($client) } erhielt auf „{ $operation }“ von { $node } die Antwort
+        „{ $result }“.
     .end =
         Auf { $count } von { $all } { $all ->
             [one] Befehl
@@ -78,7 +78,7 @@ story-command =
 programs-violation =
     .not_linearizable = Keine Reihenfolge der Operationen erklärt alle Ergebnisse.
     .unanswered = Ein Client wartet auf eine Antwort, die nicht kommt.
-story-sender = Knoten 0 ist der Befehlshaber, und seine Eingabe ist { $value }.
+story-sender = Knoten 0 ist der Befehlshaber und hat die Eingabe { $value }.
 story-state =
     .role =
         { CAPITALIZE($node) } wurde „{ $role }“{ $epoch ->
@@ -118,12 +118,14 @@ editor-help =
     .own = Jeder andere Name, etwa me.votes, ist eine eigene Variable. Du kannst einer Nachricht
         auch Felder mitgeben: Nach me.send(2, term=1) kann der Empfänger message.term lesen.
 editor-api-handlers = Funktionen, die du schreibst und die jeder Knoten aufruft
-    .start = Läuft einmal, am Anfang.
-    .receive = Läuft, wenn eine Nachricht ankommt.
-    .end_round = Läuft, wenn von ehrlichen Knoten keine Nachricht dieser Runde mehr ankommen kann.
-    .wake = Läuft, wenn ein mit wake_in gestellter Timer abläuft.
-    .recover = Läuft, wenn der Knoten nach einem Absturz neu startet. Nur me.disk bleibt erhalten.
-    .request = Läuft, wenn ein Client dem Knoten einen Befehl sendet.
+    .start = Wird einmal zu Beginn aufgerufen.
+    .receive = Wird aufgerufen, wenn eine Nachricht ankommt.
+    .end_round = Wird aufgerufen, wenn von ehrlichen Knoten keine Nachricht dieser Runde mehr
+        ankommen kann.
+    .wake = Wird aufgerufen, wenn ein mit wake_in gestellter Timer abläuft.
+    .recover = Wird aufgerufen, wenn der Knoten nach einem Absturz neu startet. Nur me.disk bleibt
+        erhalten.
+    .request = Wird aufgerufen, wenn ein Client dem Knoten einen Befehl sendet.
     .show = Gibt ein Dictionary mit dem Zustand zurück, den Bivouac anzeigen soll.
 editor-api-me = Was ein Knoten tun kann und was er weiß
     .send = Sendet einem Knoten einen Wert, Felder oder beides, etwa mit me.send(2, kind='ask',
@@ -143,7 +145,7 @@ editor-api-me = Was ein Knoten tun kann und was er weiß
     .f = Die Zahl der fehlerhaften Knoten, die zu tolerieren sind.
     .input = Der Wert, mit dem dieser Knoten beginnt.
     .values = Die möglichen Werte in diesem Szenario, etwa 'a' und 'b'.
-    .neighbours = Die Knoten, mit denen dieser verbunden ist.
+    .neighbours = Die Knoten, mit denen dieser Knoten verbunden ist.
     .now = Die Zeit seit dem Beginn des Laufs, in Millisekunden.
     .rounds = Die maximale Zahl von Runden, für die end_round aufgerufen wird.
     .value = Der aktuelle Wert des Knotens, den Bivouac anzeigt. Du kannst ihn ändern.
@@ -162,7 +164,7 @@ editor-own =
     .me = Eine Variable, die dein Programm definiert.
     .message = Ein Nachrichtenfeld, das dein Programm definiert.
 editor-error =
-    .stopped = { CAPITALIZE($who) } brach bei { $when } mit einem Fehler ab.
+    .stopped = { CAPITALIZE($who) } brach zum Zeitpunkt { $when } mit einem Fehler ab.
     .moment = Zu diesem Moment
     .line = Zu Zeile { $line }
     .traceback = Traceback, letzter Aufruf zuletzt
@@ -174,7 +176,7 @@ editor-phrase =
 ## Drafts
 
 drafts-restored = Das ist dein Entwurf, der noch nicht ausgeführt wurde. Der angezeigte Lauf und
-    seine Ergebnisse stammen vom Programm vor deinen Änderungen.
+    seine Ergebnisse beruhen auf dem Programm, wie es vor deinen Änderungen war.
     .original = Das Programm dieses Laufs zeigen
 drafts-save-file = Als Datei speichern
 drafts-remove = Löschen
@@ -246,18 +248,18 @@ check-meaning-timing =
     .async = Nachrichten können sich verspäten und Timer zu früh ablaufen, bis sich das Netz
         stabilisiert. Wann das geschieht, wissen die Knoten nicht.
 check-meaning-problem =
-    .consensus = Alle korrekten Knoten entscheiden sich. Keine zwei ehrlichen Knoten entscheiden
-        verschieden, auch wenn einer später abstürzt. Haben alle ehrlichen Knoten dieselbe Eingabe,
-        entscheiden sie sich für diese.
-    .nonuniform-consensus = Wie Konsens, aber ein Knoten, der abstürzt, darf anders entschieden
+    .consensus = Alle korrekten Knoten entscheiden sich. Zwei ehrliche Knoten entscheiden sich nie
+        für verschiedene Werte, auch wenn einer von ihnen später abstürzt. Haben alle ehrlichen
+        Knoten dieselbe Eingabe, entscheiden sie sich für diese.
+    .nonuniform-consensus = Wie Konsens, aber ein Knoten, der abstürzt, darf sich anders entschieden
         haben.
     .agreement = Wie Konsens, aber jeder Wert aus me.values ist erlaubt.
     .broadcast = Wie Konsens, aber die Entscheidung muss die Eingabe von Knoten 0 sein, wenn dieser nie
         versagt.
-    .generals = Wie Broadcast, aber nur Knoten 0 hat eine Eingabe, und nur die anderen müssen
+    .generals = Wie Broadcast, aber nur Knoten 0 hat eine Eingabe, und nur die anderen müssen sich
         entscheiden.
-    .reliable-broadcast = Wie Broadcast, aber wenn Knoten 0 versagt, entscheiden alle korrekten
-        Knoten oder keiner.
+    .reliable-broadcast = Wie Broadcast, aber wenn Knoten 0 versagt, entscheiden sich entweder alle
+        korrekten Knoten oder keiner.
     .commit = Wie Konsens, aber der Wert a bedeutet „Commit“ und ist nur erlaubt, wenn alle
         ehrlichen Knoten mit a beginnen. Ist das der Fall und tritt kein Fehler auf, ist der Commit
         Pflicht.

@@ -2,22 +2,25 @@
 ### example of an algorithm.
 
 example-four-generals = Vier Generäle, ein Verräter
-    .text = Der Befehlshaber befiehlt den Angriff, aber General 3 ist ein Verräter und meldet General 1 Rückzug.
+    .text = Der Befehlshaber befiehlt den Angriff, aber General 3 ist ein Verräter und meldet
+        „Rückzug“ an General 1.
 example-seven-generals = Sieben Generäle, zwei Verräter
     .text = Der Befehlshaber befiehlt den Angriff, aber zwei der sieben Generäle sind Verräter und
-        melden immer Rückzug.
+        melden immer „Rückzug“.
 example-three-m = 3m Generäle: einer zu wenig
-    .text = Sechs Generäle sind zu wenige für zwei Verräter, deshalb können die loyalen Leutnants
-        verschieden entscheiden.
+    .text = Sechs Generäle reichen nicht, um zwei Verräter zu tolerieren. Die loyalen Leutnants
+        können sich daher unterschiedlich entscheiden.
 example-paper-figure-1 = Lamport, Abbildung 1: General 2 lügt
-    .text = Der Befehlshaber befiehlt den Angriff, aber General 2 behauptet, der Befehl sei Rückzug.
+    .text = Der Befehlshaber befiehlt den Angriff, aber General 2 behauptet, der Befehl laute
+        „Rückzug“.
 example-paper-figure-2 = Lamport, Abbildung 2: Der Befehlshaber lügt
     .text = Der Befehlshaber gibt zwei verschiedene Befehle. General 1 erhält dieselben Nachrichten
         wie in Abbildung 1.
 example-paper-figure-3 = Lamport, Abbildung 3: Eine Lüge wird überstimmt
-    .text = General 3 belügt General 2 über den Befehl.
+    .text = General 3 gibt einen falschen Befehl an General 2 weiter.
 example-three-signed = Drei Generäle mit Signaturen
-    .text = General 2 ändert den signierten Befehl in Rückzug, und General 1 lehnt die Fälschung ab.
+    .text = General 2 ändert den signierten Befehl in „Rückzug“, doch General 1 lehnt die Fälschung
+        ab.
 example-paper-figure-5 = Lamport, Abbildung 5: zwei signierte Befehle
     .text = Der Befehlshaber signiert zwei verschiedene Befehle. Jeder Leutnant erhält beide und
         zieht sich deshalb zurück.
@@ -34,18 +37,19 @@ example-small-grid = Ein kleines Gitter
     .text = Jeder Knoten übernimmt den häufigsten Wert seiner Nachbarn. Sind sich am Ende alle
         einig?
 example-neighbours-cell = Mehrheit der Nachbarn: nacheinander
-    .text = Jeder Knoten hört nur seine Nachbarn. Die Knoten stimmen nacheinander ab, sodass spätere
-        schon die neuen Werte der früheren sehen. Nach zwei Runden sind sie sich einig.
+    .text = Jeder Knoten erfährt nur die Werte seiner Nachbarn. Die Knoten stimmen nacheinander ab,
+        sodass jeder schon die neuen Werte seiner Vorgänger sieht. Nach zwei Runden sind sie sich
+        einig.
 example-neighbours-sync = Mehrheit der Nachbarn: alle gleichzeitig
-    .text = Jeder Knoten hört nur seine Nachbarn. Alle stimmen gleichzeitig ab und sehen deshalb die
-        Werte der vorigen Runde. Nach drei Runden sind sie sich einig.
+    .text = Jeder Knoten erfährt nur die Werte seiner Nachbarn. Alle stimmen gleichzeitig ab und
+        sehen deshalb die Werte der vorigen Runde. Nach drei Runden sind sie sich einig.
 example-neighbours-ring = Ein Ring, der sich nie einigt
     .text = Zwölf Knoten bilden einen Ring und stimmen gleichzeitig ab. Obwohl niemand lügt, einigen
         sie sich nie auf einen Wert.
 example-karate-club = Zacharys Karateklub
     .text = Ein echter Klub mit 34 Mitgliedern spaltete sich in zwei Lager (Zachary, 1977). Jedes
-        Mitglied beginnt in dem Lager, dem es sich tatsächlich anschloss. Nur Knoten 8 hat mehr
-        Freunde im anderen, darum bleibt die Spaltung bestehen.
+        Mitglied beginnt in dem Lager, dem es sich tatsächlich anschloss. Da nur Knoten 8 mehr
+        Freunde im anderen Lager hat, bleibt die Spaltung bestehen.
 example-neighbours-field = Gebiete wachsen auf einem großen Gitter
     .text = Jeder der 4.096 Knoten folgt der Mehrheit seiner Nachbarn und wirft bei Gleichstand eine
         Münze. Beobachte, wie Gebiete entstehen und wachsen.
@@ -58,21 +62,21 @@ example-blockchain = Eine Blockchain ordnet Zahlungen
     .text = Eine Lotterie entscheidet, welcher Knoten den nächsten Block schürft. Finden zwei Knoten
         fast gleichzeitig einen Block, entsteht ein Fork.
 example-lottery-rounds = Wie viele Blöcke, bis alle einig sind?
-    .text = Ein Client sendet zwei Versionen einer Zahlung an 25 Miner. Wie viele Blöcke dauert es,
-        bis alle bei derselben Version bleiben?
+    .text = Ein Client sendet zwei Versionen einer Zahlung an 25 Miner. Nach wie vielen Blöcken
+        haben sich alle auf dieselbe Version festgelegt?
 example-double-spend = Double Spend: Der Händler verliert
     .text = Ein Angreifer bezahlt einen Händler und holt sich die Zahlung dann zurück.
 example-majority-same = Mehrheit aller Knoten
     .text = Jeder Knoten sendet seinen Wert einmal an alle anderen. Unter den ehrlichen Knoten ist D
         am häufigsten, aber fünf fehlerhafte Knoten melden B. Deshalb entscheiden sich alle für B.
 example-majority-equivocate = Mehrheit aller Knoten: verschiedene Lügen
-    .text = Hier erzählen die fehlerhaften Knoten verschiedenen Knoten Verschiedenes. Die ehrlichen
+    .text = Hier erzählen die fehlerhaften Knoten nicht allen dasselbe. Die ehrlichen
         Knoten brauchen drei Runden, um sich auf einen Wert zu einigen.
 example-benor-b = Ben-Or: zwei fehlerhafte Knoten
     .text = Zwei der elf Knoten lügen. In jeder Runde schlagen mehr ehrliche Knoten B vor: erst
         einer, dann zwei, vier und neun. Danach entscheiden sich alle für B.
 example-benor-cell = Ben-Or: Münzen werfen
-    .text = Kein Wert hat genug Stimmen, darum sendet jeder Knoten einen leeren Vorschlag („?“) und
+    .text = Da kein Wert genug Stimmen hat, sendet jeder Knoten einen leeren Vorschlag („?“) und
         wirft eine Münze. Das wiederholt sich, bis genug Münzen denselben Wert zeigen.
 example-push-waves = Gossip: Eine Zahlung verbreitet sich
     .text = Immer wenn ein Knoten die Zahlung erhält, leitet er sie an drei andere weiter. Nach vier
@@ -91,5 +95,5 @@ example-tampering-relays = Gossip: gefälschte Zahlungen
     .text = Sieben der 25 Knoten manipulieren die Zahlungen, die sie weiterleiten. Da die Zahlungen
         nicht signiert sind, merkt es niemand.
 example-own-program = Dein eigener Algorithmus
-    .text = Jeder Knoten führt ein kurzes Python-Programm aus, das in einer Runde nach Mehrheit
-        entscheidet. Ändere eine Zeile im Code und führe ihn erneut aus.
+    .text = Jeder Knoten führt ein kurzes Python-Programm aus, das in einer einzigen Runde per
+        Mehrheit entscheidet. Ändere eine Zeile und führe den Code erneut aus.

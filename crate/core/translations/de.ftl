@@ -14,10 +14,10 @@ core-errors =
         v=2 lesen.
     .damaged = { $key }: Dieser Link ist beschädigt. Bitte kopiere ihn noch einmal vollständig. Er
         muss { $allowed } enthalten.
-    .too_many_messages = Dieser Lauf könnte bis zu { $got } Nachrichten senden, aber Bivouac
-        simuliert { $allowed }.
-    .probably_too_many_messages = Dieser Lauf würde voraussichtlich etwa { $got } Nachrichten
-        senden, aber Bivouac simuliert { $allowed }.
+    .too_many_messages = In diesem Lauf könnten bis zu { $got } Nachrichten gesendet werden, aber
+        Bivouac simuliert { $allowed }.
+    .probably_too_many_messages = In diesem Lauf würden voraussichtlich etwa { $got } Nachrichten
+        gesendet, aber Bivouac simuliert { $allowed }.
     .program_error = { $key ->
             [properties] Eigenschaften
            *[py] Programm
@@ -36,8 +36,8 @@ core-notices =
         verändert.
     .REPAIRED = Ein anderes Programm hatte in diesem Link Zeichen eingefügt oder geändert. Bivouac
         hat ihn repariert.
-    .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } Gruppen ohne Verbindung zueinander
-        und einigen sich deshalb vielleicht nicht.{ $key ->
+    .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } voneinander getrennte Gruppen und
+        einigen sich deshalb vielleicht nicht.{ $key ->
             [edges] {""}
            *[graph] {" "}Wähle einen anderen Graphen oder einen anderen graph_seed.
         }
@@ -53,15 +53,15 @@ core-notices =
         [no_relay] kein Knoten eine Zahlung weitergibt.
        *[no_payment] es keine Zahlung gibt.
     }
-    .NO_PAYMENT = Es gibt keine Zahlung, also haben die Knoten nichts zu verbreiten. Prüfe die
+    .NO_PAYMENT = Da es keine Zahlung gibt, haben die Knoten nichts zu verbreiten. Prüfe die
         Einstellungen „client“ und „payments“.
     .ATTACK_OBSTACLE = { $obstacle ->
-        [no_power] Der Angreifer hat keine Rechenleistung, deshalb kann sein Angriff nicht gelingen.
+        [no_power] Da der Angreifer keine Rechenleistung hat, kann sein Angriff nicht gelingen.
             Prüfe die Einstellungen „power“ und „leader“.
         [no_honest_power] Kein ehrlicher Miner hat Rechenleistung. Deshalb wird die Zahlung nie
             bestätigt, und der Angreifer kann das Geld nicht doppelt ausgeben. Prüfe die
             Einstellungen „power“, „t“ und „faulty“.
-        [merchant] Der einzige Angreifer ist der Händler selbst, also kann er niemanden betrügen.
+        [merchant] Da der Händler selbst der einzige Angreifer ist, kann er niemanden betrügen.
             Mache einen anderen Miner zum Angreifer.
        *[late_fork] Der Angriff beginnt erst nach der letzten Zahlung, und die geheime Kette zweigt
             vom neuesten Block ab, den der Angreifer dann hat. Eine Zahlung, die schon in seiner
@@ -141,8 +141,8 @@ core-edge-list =
     .too_many_lines = Die Datei hat zu viele Zeilen. Erlaubt sind höchstens { $max }.
     .too_many_bytes = Die Datei ist zu groß. Erlaubt sind höchstens { $max } Byte.
     .too_many_nodes = Es gibt zu viele Knoten. Erlaubt sind höchstens { $max }.
-    .too_many_edges = Die { $edges } Kanten passen nicht in ein Szenario, denn es darf höchstens
-        { $max } Byte groß sein.
+    .too_many_edges = Die { $edges } Kanten passen nicht in ein Szenario, da dieses höchstens
+        { $max } Byte groß sein darf.
 
 # Why an intervention had no effect.
 core-missed =
@@ -360,8 +360,8 @@ core-allowed =
         Definiere ihn nur einmal und ohne Einrückung als „def { $wanted }:“
     .handler_parameters = Diese Funktion hat die falsche Zahl von Parametern. Schreibe „def
         { $wanted }:“
-    .handler_yields = „{ $wanted }“ kann nicht mit yield pausieren. Beende die Funktion mit return
-        und mache in „receive“ weiter oder, nach einem Aufruf von me.wake_in, in „wake“
+    .handler_yields = „{ $wanted }“ kann nicht mit yield pausieren. Beende die Funktion mit return.
+        Weitermachen kannst du in „receive“ oder nach einem Aufruf von me.wake_in in „wake“
     .similar_handler = „{ $name }“ wird nie aufgerufen. Vielleicht meinst du „{ $nearest }“
     .unknown_handler = „{ $name }“ wird nie aufgerufen. Rufe die Funktion auf, benenne sie um oder
         entferne sie. Automatisch rufen die Knoten nur diese Funktionen auf: { $known }
@@ -389,7 +389,7 @@ core-allowed =
     .run_memory = Der Lauf braucht mehr als { $megabytes } MB für Nachrichten, Variablen und
         Ausgaben. Vielleicht hören die Knoten nie auf zu senden, oder es sind zu viele Knoten
     .not_a_node = { $found } ist kein Nachbar dieses Knotens. Die IDs reichen von 0 bis { $most }.
-        Schreibe me.send(to, value) oder, um an alle zu senden, me.broadcast(value)
+        Schreibe me.send(to, value). An alle sendest du mit me.broadcast(value)
     .not_a_command = me.reply erwartet einen Befehl, den ein Client gesendet hat, hat aber
         { $found } erhalten. Übergib in einem Lauf mit Clients den Befehl genau so, wie request(me,
         command) ihn erhalten hat
@@ -399,12 +399,12 @@ core-allowed =
         aber { $found } zurück. Wähle eine ausreichend kleine Einheit und verwende round()
     .not_signed = Die Knoten { $signers } haben { $value } nicht signiert. Signaturen lassen sich
         weder fälschen noch ändern
-    .value_type = Ein Knoten kann { $found } nicht als Wert annehmen, entscheiden oder signieren.
-        Ein Wert darf höchstens { $most } Zeichen lang sein und weder Nachrichten noch Signaturen
-        oder NaN enthalten. Verwende für lange Daten einen Hash
+    .value_type = Ein Knoten kann { $found } weder als Wert annehmen noch signieren oder sich dafür
+        entscheiden. Ein Wert darf höchstens { $most } Zeichen lang sein und weder Nachrichten noch
+        Signaturen oder NaN enthalten. Verwende für lange Daten einen Hash
     .too_many_values = Die Knoten können in einem Lauf höchstens { $most } verschiedene Werte
-        annehmen, entscheiden und signieren. Speichere sonstige Daten nicht in me.value, sondern in
-        einer anderen Variablen
+        annehmen, signieren oder als Entscheidung verwenden. Speichere sonstige Daten nicht in
+        me.value, sondern in einer anderen Variablen
     .decided = Dieser Knoten hat sich schon für „{ $before }“ entschieden und kann sich nicht für
         „{ $now }“ entscheiden
     .range = „{ $name }“ erwartet eine Zahl von { $least } bis { $most }
@@ -452,10 +452,11 @@ core-help =
         („first“), der eigene („own“), ein zufälliger („random“) oder der alphabetisch erste
         („lowest“).
     .stop = Wann die Abstimmung endet. Mit „agreed“ endet sie, wenn ein Beobachter von außen sieht,
-        dass alle Knoten einig sind. Mit „decided“ entscheidet jeder Knoten selbst, wann er aufhört.
+        dass sich alle Knoten einig sind. Mit „decided“ entscheidet jeder Knoten selbst, wann er
+        aufhört.
     .stable = Mit „stop=decided“ hört ein Knoten auf, sobald sein Wert so viele Runden gleich
-        geblieben ist. Mit „stop=agreed“ geht der Lauf noch so viele Runden weiter, nachdem alle
-        korrekten Knoten einig sind.
+        geblieben ist. Mit „stop=agreed“ geht der Lauf noch so viele Runden weiter, nachdem sich
+        alle korrekten Knoten geeinigt haben.
     .rounds = Die maximale Anzahl der Runden. Danach endet der Lauf, auch wenn sich die Knoten nicht
         entschieden haben.
     .strategy = Was fehlerhafte Knoten den anderen sagen.
@@ -464,9 +465,9 @@ core-help =
     .degree = Wie viele Nachbarn jeder Knoten hat.
     .edges = Die Paare von Knoten, die verbunden sind, etwa „0-1,1-2“. Diese Angabe ersetzt „graph“.
     .graph_seed = Der Seed, mit dem ein zufälliger Graph erzeugt wird.
-    .messengers = Ob jeder General nur einen Boten hat, der vor der nächsten Nachricht zurückkommen
-        muss, oder für jede Nachricht einen neuen. Mit „lockstep“ brechen alle Boten einer Runde
-        zugleich auf, und alle Runden sind gleich lang.
+    .messengers = Ob jeder General für jede Nachricht einen neuen Boten losschickt oder nur einen
+        einzigen hat, der vor der nächsten Nachricht zurückkehren muss. Mit „lockstep“ brechen alle
+        Boten einer Runde zugleich auf, und alle Runden sind gleich lang.
     .delay = Wie lange eine Nachricht unterwegs ist.
     .jitter = Die zufällige Schwankung der Nachrichtenlaufzeit: 0.2 bedeutet ±20 %.
     .loss = Die Wahrscheinlichkeit, dass eine Nachricht verloren geht, etwa 0.05 oder 5%.
@@ -476,8 +477,8 @@ core-help =
         Nachbarn, mit „direct“ nur der ursprüngliche Absender. Mit „uniform_push“, „uniform_pull“
         und „uniform_push_pull“ kontaktiert jeder Knoten pro Runde einen zufälligen Knoten, um
         Informationen zu senden, abzufragen oder beides zu tun.
-    .fanout = An wie viele Knoten ein Knoten eine Zahlung weiterleitet oder wie viele er auf einmal
-        abfragt.
+    .fanout = Wie viele andere Knoten ein Knoten auf einmal kontaktiert, um eine Zahlung
+        weiterzuleiten oder abzufragen.
     .ttl = Wie oft eine Zahlung nach dem ersten Hop weitergegeben wird.
     .interval = Wie oft ein Knoten andere nach Daten fragt, die ihm fehlen. Bei den
         uniform-Varianten von Gossip ist das die Dauer einer Runde.
@@ -497,8 +498,8 @@ core-help =
     .seed = Der Seed für alle Zufallsentscheidungen. Derselbe Seed ergibt immer denselben Lauf.
     .disk = Der anfängliche Inhalt von „me.disk“ als Python-Dictionary mit den IDs der Knoten als
         Schlüsseln. Die genannten Knoten rufen beim Start „recover“ auf.
-    .schedule = Der Fehlerplan. Zum Beispiel lässt „crash-2-at-5ms“ Knoten 2 nach 5 ms ausfallen,
-        und „drop-0-to-1-msg-3“ verwirft die dritte Nachricht von Knoten 0 an Knoten 1.
+    .schedule = Der Fehlerplan. Mit „crash-2-at-5ms“ fällt zum Beispiel Knoten 2 nach 5 ms aus, und
+        mit „drop-0-to-1-msg-3“ geht die dritte Nachricht von Knoten 0 an Knoten 1 verloren.
     .at = Der Zeitpunkt des Laufs, der zuerst angezeigt wird. Ein Link kann ihn auch mit einem Namen
         angeben, etwa „at=last-decision“.
     .title = Der Titel dieses Szenarios.
@@ -538,16 +539,16 @@ core-help =
     .steps_max = Die maximale Anzahl der Schritte eines Laufs, in Millionen. Der Standardwert ist
         50.
     .properties = Python-Funktionen mit Namen der Form „invariant_NAME“ oder „eventually_NAME“. Sie
-        ersetzen die Eigenschaften des Programms, dessen erste Zeile dann ignoriert wird.
+        ersetzen die Eigenschaften des Programms. Die erste Zeile des Programms wird dann ignoriert.
     .assignment = Die Aufgabe, die neben dem Programm angezeigt wird. Sie hat keinen Einfluss auf
         den Lauf.
     .until = Das Zeitlimit des Laufs. Ist eine Lebendigkeitseigenschaft wie die Terminierung bis
         dahin nicht erfüllt, bleibt ihr Ergebnis offen.
 
 program-help =
-    .values = Die möglichen Werte. Gib entweder eine Liste wie „0,1“ oder „['ja', 'nein']“ an oder
-        eine Zahl, um so viele Buchstaben zu verwenden. Zufällige Eingaben, Münzwürfe und
-        byzantinische Knoten verwenden diese Werte.
+    .values = Die möglichen Werte. Gib eine Liste wie „0,1“ oder „['ja', 'nein']“ an. Wenn du
+        stattdessen eine Zahl angibst, werden entsprechend viele Buchstaben verwendet. Zufällige
+        Eingaben, Münzwürfe und byzantinische Knoten verwenden diese Werte.
     .stop = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn nichts mehr
         zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben Wert in „me.value“
         haben.
@@ -583,9 +584,9 @@ core-measures =
         es keinen Gewinner, ebenso wenig, wenn die Abstimmung die Einstellung „sample“ verwendet und
         noch nicht beendet ist.
     .winner_pm = Der Anteil der korrekten Knoten, die am Ende des Laufs den häufigsten Wert haben.
-    .lost_rounds = Die Anzahl der Runden, in denen die Einigkeit wieder verloren war, weil
+    .lost_rounds = Die Anzahl der Runden, in denen keine Einigkeit mehr bestand, weil
         mindestens ein korrekter Knoten den zuerst vereinbarten Wert nicht mehr hatte.
-    .stuck_period = Die Länge des Zyklus in Runden, falls sich die Werte der Knoten ohne Einigung
+    .stuck_period = Die Länge des Zyklus (in Runden), falls sich die Werte der Knoten ohne Einigung
         ständig wiederholen. Die Länge 1 bedeutet, dass sich die Werte nicht mehr ändern.
     .stuck_since = Die Runde, in der die Werte der Knoten in einen Zyklus gerieten. Sie ist 0, wenn
         der Zyklus mit den Anfangswerten begann.
@@ -602,8 +603,8 @@ core-measures =
         Clients abweicht, gemittelt über alle Zahlungen.
     .none_pm = Der Anteil der korrekten Knoten, die keine Kopie einer Zahlung haben, gemittelt über
         alle Zahlungen.
-    .coverage_pm = Der Anteil der korrekten Knoten, die eine Zahlung im Durchschnitt erreicht hat.
-        Zahlungen aus den letzten zwei Sekunden des Laufs zählen nicht.
+    .coverage_pm = Der Anteil der korrekten Knoten, bei denen eine Zahlung im Durchschnitt
+        angekommen ist. Zahlungen aus den letzten zwei Sekunden des Laufs zählen nicht.
     .full_pm = Der Anteil der Zahlungen, die jeden korrekten Knoten erreicht haben. Zahlungen aus
         den letzten zwei Sekunden des Laufs zählen nicht.
     .unanimous_pm = Der Anteil der Zahlungen, von denen es unter den korrekten Knoten keine
@@ -620,8 +621,9 @@ core-measures =
         mit „--measures“ anforderst.
     .delay_ms = Die durchschnittliche Zeit, bis eine Zahlung einen Knoten erreicht.
     .delay_p95_ms = Das 95. Perzentil der Zeit, bis eine Zahlung einen Knoten erreicht.
-    .contested = Die Anzahl der Zahlungen, die die korrekten Knoten in widersprüchlichen Versionen
-        erreicht haben. Für jeden Knoten zählt nur die Version, die er zuerst erhalten hat.
+    .contested = Die Anzahl der Zahlungen, die bei den korrekten Knoten in widersprüchlichen
+        Versionen angekommen sind. Für jeden Knoten zählt nur die Version, die er zuerst erhalten
+        hat.
     .blocks = Die Anzahl der geschürften Blöcke.
     .height = Die Anzahl der Blöcke in der längsten Kette.
     .forks = Die Anzahl der Höhen, auf denen Blöcke miteinander konkurrieren. Ein Fork ganz an der
@@ -647,8 +649,8 @@ core-measures =
 # Only the command says these.
 core-sweep =
     .at_limit = Die Spalte „at_limit“ zeigt, wie viele Läufe durch welche Grenze abgebrochen wurden.
-    .shares = Die Prozentwerte zählen nur Läufe, in denen die Eigenschaft anwendbar ist. In Klammern
-        steht das 95-%-Konfidenzintervall.
+    .shares = Die Prozentwerte beziehen sich nur auf Läufe, in denen die Eigenschaft anwendbar ist.
+        In Klammern steht das 95-%-Konfidenzintervall.
     .spreads = Messwerte werden als Mittelwert angegeben, mit dem 90. Perzentil in Klammern.
     .more = Mit „--measures“ wählst du andere Spalten, mit „--format csv“ werden alle ausgegeben.
     .judged = von { $count }
@@ -694,7 +696,7 @@ core-check =
     .folded = Es werden nur einige der Schritte angezeigt, die zur Verletzung geführt haben.
     .trusted = Diese Knoten sind nie fehlerhaft: { $trusted }.
     .inputs = Alle Läufe verwenden die Eingaben { $inputs }.
-    .problem = Das Problem ist „{ $problem }“, und Signaturen sind { $signatures }.
+    .problem = Geprüft wird das Problem „{ $problem }“. Signaturen sind { $signatures }.
     .properties = Geprüft werden diese Eigenschaften: { $properties }.
     .deadline = Die Frist beträgt { $deadline } ms plus die vierfache Stabilisierungszeit. Nach der
         Terminierung geht jeder Lauf noch { $grace } ms weiter.
@@ -717,16 +719,16 @@ core-grade =
            *[other] {" "}{ $unjudged } davon konnten nicht beurteilt werden.
         }
     .violated = Die Eigenschaft „{ $property }“ wurde verletzt.
-    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler ausgelöst. Die Ursache kann
-        in der Eigenschaft oder im Programm liegen, deshalb sollte sich die Lehrperson diesen
-        Testfall ansehen.
+    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler ausgelöst. Da die Ursache in
+        der Eigenschaft oder im Programm liegen kann, sollte sich die Lehrperson diesen Testfall
+        ansehen.
     .too_slow = Das Programm hat die { $budget } Millionen Schritte dieses Testfalls nach
         { core-check.runs } aufgebraucht.
     .properties_too_slow = Die Eigenschaften haben ihre { $budget } Millionen Schritte nach
-        { core-check.runs } aufgebraucht. Die Ursache kann in den Eigenschaften oder im Programm
-        liegen, deshalb sollte sich die Lehrperson diesen Testfall ansehen.
+        { core-check.runs } aufgebraucht. Da die Ursache in den Eigenschaften oder im Programm
+        liegen kann, sollte sich die Lehrperson diesen Testfall ansehen.
     .refused = Das Programm konnte nicht geprüft werden.
-    .no_rounds = Dieser Testfall begrenzt die Zahl der Runden, deshalb muss das Programm „end_round“
+    .no_rounds = Da dieser Testfall die Zahl der Runden begrenzt, muss das Programm „end_round“
         definieren.
     .unjudged = Die meisten Läufe erreichten eine Grenze, bevor sie beurteilt werden konnten. Das
         Programm braucht zu lange oder sendet zu viele Nachrichten.
@@ -758,14 +760,14 @@ core-story =
     .crash_within = Knoten { $node } stürzt beim Senden ab. Seine übrigen Nachrichten erreichen nur
         diese Knoten: { $value }.{ core-story.crash_model }
     .inject = Knoten { $node } sendet zusätzlich { $message } an { core-story.peer }.
-    .alter = Knoten { $node } belügt { core-story.peer }: Er sendet { $message }.
+    .alter = Knoten { $node } lügt: Er sendet { $message } an { core-story.peer }.
     .duplicate = Die Nachricht { $message } von { core-story.sender } an { core-story.peer }
         wird verdoppelt.
     .delay = Die Nachricht { $message } von { core-story.sender } an { core-story.peer }
         wird verzögert.
     .drop = Die Nachricht { $message } von { core-story.sender } an { core-story.peer }
         geht verloren.
-    .withhold = Knoten { $node } hält { $message } an { core-story.peer } zurück.
+    .withhold = Knoten { $node } hält die Nachricht { $message } an { core-story.peer } zurück.
     .start = Knoten { $node } startet{ core-story.ending }
     .restart = Knoten { $node } startet nach einem Absturz neu{ core-story.ending }
     .wake = Der Timer { $value } von { core-story.sender } läuft ab{ core-story.ending }
@@ -802,10 +804,10 @@ core-story =
         empfangen.
     .waits_unheard = Knoten { $node } wartet noch und hat von den anderen Knoten nichts empfangen.
     .crash_model = { $ending ->
-            [model] {" "}Ein Absturz beachtet die Reihenfolge innerhalb eines Handlers nicht: Jede
-                seiner Nachrichten kann verloren gehen, und Eigenschaften sehen die Variablen so,
-                wie sie am Ende des Handlers sind. Was erst später geschehen darf, sollte nach einem
-                Timer oder einer Antwort geschehen.
+            [model] {" "}Bei einem Absturz spielt die Reihenfolge innerhalb eines Handlers keine
+                Rolle: Jede seiner Nachrichten kann verloren gehen, und Eigenschaften sehen die
+                Variablen so, wie sie am Ende des Handlers sind. Was erst später geschehen darf,
+                sollte nach einem Timer oder einer Antwort geschehen.
            *[none] {""}
         }
     .early = Ein Timer von { core-story.sender } läuft zu früh ab.
@@ -842,17 +844,17 @@ core-violation =
     .not_an_input = Die korrekten Knoten haben den Wert { $one }, aber keiner von ihnen hat damit
         begonnen.
     .undecided = Diese korrekten Knoten haben sich nicht entschieden: { $nodes }.
-    .different = Knoten { $first } hat den Wert { $one }, Knoten { $last } aber { $other }.
+    .different = Knoten { $first } hat den Wert { $one }, Knoten { $last } aber den Wert { $other }.
     .missing = Diesen korrekten Knoten fehlt eine Zahlung: { $nodes }.
     .fork = Die Ketten der Knoten { $first } und { $last } unterscheiden sich in einem bestätigten
         Block.
     .reversed = Knoten { $first } hat einen bestätigten Block ersetzt.
     .merchant = Der Händler hat die Ware geliefert, aber seine Kette enthält die andere Version der
         Zahlung.
-    .unrequested = Bei { $ms } ms schreibt Knoten { $first } { $one } fest, was kein Client
-        angefragt hat.
-    .logs_differ = Bei { $ms } ms schreibt Knoten { $last } { $other } an der Stelle fest, an der
-        Knoten { $first } { $one } festgeschrieben hat.
+    .unrequested = Bei { $ms } ms schreibt Knoten { $first } den Eintrag { $one } fest, den kein
+        Client angefragt hat.
+    .logs_differ = Bei { $ms } ms schreibt Knoten { $last } den Eintrag { $other } an der Stelle
+        fest, an der Knoten { $first } den Eintrag { $one } festgeschrieben hat.
     .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $one } aus
         seinem Log.
     .uncommitted = Diese korrekten Knoten haben nicht alle Befehle festgeschrieben: { $nodes }.
@@ -878,8 +880,9 @@ core-end =
             [true] {" "}Da der Lauf vom Zufall abhängt, könnten weitere Runden das Ergebnis ändern.
            *[false] {""}
         }
-    .deadline = Der Lauf erreicht bei { $ms } ms seine Frist.{ $chance ->
-            [true] {" "}Da er vom Zufall abhängt, könnte eine spätere Frist das Ergebnis ändern.
+    .deadline = Bei { $ms } ms läuft die Frist ab.{ $chance ->
+            [true] {" "}Da der Lauf vom Zufall abhängt, könnte eine spätere Frist das Ergebnis
+                ändern.
            *[false] {""}
         }
     .stop = Der Lauf endet bei { $ms } ms.
@@ -892,12 +895,11 @@ core-limit =
     .until = Der Lauf erreicht sein Zeitlimit von { $ms } ms.
     .messages = Der Lauf erreicht das Limit von { $max } Nachrichten.
     .changes = Der Lauf erreicht das Limit von { $max } Wertänderungen.
-    .churn = Der Lauf endet, weil die Knoten so oft offline gegangen sind wie maximal erlaubt.
+    .churn = Der Lauf endet, weil die Knoten die Höchstzahl an Offline-Phasen erreicht haben.
     .blocks = Der Lauf erreicht die maximale Anzahl von Blöcken.
     .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Der Angreifer hat noch eine eigene
         Kette.
-    .draws = Der Lauf endet, weil ein Miner so oft an der Lotterie teilgenommen hat wie maximal
-        erlaubt.
+    .draws = Der Lauf endet, weil ein Miner die Höchstzahl an Lotterieteilnahmen erreicht hat.
 
 core-hint =
     .timeouts = Mit der Einstellung „Konstanten“ kannst du die Timeouts des Programms ändern:

@@ -8,7 +8,7 @@ runs-setting-traitors = Verräter
 runs-setting-m = m (m Verräter unter 3m + 1 Generälen)
 runs-fact-heard_attack = „Angriff“-Nachrichten
 runs-fact-heard_retreat = „Rückzug“-Nachrichten
-runs-bound-n-3t-1 = mehr als dreimal so viele Generäle wie Verräter
+runs-bound-n-3t-1 = weniger als ein Drittel sind Verräter
 runs-bound-n-2t-m-1 = mehr als 2t + m Generäle für t Verräter bei Tiefe m
 runs-bound-rule-recursive = der Satz gilt nur für die Entscheidungsregel von OM(m)
 runs-bound-m-traitors = höchstens m Verräter bei Tiefe m
@@ -35,8 +35,8 @@ control-rule = Regel
     .offer = { $name }({ $m }) mit { $n } Generälen verwenden
 generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit die Zahl der Verräter
     gleich bleibt.
-generals-check-others = Mit den von dir gewählten Verrätern fand die Suche keine Verletzung, deshalb
-    hat sie andere Generäle als Verräter ausprobiert.
+generals-check-others = Da sich mit den von dir gewählten Verrätern keine Verletzung finden ließ,
+    wurden bei der Suche andere Generäle zu Verrätern gemacht.
 control-messengers = Boten
 
 ## The names of settings.
@@ -73,7 +73,8 @@ param-generals-messengers =
 ## These replace sentences of the same id without “generals-”.
 
 generals-stage-label =
-    .keys = Animation. Wähle mit den Pfeiltasten einen General aus, und verlasse sie mit Escape.
+    .keys = Animation. Wähle mit den Pfeiltasten einen General aus. Mit Escape verlässt du die
+        Animation.
 generals-stage-node =
     .holds = Befehl: { $value }
     .empty = hat keinen Befehl
@@ -107,7 +108,7 @@ generals-name-run =
     }
 generals-violation =
     .disagreement =
-        { CAPITALIZE($first) } entschied sich für { $one }, aber { $last } für { $other }.
+        { CAPITALIZE($first) } entschied sich für { $one }, { $last } dagegen für { $other }.
     .not_order = Der Befehlshaber war loyal und befahl { $other }, aber { $first } entschied sich
         für { $one }.
     .undecided = { CAPITALIZE($first) } hat sich nicht entschieden.
@@ -122,10 +123,11 @@ generals-world =
             [held] Der Befehl wird befolgt.
            *[other] Der Befehl wird nicht befolgt.
         }
-generals-event-send = { CAPITALIZE($node) } befahl { INFLECT($peer, "dem") }: { $value }.
-    .relay = { CAPITALIZE($node) } sagte { INFLECT($peer, "dem") }: „{ CAPITALIZE($claim) }“.
+generals-event-send = { CAPITALIZE($node) } sendete den Befehl { $value } an
+    { INFLECT($peer, "den") }.
+    .relay = { CAPITALIZE($node) } sagte { INFLECT($peer, "zu") }: „{ CAPITALIZE($claim) }“.
     .long =
-        { CAPITALIZE($node) } sagte { INFLECT($peer, "dem") }: { $value }. Der vollständige Bericht
+        { CAPITALIZE($node) } sagte { INFLECT($peer, "zu") }: { $value }. Der vollständige Bericht
         lautete: „{ CAPITALIZE($claim) }“.
     .named = { event-send.named }
 generals-event-depart = Ein Bote ritt mit der Nachricht „{ $value }“ { INFLECT($node, "von") }
@@ -136,7 +138,7 @@ generals-event-arrive = { event-arrive }
 generals-event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
     .commander = { CAPITALIZE($node) } wählte { $value }.
 generals-event-withhold = { event-withhold }
-    .commander = { CAPITALIZE($node) } hat nichts an { $peer } geschickt.
+    .commander = { CAPITALIZE($node) } schickte nichts an { INFLECT($peer, "den") }.
 generals-event-cut = Eine Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } kam zu spät.
 generals-event-corrupt = { CAPITALIZE($node) } wurde zum Verräter.
 generals-event-restore =
@@ -171,7 +173,7 @@ counts-forecast = Dieses Ergebnis wurde mit einer Formel berechnet, ohne Nachric
            *[other] können
         } (Lemma 1).
 inbox-title = Posteingang
-tree-vote = Für { INFLECT($node, "den") } wird die Stimme { $value } gezählt.
+tree-vote = Für { INFLECT($node, "den") } wird { $value } als Stimme gezählt.
 tree-hidden =
     { $count ->
         [one] Die letzte Runde wird gezählt, aber nicht gezeichnet.
@@ -255,19 +257,21 @@ worksheet-question =
     .branch = Welche Stimme ergibt sich aus dem Zweig für { $node }?
     .result = Wie entscheidet sich { $node } also?
 worksheet-facts =
-    .decision = Dies sind die Nachrichten an { $node }, nach Absender geordnet. { $votes }.
-    .branch = Dies sind die Berichte im Zweig für { $node }, nach Absender geordnet. { $votes }.
-    .result = Dies sind der Befehl des Befehlshabers und die Stimmen aus den Zweigen. { $votes }.
+    .decision = Hier siehst du die Nachrichten an { $node }, nach Absender geordnet ({ $votes }).
+    .branch = Hier siehst du die Berichte im Zweig für { $node }, nach Absender geordnet
+        ({ $votes }).
+    .result = Hier siehst du den Befehl des Befehlshabers und die Stimmen aus den Zweigen
+        ({ $votes }).
 worksheet-majority =
     { $kind ->
         [branch] Der Zweig enthält
        *[other] Zusammen mit dem Befehl des Befehlshabers sind es
     } { $a } × { $attack } und { $r } × { $retreat }{ $missing ->
         [0] {""}
-       *[other] {" "}(davon { $missing } fehlend)
+       *[other] {" "}(davon { $missing } × keine Nachricht)
     }. { $isTie ->
         [true] Ein Gleichstand zählt als
-       *[false] Die Mehrheit ist also
+       *[false] Die Mehrheit ist also für
     } { $answer }.
 tree-title = Der Baum der Nachrichten.
 tree-branch = Zweig
@@ -278,7 +282,8 @@ tree-legend = Jedes Blatt ist eine Nachricht. Jeder andere Kreis zeigt die Mehrh
     rechts von ihm.
     .flat = Jeder Kreis ist eine Nachricht und trägt die Nummer des Absenders. Jede Nachricht zählt
         als eine Stimme.
-    .branch = Jeder Zweig ist ein kleinerer Lauf, dessen Mehrheit eine Stimme ist.
+    .branch = Jeder Zweig steht für einen kleineren Lauf. Dessen Mehrheitsergebnis zählt als eine
+        Stimme.
     .majority =
         { $m ->
             [2] die Mehrheit seiner Berichte
@@ -315,7 +320,7 @@ follow-majority = Mehrheit jeder Spalte (R bei Gleichstand)
     .short = Mehrheit (Gleichstand: R)
 follow-votes = eine Stimme je General
     .short = je eine Stimme
-follow-flat = Jede Nachricht ist eine Stimme.
+follow-flat = Jede Nachricht gilt als Stimme.
     .short = Jede Nachricht zählt.
 follow-count = { $a } für Angriff, { $r } für Rückzug
     .short = { $a } × A, { $r } × R
@@ -360,7 +365,7 @@ worlds-same = derselbe Posteingang
            *[r] sich zurückziehen
         }, also auch in Welt { $other }.
     .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
-inbox-of = Posteingang von { $node }
+inbox-of = Posteingang { INFLECT($node, "von") }
 inbox-votes = Stimmen: { $a } × { $attack }, { $r } × { $retreat }
 inbox-so = also
     .a = Angriff
@@ -372,8 +377,8 @@ event-claim = { $node } sagte { $value }
 
 lesson-picture-generals = Posteingang
 
-generals-reason-faulty = Als Verräter muss er sich nicht daran halten und kann den anderen etwas
-    anderes sagen.
+generals-reason-faulty = Als Verräter muss er sich nicht daran halten und kann den übrigen Generälen
+    etwas anderes sagen.
 reason-so = Also entscheidet er sich für { $value }.
 reason-branches =
     { $count ->
@@ -393,13 +398,13 @@ reason-om =
         } rechtzeitig erreicht.
     .silent =
         { CAPITALIZE($who) } { $count ->
-            [one] war nicht zu hören, was als Rückzug zählt
-           *[other] waren nicht zu hören, was jeweils als Rückzug zählt
+            [one] ließ nichts von sich hören, was als Rückzug zählt
+           *[other] ließen nichts von sich hören, was jeweils als Rückzug zählt
         }.
-    .branch = Ein Zweig enthält alle Berichte darüber, was ein General den anderen gesagt hat. Seine
-        Stimme ist { tree-legend.majority }.
+    .branch = Ein Zweig enthält alle Berichte darüber, was ein General den anderen gesagt hat. Als
+        Stimme des Zweigs zählt { tree-legend.majority }.
     .flat = Er zählt jeden Bericht als eine Stimme.
-    .votes = Das ergibt { $a } für { $attack } und { $r } für { $retreat }.
+    .votes = Das ergibt { $a } × { $attack } und { $r } × { $retreat }.
     .tie = Ein Gleichstand zählt als Rückzug.
     .tie-order = Bei Gleichstand folgt er dem Befehl, den er erhalten hat.
 reason-receipt = Seine Entscheidung hängt von der letzten Nachricht ab, die er erwartet. Sie wird in
@@ -420,11 +425,11 @@ generals-story-faulty =
        *[other] sind Verräter.
     }
 generals-story-lie =
-    { CAPITALIZE($node) } log: Er sollte { $held } weitergeben, sagte { INFLECT($peer, "dem") } aber
-    { $value }{ story-arrival }
+    { CAPITALIZE($node) } log: Er sollte { $held } weitergeben, meldete aber { $value } an
+    { INFLECT($peer, "den") }{ story-arrival }
     .about =
-        { CAPITALIZE($node) } belog { INFLECT($peer, "den") } darüber, was { $subject } gesagt
-        hatte: Er meldete { $value } statt { $held }.{ $outcome ->
+        { CAPITALIZE($node) } log darüber, was { $subject } gesagt hatte: Er meldete { $value }
+        statt { $held } an { INFLECT($peer, "den") }.{ $outcome ->
             [delivered] {""}
             [late] {" "}Die Lüge kam zu spät an.
            *[other] {" "}Die Lüge kam nie an.
@@ -453,7 +458,8 @@ story-generals = Werden die loyalen Generäle dieselbe Entscheidung treffen?
         { $commander ->
             [obeyed] Die loyalen Leutnants entschieden sich wie befohlen für { $value }.
             [disobeyed] Die loyalen Leutnants entschieden sich für { $value }. Übereinstimmung
-                verlangt nur, dass sie untereinander einig sind, nicht mit dem Befehlshaber.
+                verlangt nur, dass sie sich untereinander einig sind, nicht aber mit dem
+                Befehlshaber.
             [traitor] Die loyalen Leutnants entschieden sich für { $value }. Der Befehlshaber war
                 ein Verräter.
             [turned] Die loyalen Leutnants entschieden sich für { $value }. Der Befehlshaber wurde
@@ -462,8 +468,8 @@ story-generals = Werden die loyalen Generäle dieselbe Entscheidung treffen?
                 ausgefallen.
            *[none] Die loyalen Generäle entschieden sich für { $value }.
         }
-story-order = Der Befehlshaber schickte an { $nodes } den Befehl { $value }.
-    .all = Der Befehlshaber befahl allen { $value }.
+story-order = Der Befehlshaber schickte den Befehl { $value } an { $nodes }.
+    .all = Der Befehlshaber gab allen den Befehl { $value }.
     .split = Der Befehlshaber gab verschiedene Befehle.
     .part = An { $nodes } ging der Befehl { $value }.
 story-relay =
@@ -474,15 +480,15 @@ story-relay =
     }
     .followed =
         { $round ->
-            [2] Runde 2: Die Leutnants sagen { INFLECT($node, "dem") } und einander, welchen Befehl
-                sie erhalten haben.
-           *[other] Runde { $round }: Die Leutnants sagen { INFLECT($node, "dem") } und einander,
-                was sie in Runde { $previous } gehört haben.
+            [2] Runde 2: Die Leutnants berichten einander und { INFLECT($node, "dem") }, welchen
+                Befehl sie erhalten haben.
+           *[other] Runde { $round }: Die Leutnants berichten einander und
+                { INFLECT($node, "dem") }, was sie in Runde { $previous } gehört haben.
         }
-    .overlap = Die Leutnants geben alles so früh wie möglich weiter, daher können sich die Runden
+    .overlap = Da die Leutnants alles so früh wie möglich weitergeben, können sich die Runden
         überlappen.
 story-vote =
-    { CAPITALIZE($node) } zählte { $a } für { $attack } und { $r } für { $retreat }{ $isTie ->
+    { CAPITALIZE($node) } zählte { $a } × { $attack } und { $r } × { $retreat }{ $isTie ->
         [true] {" "}(Gleichstand)
        *[false] {""}
     } und entschied sich daher für { $value }.
@@ -491,7 +497,7 @@ story-vote =
             [one] 1 fehlender Bericht zählt
            *[other] { $count } fehlende Berichte zählen
         } als Rückzug.
-    .no-order = Es kam kein Befehl an, was { $node } als { $retreat } zählt.
+    .no-order = Es kam kein Befehl an. Das wertet { $node } als { $retreat }.
 
 ## Signed messages
 
@@ -509,13 +515,13 @@ generals-event-reject =
     ihrer Runde ankam.
     .unexplained = { CAPITALIZE($node) } lehnte { $chain } ab.
     .forged =
-        { CAPITALIZE($node) } lehnte { $chain } ab, denn die Signatur { INFLECT($signer, "von") } ist
-        gefälscht.
+        { CAPITALIZE($node) } lehnte { $chain } ab, weil die Signatur { INFLECT($signer, "von") }
+        gefälscht war.
 reason-sm =
     { $count ->
         [0] Er hat keinen Befehl
        *[other] Er hat { $chains }
-    } angenommen, also ist { $set }.
+    } angenommen. Damit gilt { $set }.
     .decided =
         { $count ->
             [0] Ohne Befehl entscheidet er sich für { $value }.
@@ -537,7 +543,8 @@ sm-story-relay =
     }
 story-signed =
     .collusion =
-        { CAPITALIZE($node) } nahm die Lüge { $chain } an, denn Verräter können füreinander signieren.
+        { CAPITALIZE($node) } nahm die Lüge { $chain } an, weil Verräter füreinander signieren
+        können.
     .proof =
         { CAPITALIZE($node) } hat zwei widersprüchliche signierte Befehle: Der Befehlshaber
         { $isTraitor ->
@@ -549,13 +556,13 @@ story-signed =
             [0] keinen Befehl angenommen
             [1] genau einen Befehl angenommen
            *[other] zwei widersprüchliche Befehle
-        }, also entschied er sich für { $value }.
+        } und entschied sich daher für { $value }.
 sm-story-assumption =
     .few_traitors =
         SM({ $m }) toleriert { $m ->
             [0] keine Verräter
            *[other] höchstens { $m } Verräter
-        }, aber bis zur Verletzung gab es { $traitors }.
+        }, aber bis zur Verletzung gab es { $traitors } Verräter.
 
 ## The names of settings and of their values
 
@@ -578,12 +585,12 @@ about-om = { core-algorithms.om }
         Außerdem kann ein General eine [silence:fehlende Nachricht] erkennen.
     .step-order = Schritt 1. Der Befehlshaber sendet seinen Befehl an jeden Leutnant.
     .step-relay = Schritt 2. In jeder der nächsten m Runden gibt jeder Leutnant jede gerade
-        erhaltene Nachricht an alle weiter, die sie noch nicht durchlaufen hat. Fehlt eine
+        erhaltene Nachricht an alle weiter, über die sie noch nicht gelaufen ist. Fehlt eine
         Nachricht, gibt er stattdessen „Rückzug“ weiter.
     .step-fold = Schritt 3. Jeder Leutnant bildet Ebene für Ebene die [majority:Mehrheit], von den
-        längsten [path:Pfaden] zurück bis zum Befehl. Die letzte Mehrheit ist seine Entscheidung,
-        wobei ein [tie:Gleichstand] als Rückzug zählt. So hat jeder General eine Stimme, egal wie
-        oft seine Nachricht weitergegeben wurde.
+        längsten [path:Pfaden] zurück bis zum Befehl. Die letzte Mehrheit bestimmt seine
+        Entscheidung, wobei ein [tie:Gleichstand] als Rückzug zählt. So hat jeder General eine
+        Stimme, egal wie oft seine Nachricht weitergegeben wurde.
     .step-count = Die alternative Regel, [flat:jede Nachricht als Stimme zu zählen], ist nicht
         sicher: Zwei Verräter können die loyalen Leutnants entzweien, egal wie groß die Armee ist.
 

@@ -10,7 +10,8 @@ payments-event-send = { CAPITALIZE($node) } sendete { $message } an { $peer }.
 payments-event-arrive = { CAPITALIZE($message) } von { $peer } kam bei { $node } an.
 payments-event-miss = { CAPITALIZE($node) } war ausgefallen und verpasste { $message } von { $peer }.
 payments-event-reject = { CAPITALIZE($node) } lehnte { $message } von { $peer } als ungültig ab.
-payments-event-withhold = { CAPITALIZE($node) } sollte { $peer } { $message } senden, sendete aber nichts.
+payments-event-withhold = { CAPITALIZE($node) } hätte { $message } an { $peer } senden sollen,
+    sendete aber nichts.
 payments-event-decide = { CAPITALIZE($node) } hörte auf.
 payments-event-message = { event-message }
     .hello = ein Hello
@@ -32,7 +33,7 @@ payments-event-handle =
     { $waited ->
         [none] { CAPITALIZE($node) } las { $message } von { $peer }.
        *[other]
-            { CAPITALIZE($node) } las { $message } von { $peer }, { $waited } nach der Ankunft.
+            { CAPITALIZE($node) } las { $message } von { $peer } ({ $waited } nach dem Eintreffen).
     }
 payments-event-refuse =
     { CAPITALIZE($node) } war nicht mit { INFLECT($peer, "dem") } verbunden und ignorierte
@@ -114,7 +115,8 @@ table-earlier = Vorige
 table-later = Nächste
 table-payment = Zahlung { $name }, getätigt zum Zeitpunkt { $time }
 table-version =
-    Version { $version } zahlt { $amount } und lässt ein Guthaben von { $balance } übrig{ $hasHash ->
+    Version { $version } hat den Betrag { $amount }. Danach bleibt ein Guthaben von
+    { $balance }{ $hasHash ->
         [true] {" "}(Hash { $hash })
        *[false] {""}
     }.{ $recorded ->
@@ -127,7 +129,7 @@ table-cell-holds =
     { $who } hat Version { $version } der Zahlung { $payment } { $hasSender ->
         [true] von { $sender } zum Zeitpunkt { $since } erhalten.
        *[false] zum Zeitpunkt { $since } erhalten.
-    } Das war { $delay }, nachdem der Client sie getätigt hatte.
+    } Der Client hatte sie { $delay } zuvor getätigt.
 table-cell-none = { $who } hat die Zahlung { $payment } noch nicht.
 table-left = Erster Knoten
 table-right = Zweiter Knoten
@@ -151,7 +153,7 @@ table-stores-sum =
 table-balances =
     Das Guthaben des Clients beträgt { $same ->
         [true] laut Knoten { $one } und Knoten { $other } jeweils { $left }.
-       *[false] laut Knoten { $one } { $left }, laut Knoten { $other } aber { $right }.
+       *[false] { $left } laut Knoten { $one }, aber { $right } laut Knoten { $other }.
     }
 table-empty-stores = Keiner der beiden Knoten hat bisher eine Zahlung erhalten.
 table-payment-head = Zahlung
@@ -202,14 +204,14 @@ payments-word =
     .t = { stage-forged }
 
 payments-reason-faulty =
-    Er ist fehlerhaft: Er kann Nachrichten fälschen, nichts senden oder Blöcke geheim halten.
+    Da er fehlerhaft ist, kann er Nachrichten fälschen, schweigen oder Blöcke geheim halten.
 reason-version = Version { $version } von Zahlung { $payment }
     .forged = eine gefälschte Version von Zahlung { $payment }
-reason-gossip = Er hat { $version }, die er zum Zeitpunkt { $time } von { $node } erhalten hat. Ein
+reason-gossip = Er hat { $version } gespeichert, die zum Zeitpunkt { $time } von { $node } kam. Ein
     Knoten behält die erste Version, die er erhält.
     .missing = Er hat Zahlung { $payment } noch nicht erhalten.
     .none = Er hat noch keine Zahlung erhalten.
-story-gossip = Jeder Knoten behält die erste Version einer Zahlung, die er annimmt.
+story-gossip = Jeder Knoten behält von einer Zahlung die zuerst angenommene Version.
     .status = Die korrekten Knoten haben { $share } der Zahlungen.
     .none = Es gab keine Zahlungen.
     .end = Die korrekten Knoten haben { $share } der Zahlungen erhalten. Sie waren sich bei
@@ -244,11 +246,11 @@ about-gossip = { core-algorithms.gossip }
     .summary = Jeder Knoten gibt neue Zahlungen an einige andere weiter, und diese tun dasselbe.
         Wenn ein Client sein Geld doppelt ausgibt, können die Knoten am Ende verschiedene Versionen
         haben.
-    .guarantee-1 = Auf einem vollständigen Graphen ohne Fehler erreicht eine Zahlung mit
-        Lehrbuch-Push oder Lehrbuch-Pull mit hoher Wahrscheinlichkeit in O(log n) Runden alle
+    .guarantee-1 = Auf einem vollständigen Graphen ohne Fehler erreicht eine Zahlung bei den
+        Lehrbuchvarianten von Push und Pull mit hoher Wahrscheinlichkeit in O(log n) Runden alle
         Knoten.
     .guarantee-2 = Gossip garantiert keine [agreement:Übereinstimmung]. Wenn eine Zahlung zwei [version:Versionen]
-        hat, behält jeder Knoten die, die zuerst ankam.
+        hat, behält jeder Knoten diejenige, die zuerst ankam.
     .assumption-1 = Das Netz ist zusammenhängend, und die Knoten sind oft genug online.
     .assumption-2 = Zahlungen sind signiert. Ohne Signatur kann ein fehlerhafter Knoten eine
         gefälschte Zahlung weitergeben.

@@ -15,8 +15,8 @@ runs-confirmations =
         } unter 1 %.
     .beyond = Hat der Angreifer { $power } der Rechenleistung, bleibt das Risiko nach Rosenfelds
         Formel für ein ideales Netz selbst mit { $count } Bestätigungen über 1 %.
-    .never = Hat der Angreifer { $power } der Rechenleistung, genügt keine Zahl von Bestätigungen:
-        Ab 50 % holt ein Angreifer, der weiterschürft, früher oder später auf.
+    .never = Hat der Angreifer { $power } der Rechenleistung, genügen auch noch so viele
+        Bestätigungen nicht: Ab 50 % holt ein Angreifer, der weiterschürft, früher oder später auf.
 runs-power-share = sein Anteil an der Rechenleistung
 runs-setting-power = Rechenleistung des Angreifers
 runs-setting-block_time = Blockzeit
@@ -88,8 +88,8 @@ exam-forks = Welche Blöcke sind verwaist?
         einen früheren Zeitpunkt.
     .open = Diese Aufgabe ist nicht lösbar, weil ein Fork noch offen ist und der Baum nicht zeigt,
         welchem Zweig jeder Miner folgt. Wähle einen anderen Zeitpunkt.
-lottery-check-others = Mit den von dir gewählten Angreifern fand die Suche keine Verletzung, deshalb
-    hat sie andere Miner als Angreifer ausprobiert.
+lottery-check-others = Da sich mit den von dir gewählten Angreifern keine Verletzung finden ließ,
+    wurden bei der Suche andere Miner zu Angreifern gemacht.
 blocks-hint =
     .dice = Würfel drücken wählt Gewinner
     .win = Einen Block gewinnen lassen
@@ -156,10 +156,10 @@ stage-merchant = Händler
 
 ## The view “Blocks”
 
-hashes-about = Der Hash eines Blocks ist der SHA-256 seines Inhalts. Als Proof of Work muss er mit
-    000 beginnen. Um Zeit zu sparen, lost die Simulation die Gewinner aus (sofern du sie nicht
+hashes-about = Der Hash eines Blocks ist der SHA-256-Wert seines Inhalts. Als Proof of Work muss er
+    mit 000 beginnen. Um Zeit zu sparen, lost die Simulation die Gewinner aus (sofern du sie nicht
     selbst gewählt hast) und sucht diese Nonces nachträglich.
-    .copy = Du bearbeitest eine Kopie, deine Änderungen wirken sich also nicht auf den Lauf aus.
+    .copy = Da du eine Kopie bearbeitest, wirken sich deine Änderungen nicht auf den Lauf aus.
 hashes-editing = Du bearbeitest eine Kopie der Blöcke dieses Laufs.
 hashes-none = Bisher wurde kein Block geschürft.
 hashes-limit = Hashes werden nur bis zur Höhe { $max } berechnet.
@@ -256,8 +256,9 @@ lottery-violation =
 
 ## Events and messages about blocks
 
-event-win = { CAPITALIZE($node) } wurde ausgewählt, { $block } für den Pool { INFLECT($peer, "von") } zu gewinnen.
-    .alone = { CAPITALIZE($node) } wurde ausgewählt, { $block } zu gewinnen.
+event-win = { CAPITALIZE($node) } wurde zum Gewinner bestimmt und bekam { $block } für den Pool
+    { INFLECT($peer, "von") }.
+    .alone = { CAPITALIZE($node) } wurde zum Gewinner bestimmt und bekam { $block }.
 event-publish = Der Pool { INFLECT($node, "von") } wurde angewiesen, seine geheime Kette zu veröffentlichen.
     .alone = { CAPITALIZE($node) } wurde angewiesen, seine geheime Kette zu veröffentlichen.
 payments-event-mine = { CAPITALIZE($node) } schürfte { $block }.
@@ -268,12 +269,13 @@ payments-event-reorganise =
        *[other] { $round } Blöcke seiner alten Kette zählen nicht mehr.
     }
 payments-event-confirm =
-    { CAPITALIZE($node) } bestätigte { $value } mit { $round } { $round ->
+    { CAPITALIZE($node) } betrachtete { $value } als bestätigt, und zwar mit { $round } { $round ->
         [one] Bestätigung
        *[other] Bestätigungen
     }.
 payments-event-reverse =
-    { CAPITALIZE($node) } hatte { $value } bestätigt, aber in seiner neuen Kette fehlt sie.
+    { CAPITALIZE($node) } hatte { $value } bestätigt, doch in seiner neuen Kette ist sie nicht
+    enthalten.
 payments-event-ship = Der Händler ({ $node }) lieferte die Ware für { $value }.
 details-type-block = Ein Block
 details-type-block_request = Eine Anfrage nach einem Block
@@ -313,7 +315,7 @@ reason-merchant = Als Händler lieferte er die Ware zum Zeitpunkt { $time }, als
             [one] 1 Bestätigung
            *[other] { $count } Bestätigungen
         } in seiner Kette steht.
-    .unpaid = Diese Version steht nicht mehr in seiner Kette, die Ware ist also nicht bezahlt.
+    .unpaid = Da diese Version nicht mehr in seiner Kette steht, ist die Ware nicht bezahlt.
 
 ## The Story
 
@@ -333,8 +335,8 @@ story-lottery = Eine Lotterie bestimmt, wer den nächsten Block schürft, und di
         schürft.
     .luck = Auch wenn alle Annahmen gelten, kann ein Angreifer mit weniger als der Hälfte der
         Rechenleistung Glück haben und gewinnen.
-    .threat = Würde ein Angreifer seine längere Kette veröffentlichen, ersetzte sie Blöcke der
-        öffentlichen Kette.
+    .threat = Wenn ein Angreifer seine längere Kette veröffentlichte, würde sie Blöcke der
+        öffentlichen Kette verdrängen.
     .never = Ein solcher Angreifer veröffentlicht seine Blöcke nie.
 story-status =
     Die längste öffentliche Kette hat { $height ->
@@ -402,9 +404,9 @@ story-payment =
         Nach { $count ->
             [one] 1 geschürften Block
            *[other] { $count } geschürften Blöcken
-        } blieben alle { story-honest }en Miner bei Version { $version } für { story-payment }.
+        } blieben alle { story-honest }en Miner für { story-payment } bei Version { $version }.
 story-chains =
-    .same = Alle { story-honest }en Miner haben dieselbe Kette, bis Block { $name }.
+    .same = Alle { story-honest }en Miner haben dieselbe Kette bis Block { $name }.
     .confirmed = Die { story-honest }en Miner sind sich bis auf die neuesten Blöcke einig.
     .behind = Die { story-honest }en Miner sind auf demselben Zweig, doch manche liegen zurück.
     .different =
@@ -449,9 +451,9 @@ about-lottery = { core-algorithms.lottery }
     .assumption-1 = Die ehrlichen Knoten haben mehr als die Hälfte der Rechenleistung.
     .assumption-2 = Zwischen zwei Blöcken vergeht viel mehr Zeit, als ein Block braucht, um alle
         Knoten zu erreichen. Sonst gibt es viele [fork:Forks].
-    .assumption-3 = Dieses Modell lässt Bitcoins Anpassung der Schwierigkeit, Merkle-Bäume,
-        Transaktionsausgänge und Gebühren weg. Es lost die Gewinner aus und sucht die Nonces
-        nachträglich.
+    .assumption-3 = Anders als Bitcoin kennt dieses Modell keine Anpassung der Schwierigkeit, keine
+        Merkle-Bäume, keine Transaktionsausgänge und keine Gebühren. Es lost die Gewinner aus und
+        sucht die Nonces nachträglich.
     .step-mine = Ein Knoten schürft einen Block: Er fasst die Zahlungen, die er kennt, in einem
         neuen Block zusammen und hängt ihn an seine Kette an.
     .step-spread = Die Knoten geben den Block weiter. Fehlen einem Knoten frühere Blöcke, fordert er
@@ -470,8 +472,9 @@ about-lottery = { core-algorithms.lottery }
 question-confirmations = Wie viele Bestätigungen reichen?
     .answer = Das hängt vom Anteil des Angreifers an der Rechenleistung ab. Wenn er ein Zehntel hat,
         bleibt nach sechs Bestätigungen ein Risiko von weniger als eins zu tausend. Wenn er die
-        Hälfte hat, reicht keine Zahl. Die Tabelle in Nakamotos Artikel ist eine Näherung und kann
-        das Risiko unterschätzen: Bei 30 % der Rechenleistung und 10 Bestätigungen steht dort 4,2 %.
-        Genau sind es 6,5 % (Rosenfeld). Wie in Bivouac hat der Angreifer bei Rosenfeld einen Block
-        Vorsprung. Bei Nakamoto hat er keinen, gewinnt aber schon, wenn er gleichzieht.
+        Hälfte hat, reichen auch noch so viele nicht. Die Tabelle in Nakamotos Artikel ist eine
+        Näherung und kann das Risiko unterschätzen: Bei 30 % der Rechenleistung und 10 Bestätigungen
+        steht dort 4,2 %. Der exakte Wert ist 6,5 % (Rosenfeld). Wie in Bivouac hat der Angreifer
+        bei Rosenfeld einen Block Vorsprung. Bei Nakamoto hat er keinen, gewinnt aber schon, wenn er
+        gleichzieht.
     .see = Einen Double Spend ansehen

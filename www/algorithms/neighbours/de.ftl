@@ -3,7 +3,7 @@
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
     .lasting = Wie oft einigen sich die ehrlichen Knoten? Gibt es fehlerhafte Knoten, muss die Einigung auch { $rounds } Runden später noch bestehen.
     .listed = Wie oft gewinnt A mit diesen Anfangswerten?
-    .sampled = Wie hängt die Gewinnwahrscheinlichkeit von A von seinem Anfangsanteil ab?
+    .sampled = Wie hängt die Wahrscheinlichkeit, dass A gewinnt, von seinem Anfangsanteil ab?
 runs-proportional = Wahrscheinlichkeit = Anfangsanteil (Voter-Modell, wenn alle Läufe enden)
 runs-setting-values = Werte
 runs-setting-shares = Anfangsanteil von A, zufällig verteilt
@@ -18,8 +18,8 @@ runs-fact-winner_pm = Knoten mit dem häufigsten Wert, in Promille
 
 votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .note =
-        Der Wert jedes Knotens nach jeder Runde, und wie viele ehrliche Knoten die häufigsten Werte
-        haben.
+        Der Wert jedes Knotens nach jeder Runde. Außerdem siehst du, wie viele ehrliche Knoten die
+        häufigsten Werte haben.
     .without-counts = Der Wert jedes Knotens nach jeder Runde.
     .click = Wähle ein Feld, um zu diesem Zeitpunkt zu springen.
     .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
@@ -27,7 +27,7 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .some = Nur { $count } der { $n } Knoten passen in die Tabelle.
 worksheet-value = Welchen Wert hat { $node } nach der Runde?
     .facts =
-        { $node } hat { $was }. { $count ->
+        { $node } hat den Wert { $was }. { $count ->
             [0] Er hat keine Nachbarn
            *[other] Seine Nachbarn: { $votes }
         }.
@@ -39,11 +39,11 @@ worksheet-value = Welchen Wert hat { $node } nach der Runde?
                *[off] Seine Nachbarn sagen
             } { $votes }. { $outcome ->
                 [tie] Bei Gleichstand { $tie ->
-                    [own] behält er seinen Wert,
-                    [lowest] gewinnt der erste Buchstabe im Alphabet, also
-                   *[first] gewinnt der Nachbar mit der kleinsten Nummer, also
+                    [own] behält er seinen Wert
+                    [lowest] gewinnt der erste Buchstabe im Alphabet. Das Ergebnis ist also
+                   *[first] gewinnt der Nachbar mit der kleinsten Nummer. Das Ergebnis ist also
                 }
-                [too-few] Es gibt keinen Wert mit { story-enough }, also behält er
+                [too-few] Da es keinen Wert mit { story-enough } gibt, behält er
                *[winner] Der Wert mit { story-enough } ist
             }
         } { $is }.
@@ -52,19 +52,19 @@ worksheet-value = Welchen Wert hat { $node } nach der Runde?
 exam-chance = Diese Aufgabe lässt sich nicht von Hand lösen, weil der Lauf vom Zufall abhängt: Die
     Knoten werfen Münzen, fragen zufällige Nachbarn oder kommen zufällig an die Reihe.
 exam-vote =
-    Trage die Werte nach jeder Runde ein. Du kannst aufhören, wenn alle Knoten einig sind oder sich
-    eine Zeile wiederholt. { $update ->
-        [sync] Alle Knoten stimmen gleichzeitig ab, mit den Werten der vorigen Runde.
+    Trage die Werte nach jeder Runde ein. Du kannst aufhören, wenn sich alle Knoten einig sind oder
+    sich eine Zeile wiederholt. { $update ->
+        [sync] Alle Knoten stimmen gleichzeitig ab und verwenden dabei die Werte der vorigen Runde.
        *[in_place] In jeder Runde stimmen die Knoten in der Reihenfolge { $order } ab, und ein neuer
             Wert gilt sofort.
     } Ein Knoten zählt die Werte seiner Nachbarn{ $own_vote ->
         [on] {" "}und seinen eigenen.
        *[off] , aber nicht seinen eigenen.
     } { $rule ->
-        [strict] Er übernimmt einen Wert mit mehr als der Hälfte der Stimmen, sonst behält er
-            seinen.
-        [two_thirds] Er übernimmt einen Wert mit mindestens zwei Dritteln der Stimmen, sonst behält
-            er seinen.
+        [strict] Hat ein Wert mehr als die Hälfte der Stimmen, übernimmt ihn der Knoten. Andernfalls
+            behält er seinen bisherigen Wert.
+        [two_thirds] Hat ein Wert mindestens zwei Drittel der Stimmen, übernimmt ihn der Knoten.
+            Andernfalls behält er seinen bisherigen Wert.
        *[plurality] Er übernimmt den häufigsten Wert. Bei Gleichstand { $tie ->
             [own] behält er seinen Wert.
             [lowest] nimmt er von den häufigsten Werten den ersten im Alphabet.
@@ -116,8 +116,8 @@ control-graph = Graph
 
 votes-view-diagram = Stimmen
 details-no-messages =
-    Ein so großer Lauf zeichnet nur die Werte der Knoten auf. Wähle höchstens 256 Knoten, um
-    Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
+    Bei einem so großen Lauf werden nur die Werte der Knoten aufgezeichnet. Wähle höchstens 256
+    Knoten, um Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
 
 neighbours-asked = fragte { $who }
 neighbours-flaw =
@@ -143,8 +143,8 @@ neighbours-flaw =
         } veraltet.
 neighbours-down =
     { CAPITALIZE($who) } { $count ->
-        [one] war ausgefallen, also zählte seine letzte Stimme.
-       *[other] waren ausgefallen, also zählten ihre letzten Stimmen.
+        [one] war ausgefallen, sodass seine letzte Stimme zählte.
+       *[other] waren ausgefallen, sodass ihre letzten Stimmen zählten.
     }
 neighbours-keeps =
     { $outcome ->
@@ -176,7 +176,7 @@ neighbours-move =
     .inputs = Seinen Anfangswert ändern
     .faulty = Zwischen Lügner und ehrlichem Knoten wechseln
 neighbours-drag = Ziehe zwischen Knoten, um Kanten zu ändern
-neighbours-no-drag = Kanten lassen sich bei bis zu { $max } Knoten ändern
+neighbours-no-drag = Kanten sind nur bis { $max } Knoten änderbar
 neighbours-remove-edge = Kante { $from }–{ $to } entfernen
 pick-edges = Kanten…
     .hint = Knoten wählen (Pfeiltasten, Enter): { $nodes }.
@@ -226,8 +226,10 @@ story-sample =
        *[other] zufällige
     } Nachbarn. Er übernimmt den Wert mit { story-enough }.
 story-rule =
-    .majority = Jeder Knoten hört alle anderen und übernimmt den Wert mit { story-enough }.
-    .neighbours = Jeder Knoten hört nur seine Nachbarn und übernimmt den Wert mit { story-enough }.
+    .majority = Jeder Knoten sieht die Werte aller anderen. Er übernimmt den Wert mit
+        { story-enough }.
+    .neighbours = Jeder Knoten sieht nur die Werte seiner Nachbarn. Er übernimmt den Wert mit
+        { story-enough }.
     .sampled =
         Jeder Knoten { $own_vote ->
             [on] fragt in jedem Zug sich selbst und { story-sample }
@@ -248,7 +250,8 @@ story-round =
         [one] änderte 1 Knoten seinen
        *[other] änderten { $changed } Knoten ihren
     } Wert. Jetzt steht es { $counts }.
-story-votes = { story-votes.when } haben { story-running } { $counts }{ story-votes.decided }
+story-votes = { story-votes.when } haben { story-running } insgesamt
+    { $counts }{ story-votes.decided }
     .when =
         { $round ->
             [0] Am Anfang
@@ -260,8 +263,8 @@ story-votes = { story-votes.when } haben { story-running } { $counts }{ story-vo
     .decided =
         { $decided ->
             [0] {"."}
-            [one] , und 1 hat sich entschieden.
-           *[other] , und { $decided } haben sich entschieden.
+            [one] {"."} Ein Knoten hat sich entschieden.
+           *[other] {"."} { $decided } Knoten haben sich entschieden.
         }
 story-values = { $size } verschiedene Werte
 votes-story-wrong =
@@ -271,12 +274,12 @@ votes-story-wrong =
             [rounds] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
            *[other] Am Ende sind sich die Knoten noch immer nicht einig.
         }
-story-ring = Mit zwei Nachbarn und dieser Gleichstandsregel übernimmt jeder Knoten einfach den Wert
+story-ring = Bei zwei Nachbarn und dieser Gleichstandsregel übernimmt jeder Knoten einfach den Wert
     seines ersten Nachbarn.
 story-observer =
     Der Beobachter beendete den Lauf, ohne zu prüfen, ob fehlerhafte Knoten die Einigkeit später
     zerstören könnten.
-ben-or-story-votes = Jetzt haben { story-running } { $counts }{ story-votes.decided }
+ben-or-story-votes = Jetzt haben { story-running } insgesamt { $counts }{ story-votes.decided }
 votes-event-unanimous = Nach Runde { $round } sah ein Beobachter, dass sich die Knoten auf
     { $value } geeinigt hatten. Die Knoten erfuhren davon nichts.
 neighbours-story-faulty =
@@ -301,7 +304,7 @@ neighbours-story-faulty =
 neighbours-stage-byzantine = Lügner
 neighbours-details-role =
     .faulty = Lügner
-neighbours-reason-faulty = Er ist ein Lügner (ein byzantinischer Knoten), kann also einen anderen
+neighbours-reason-faulty = Als Lügner (byzantinischer Knoten) kann er einen anderen
     Wert melden und muss sich nicht mit den anderen einigen.
 neighbours-event-corrupt =
     { CAPITALIZE($node) } wurde { $strategy ->
@@ -344,7 +347,7 @@ reason-vote =
     .own = Sein eigener Wert { $value } zählt auch als Stimme.
     .keeps = Also behält er { $is }.
     .changes = Also wechselt er von { $was } zu { $is }.
-    .unchanged = Keine Abstimmung hat seinen Anfangswert { $input } geändert.
+    .unchanged = Sein Anfangswert { $input } hat sich in keiner Abstimmung geändert.
     .last-change =
         Zuletzt hat er seinen Wert in Runde { $round } geändert{ $isSampled ->
             [true] , als er { $asked } fragte
@@ -391,23 +394,24 @@ about-majority = { core-algorithms.majority }
         Runden lang nicht geändert hat. Das kann allerdings zu früh sein.
 
 about-neighbours = { core-algorithms.neighbours }
-    .summary = Jeder Knoten hört nur seine Nachbarn und schließt sich ihrer Mehrheit an.
+    .summary = Jeder Knoten erfährt nur die Werte seiner Nachbarn und schließt sich der Mehrheit
+        unter ihnen an.
     .guarantee-1 = Im Allgemeinen ist nichts garantiert. Das Ergebnis hängt davon ab, wie die Knoten
         verbunden sind und in welcher Reihenfolge sie abstimmen.
     .guarantee-2 = Angenommen, es gibt zwei Werte, keine Fehler und keine Münzwürfe. Wenn alle
-        Knoten gleichzeitig abstimmen und alle ihre Nachbarn zählen, ändern sich die Werte
-        irgendwann nicht mehr oder wechseln zwischen zwei Zuständen hin und her.
+        Knoten gleichzeitig abstimmen und dabei die Stimmen aller Nachbarn zählen, ändern sich die
+        Werte irgendwann nicht mehr oder wechseln zwischen zwei Zuständen hin und her.
     .guarantee-3 = Angenommen, alle Knoten stimmen gleichzeitig auf einem zusammenhängenden Graphen
-        ohne Fehler ab. Im Voter-Modell ist die Gewinnwahrscheinlichkeit eines Werts dann sein
-        Anfangsanteil an den Knoten, wobei jeder Knoten mit seinem Grad gewichtet wird (Hassin und
-        Peleg). Die Ausnahme sind bipartite Graphen wie das Gitter, deren zwei Seiten ihre Werte
-        endlos tauschen können. Das kann auch bei 2-Choices und 3-Majority passieren.
+        ohne Fehler ab. Im Voter-Modell entspricht die Gewinnwahrscheinlichkeit eines Werts dann dem
+        Anteil der Knoten, die mit ihm beginnen, wobei jeder Knoten mit seinem Grad gewichtet wird
+        (Hassin und Peleg). Die Ausnahme sind bipartite Graphen wie das Gitter, deren zwei Seiten
+        ihre Werte endlos tauschen können. Das kann auch bei 2-Choices und 3-Majority passieren.
     .guarantee-4 = Auf einem großen vollständigen Graphen mit zwei Werten und ohne Fehler gewinnt
         eine klare Mehrheit fast immer in O(log n) Runden, sowohl mit 2-Choices (Cooper et al.) als
         auch mit 3-Majority (Becchetti et al.).
     .assumption-1 = Jede Nachricht kommt innerhalb einer [round:Runde] an.
     .step-tell = Jeder Knoten sendet seinen Wert an seine Nachbarn. Stimmen die Knoten nacheinander
-        ab, sehen spätere Knoten schon die neuen Werte der früheren. Stimmen alle gleichzeitig ab,
+        ab, sieht jeder schon die neuen Werte seiner Vorgänger. Stimmen alle gleichzeitig ab,
         sehen sie die Werte der vorigen Runde. { story-last-vote }
     .step-choose = Jeder Knoten übernimmt den Wert, den genug seiner Nachbarn haben. Bei [tie:Gleichstand]
         entscheidet eine eigene Regel. Alternativ fragt ein Knoten nur wenige Nachbarn, die er in
@@ -423,9 +427,9 @@ about-neighbours = { core-algorithms.neighbours }
 
 question-rounds = Wie viele Runden dauert es bis zur Einigung?
     .answer = Eine Abstimmung unter allen Knoten dauert eine Runde, sofern es keinen Gleichstand
-        gibt und jeder fehlerhafte Knoten allen dasselbe sagt. Unter Nachbarn hängt es vom Graphen
-        ab: Die Knoten einigen sich vielleicht nach zwei Runden, vielleicht nie. Der
-        Ben-Or-Algorithmus ist randomisiert und kann eine Runde brauchen oder sehr viele.
+        gibt und jeder fehlerhafte Knoten allen dasselbe sagt. Bei einer Abstimmung unter Nachbarn
+        hängt es vom Graphen ab: Die Knoten einigen sich vielleicht nach zwei Runden, vielleicht
+        nie. Der Ben-Or-Algorithmus ist randomisiert und kann eine Runde brauchen oder sehr viele.
     .see = Eine Einigung in zwei Runden ansehen
 
 question-stopping = Woher weiß ein Knoten, wann er aufhören kann?

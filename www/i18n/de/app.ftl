@@ -66,9 +66,10 @@ notice-edited-link = Dieser Link wurde bearbeitet oder abgeschnitten und zeigt d
     den Lauf, der geteilt wurde.
 notice-other-digest = Dieser Lauf weicht von dem ab, der geteilt wurde. Entweder wurden seine
     Einstellungen geändert, oder er stammt aus einer anderen Version von Bivouac.
-notice-no-move = Du hast keine Züge mehr. Um einen Zug zurückzunehmen, mache ihn noch einmal.
-notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, weil sie sich auf etwas bezog,
-    das die vorige Änderung entfernt hatte.
+notice-no-move = Du hast keine Züge mehr. Du kannst einen Zug zurücknehmen, indem du ihn
+    wiederholst.
+notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, weil sie etwas betraf, das durch
+    die vorige Änderung entfernt worden war.
 notice-report-copied = Der Bericht wurde kopiert.
 notice-report = Fehlerbericht
 notice-copy-report = Bericht kopieren
@@ -76,7 +77,7 @@ notice-stalled = Die Simulation reagiert seit 5 Sekunden nicht.
 notice-stop = Anhalten
 notice-keep-waiting = Weiter warten
 notice-dismiss = Schließen
-notice-program-failed = { $node } brach bei { $time } mit einem Fehler ab.
+notice-program-failed = { $node } brach zum Zeitpunkt { $time } mit einem Fehler ab.
 notice-failure =
     .NO_CORE = Dieser Browser konnte die Simulation nicht kompilieren. Dein Szenario bleibt
         erhalten.
@@ -108,7 +109,7 @@ file-unreadable = { $name } ist leer oder keine UTF-8-Textdatei. Bivouac öffnet
     (.bivouac), Programme (.py), Lektionen (.md), Aufgaben (.toml) und Kantenlisten.
 file-edges =
     .refused = Diese Datei lässt sich nicht als Kantenliste öffnen. { $reason }
-    .neighbours = Der bisherige Algorithmus kann keine Kantenliste verwenden, deshalb hat Bivouac
+    .neighbours = Da der bisherige Algorithmus keine Kantenliste verwenden kann, hat Bivouac
         zur Abstimmung unter Nachbarn gewechselt.
     .removed = Diese Einstellungen gehörten zum bisherigen Netz und wurden entfernt: { $keys }.
 file-open = Datei öffnen

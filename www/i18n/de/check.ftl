@@ -1,8 +1,8 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Fehlschlag suchen
-check-others = Mit den von dir gewählten fehlerhaften Knoten ist kein Lauf fehlgeschlagen, deshalb
-    hat die Suche andere ausprobiert.
+check-others = Da mit deiner Auswahl fehlerhafter Knoten kein Lauf fehlschlug, wurden bei der Suche
+    andere Knoten fehlerhaft gemacht.
 check-folded = Weitere Schritte, die zum Fehlschlag geführt haben
 check-model-n = Knoten (n)
 check-model-t_max = Fehlerhaft (t)

@@ -61,13 +61,13 @@ reason-lies =
         [one] hat
        *[other] haben
     } ihn belogen.
-reason-altered = Was ihm { $who } scheinbar gesagt { $count ->
+reason-altered = Was { $who } ihm scheinbar gesagt { $count ->
         [one] hat
        *[other] haben
     }, wurde unterwegs verändert oder gefälscht.
 reason-input = Sein Startwert ist { $value }.
 reason-undecided = Er hat sich nicht entschieden.
-reason-faulty = Dieser Knoten ist fehlerhaft, deshalb zählt sein Wert nicht. Den anderen Knoten sagt
+reason-faulty = Da dieser Knoten fehlerhaft ist, zählt sein Wert nicht. Den anderen Knoten sagt
     er möglicherweise etwas anderes.
 reason-crashed = Er ist ausgefallen und arbeitet nicht mehr.
 reason-program =

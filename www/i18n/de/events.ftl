@@ -1,22 +1,24 @@
-event-send = { CAPITALIZE($node) } sagte { $peer }: { $value }.
-    .named = { CAPITALIZE($node) } sendete { $content } an { $peer }.
-event-depart = { CAPITALIZE($message) } von { $node } machte sich auf den Weg zu { $peer }.
-event-arrive = { CAPITALIZE($node) } hörte { $content } { INFLECT($peer, "von") }.
+event-send = { CAPITALIZE($node) } sagte { INFLECT($peer, "zu") }: { $value }.
+    .named = { CAPITALIZE($node) } sendete { $content } an { INFLECT($peer, "den") }.
+event-depart = { CAPITALIZE($message) } wurde { INFLECT($node, "von") } an { INFLECT($peer, "den") }
+    abgeschickt.
+event-arrive = { CAPITALIZE($node) } hörte { INFLECT($peer, "von") }: { $content }.
 event-lose =
     { CAPITALIZE($message) } { INFLECT($node, "von") } an { INFLECT($peer, "den") } ging verloren.
 event-late =
-    Die Nachricht { INFLECT($peer, "von") } kam erst nach Runde { $round } { INFLECT($node, "zu") }.
-    { details-outcome.late }
+    Die Nachricht { INFLECT($peer, "von") } erreichte { INFLECT($node, "den") } erst nach dem Ende
+    von Runde { $round }. { details-outcome.late }
     .extra =
-        Eine zusätzliche Nachricht { INFLECT($peer, "von") } kam erst nach Runde { $round }
-        { INFLECT($node, "zu") }. { details-outcome.late }
+        Eine zusätzliche Nachricht { INFLECT($peer, "von") } erreichte { INFLECT($node, "den") }
+        erst nach dem Ende von Runde { $round }. { details-outcome.late }
 event-miss =
     { CAPITALIZE($node) } war nicht erreichbar und verpasste eine Nachricht { INFLECT($peer, "von") }.
 event-reject = { CAPITALIZE($node) } verwarf { $message } { INFLECT($peer, "von") }, weil eine
     Signatur gefälscht war.
 event-withhold = { CAPITALIZE($node) } hätte { $content } an { INFLECT($peer, "den") } senden
     sollen, sendete aber nichts.
-event-cut = Der Lauf endete, bevor { $message } von { $node } bei { $peer } ankam.
+event-cut = Der Lauf endete, bevor { $message } { INFLECT($node, "von") } an
+    { INFLECT($peer, "den") } zugestellt wurde.
 event-silence = { CAPITALIZE($node) } bemerkte, dass { INFLECT($peer, "von") } keine Nachricht kam.
 event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
     .round = { CAPITALIZE($node) } entschied sich in Runde { $round } für { $value }.
@@ -26,7 +28,7 @@ event-hold = { CAPITALIZE($node) } wechselte zum Wert { $value }.
 event-toss = { CAPITALIZE($node) } warf eine Münze und erhielt { $value }.
     .round = { CAPITALIZE($node) } warf in Runde { $round } eine Münze und erhielt { $value }.
 event-unanimous = Nach Runde { $round } konnte kein ehrlicher Knoten wissen, dass alle den Wert
-    { $value } hatten. Ein Knoten hört nur, was die anderen behaupten.
+    { $value } hatten. Ein Knoten erfährt nur, was die anderen behaupten.
 
 event-offline = { CAPITALIZE($node) } ging offline.
 event-online = { CAPITALIZE($node) } ging wieder online.
@@ -52,7 +54,7 @@ event-cut_link = { CAPITALIZE($node) } und { $peer } verloren ihre Verbindung.
 event-drop =
     Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde verworfen.
 event-delay = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde verzögert.
-event-alter = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde zu
+event-alter = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde in
     { $value } geändert.
     .payload =
         Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } wurde

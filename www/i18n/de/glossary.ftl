@@ -28,12 +28,12 @@ term-byzantine = byzantinisch
 term-agreement = Übereinstimmung
     .text = Die Anforderung, dass alle loyalen Leutnants zur selben Entscheidung kommen. Bei Lamport
         heißt sie IC1: „All loyal lieutenants obey the same order.“ In einem Netz bedeutet sie, dass
-        keine zwei ehrlichen Knoten verschieden entscheiden.
+        sich zwei ehrliche Knoten nie unterschiedlich entscheiden.
 term-validity = Gültigkeit
     .text = Die Anforderung, dass jeder loyale Leutnant den Befehl des Befehlshabers befolgt, wenn
-        dieser loyal ist. Bei Lamport heißt sie IC2. Wo es keinen Befehlshaber gibt, bindet sie die
-        Entscheidung an die Startwerte. Beginnen zum Beispiel alle ehrlichen Knoten mit demselben
-        Wert, dürfen sie sich für keinen anderen entscheiden.
+        dieser loyal ist. Bei Lamport heißt sie IC2. Wo es keinen Befehlshaber gibt, verlangt sie,
+        dass die Entscheidung zu den Startwerten passt. Beginnen zum Beispiel alle ehrlichen Knoten
+        mit demselben Wert, dürfen sie sich für keinen anderen entscheiden.
 term-termination = Terminierung
     .text = Die Anforderung, dass sich jeder loyale Leutnant irgendwann entscheidet. In einem Netz
         bedeutet sie, dass sich jeder korrekte Knoten irgendwann entscheidet.
@@ -69,18 +69,19 @@ term-leader = Leader
         dass er noch läuft. In PBFT heißt er Primary.
 term-term = Term
     .text = In Raft der nummerierte Zeitraum von einer Wahl bis zur nächsten. Ein Term hat höchstens
-        einen Leader, und ein Knoten, der einen höheren Term sieht, weiß, dass seiner veraltet ist.
+        einen Leader. Erfährt ein Knoten von einem höheren Term, weiß er, dass sein eigener veraltet
+        ist.
 term-log = Log
     .text = Die Liste der Befehle, die alle Knoten in derselben Reihenfolge ausführen. Ein Eintrag
         ist festgeschrieben (englisch: committed), wenn er endgültig ist. Erst dann wird sein Befehl
         ausgeführt.
 term-ballot = Ballot
-    .text = In Paxos die eindeutige Nummer eines Versuchs, einen Wert wählen zu lassen. Ein Proposer
-        sammelt zuerst von einer Mehrheit der Knoten die Zusage, keinen niedrigeren Ballot mehr
-        anzunehmen.
+    .text = In Paxos die eindeutige Nummer eines Versuchs, die Wahl eines Werts herbeizuführen. Ein
+        Proposer sammelt zuerst von einer Mehrheit der Knoten die Zusage, keinen niedrigeren Ballot
+        mehr anzunehmen.
 term-view = View
     .text = In PBFT der nummerierte Zeitraum, in dem ein Knoten der Primary ist. Warten die Knoten zu
-        lange auf eine Entscheidung, macht ein View-Wechsel den nächsten Knoten zum Primary.
+        lange auf eine Entscheidung, wird durch einen View-Wechsel der nächste Knoten zum Primary.
 term-om = OM
     .text = Der Algorithmus für „mündliche Nachrichten“ (oral messages) von Lamport, Shostak und
         Pease (1982). Bei OM(m) geben die Leutnants m Runden lang weiter, was sie gehört haben, und
@@ -88,8 +89,8 @@ term-om = OM
         zählt ein General nur einmal, egal wie oft seine Nachricht weitergegeben wurde.
 term-branch = Zweig (bei OM)
     .text = Alle Berichte, die ein Leutnant darüber erhält, was ein anderer Leutnant gesagt hat. Sie
-        stammen aus einem kleineren Lauf von OM, in dem dieser andere der Befehlshaber ist, und ihr
-        Ergebnis zählt als eine Stimme.
+        stammen aus einem kleineren Lauf von OM, in dem dieser andere Leutnant der Befehlshaber ist.
+        Ihr Ergebnis zählt als eine Stimme.
 term-sm = SM
     .text = Der Algorithmus mit signierten Nachrichten („signed messages“) von Lamport, Shostak und
         Pease (1982). Jeder General signiert die Befehle, die er sendet oder weitergibt. Alle können
@@ -102,13 +103,13 @@ term-flat = jede Nachricht zählen
         jede empfangene Nachricht als eine Stimme zählt. Eine Lüge, die einen Leutnant fünfmal
         erreicht, zählt also fünfmal.
 term-fixed_point = Fixpunkt, Zyklus
-    .text = Ein Fixpunkt ist ein Zustand des Netzes, den keine weitere Runde ändert, ob sich die
-        Knoten einig sind oder nicht. In einem Zyklus durchläuft das Netz immer wieder dieselben
-        Zustände.
+    .text = Ein Fixpunkt ist ein Zustand des Netzes, der sich in weiteren Runden nicht mehr ändert.
+        Die Knoten müssen sich dabei nicht einig sein. In einem Zyklus durchläuft das Netz immer
+        wieder dieselben Zustände.
 term-oracle = Beobachter
     .text = Ein gedachter Zuschauer, der den Zustand aller Knoten gleichzeitig sieht. Kein Knoten
-        hat diesen Überblick, denn er kennt nur seinen eigenen Zustand und die Nachrichten, die er
-        empfangen hat.
+        hat diesen Überblick, denn jeder kennt nur seinen eigenen Zustand und die Nachrichten, die
+        er empfangen hat.
 term-flp = FLP
     .text = Der Unmöglichkeitssatz von Fischer, Lynch und Paterson (1985). Er besagt, dass kein
         deterministischer Algorithmus Konsens garantieren kann, wenn Nachrichten beliebig lange
@@ -126,8 +127,8 @@ term-double_spend = Doppelausgabe (Double Spend)
         Angreifer einen Händler, wartet auf die Lieferung und bringt das Netz dann dazu, stattdessen
         eine widersprüchliche Zahlung anzuerkennen.
 term-version = Version
-    .text = Eine der beiden widersprüchlichen Zahlungen bei einer Doppelausgabe. Beide tragen
-        dieselbe Nummer, deshalb nennt Bivouac sie Version A und Version B.
+    .text = Eine der beiden widersprüchlichen Zahlungen bei einer Doppelausgabe. Da beide dieselbe
+        Nummer tragen, nennt Bivouac sie Version A und Version B.
 term-sybil = Sybil-Angriff
     .text = Ein Angriff, bei dem ein Teilnehmer viele falsche Identitäten anlegt, um die anderen zu
         überstimmen. Proof of Work schützt davor, weil der Einfluss von der Rechenleistung abhängt
@@ -141,9 +142,9 @@ term-proof_of_work = Proof of Work
         Zielwert liegt. Das erfordert viele Versuche, das Ergebnis lässt sich aber leicht prüfen.
         Weil jeder Versuch gewinnen kann, simuliert Bivouac das als Lotterie.
 term-nonce = Nonce
-    .text = Eine Zahl in einem Block, die der Miner frei wählen kann. Jede Nonce ergibt einen
-        anderen Hash, deshalb probiert der Miner eine nach der anderen aus, bis der Hash unter dem
-        Zielwert liegt.
+    .text = Eine Zahl in einem Block, die der Miner frei wählen kann. Da jede Nonce einen anderen
+        Hash ergibt, probiert der Miner eine nach der anderen aus, bis der Hash unter dem Zielwert
+        liegt.
 term-hash_power = Rechenleistung
     .text = Die Zahl der Hashes, die ein Miner pro Sekunde berechnen kann. Ein Miner mit 10 % der
         gesamten Rechenleistung findet etwa 10 % der Blöcke.
@@ -162,8 +163,8 @@ term-confirmation = Bestätigung
 term-finality = Endgültigkeit
     .text = Die Garantie, dass ein bestätigter Block nie ersetzt wird. Proof of Work bietet sie nur
         mit einer gewissen Wahrscheinlichkeit: Solange ehrliche Miner die Mehrheit der
-        Rechenleistung haben und sich Blöcke schnell verbreiten, macht jede Bestätigung eine Umkehr
-        unwahrscheinlicher, aber nie unmöglich.
+        Rechenleistung haben und sich Blöcke schnell verbreiten, wird es mit jeder Bestätigung
+        unwahrscheinlicher, dass der Block ersetzt wird. Ausgeschlossen ist es aber nie.
 term-selfish_mining = eigennütziges Mining (Selfish Mining)
     .text = Eine Strategie, bei der ein Miner seine neuen Blöcke geheim hält und genau dann
         veröffentlicht, wenn dadurch Blöcke ehrlicher Miner verwaisen. Mit genug Rechenleistung

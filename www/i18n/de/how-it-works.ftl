@@ -15,7 +15,8 @@ algorithm-page = So funktioniert es
 about-program = { core-algorithms.program }
     .summary = Jeder Knoten führt das Programm aus, das du schreibst. Nachrichten, fehlerhafte
         Knoten und das Netz funktionieren wie bei den eingebauten Algorithmen.
-    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden verschieden.
+    .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
+        verschiedene Werte.
     .guarantee-2 = [validity:Gültigkeit]: Ehrliche Knoten entscheiden sich nur für Werte, die das
         Problem zulässt. Das Urteil unter der Animation erklärt, welche Regel für diesen Lauf gilt.
     .guarantee-3 = [termination:Terminierung]: Jeder korrekte Knoten entscheidet sich.

@@ -28,7 +28,7 @@ runs-placement =
 runs-chart = Ergebnisse. Wähle eines, um seine Läufe zu sehen.
 runs-logarithmic = { $label } (logarithmische Skala)
 runs-legend =
-    .held = ✓ in allen Läufen erfüllt. Die anderen Zellen zeigen, wie oft es erfüllt war.
+    .held = ✓ in allen Läufen erfüllt. Die anderen Zellen zeigen, wie oft das zutraf.
     .unproven = ? in diesen Läufen erfüllt, aber der Korrektheitsbeweis gilt nicht für diese Einstellungen
     .interval = Die Striche zeigen das 95-%-Konfidenzintervall.
     .partial = ○ Läufe ohne Ergebnis fehlen im Mittelwert.
@@ -38,7 +38,8 @@ runs-legend =
     .bound = theoretische Schranke: { $bound }
     .open =
         { $isOmitted ->
-            [true] Ein grauer Balken zeigt den Anteil der unfertigen Läufe, die in die Punkte nicht eingehen.
+            [true] Ein grauer Balken zeigt den Anteil der unfertigen Läufe, die nicht in die Punkte
+                eingehen.
            *[false] Ein blasser Balken zeigt die Läufe, die abgebrochen wurden, bevor das Ergebnis feststand.
         }
     .at-least =

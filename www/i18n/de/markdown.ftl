@@ -9,17 +9,17 @@ lesson-problem-not-closed = Dieser Teil ist nicht abgeschlossen. Beende ihn mit 
 lesson-problem-indented = Schreibe ::: an den Anfang der Zeile. Ein Teil kann nicht in einer Liste
     oder einem Zitat stehen.
 lesson-problem-inside = ::{ $name } darf nicht in einer Liste, einem Zitat oder einem anderen Teil
-    stehen. Setze es außerhalb davon an den Anfang einer Zeile.
+    stehen. Nimm es dort heraus und setze es an den Anfang einer Zeile.
 lesson-problem-address =
     .link = Der Link zu „{ $got }“ ist nicht erlaubt. Eine URL muss mit https://, http:// oder
         mailto: beginnen.
     .image = Von „{ $got }“ kann kein Bild geladen werden. Bilder müssen als PNG, JPEG, GIF oder
         WebP in den Text eingebettet sein, etwa als data:image/png;base64,…
 lesson-problem-formula = Die Formel „{ $got }“ konnte nicht gelesen werden ({ $reason }). Formeln
-    werden in LaTeX-Syntax geschrieben. Für ein normales Dollarzeichen schreibe \$.
+    werden in LaTeX-Syntax geschrieben. Ein normales Dollarzeichen schreibst du als \$.
     .syntax = Syntaxfehler
-    .command = Eine Formel darf { $command } nicht enthalten. Du kannst LaTeX-Formeln verwenden,
-        aber keine Befehlsdefinitionen, Links, Labels oder Bilder und einige seltene Befehle nicht.
+    .command = Eine Formel darf { $command } nicht enthalten. Du kannst LaTeX-Formeln verwenden.
+        Ausgenommen sind Befehlsdefinitionen, Links, Labels, Bilder und einige seltene Befehle.
     .characters = Diese Formel hat { $got } Zeichen. Erlaubt sind höchstens { $most }.
     .depth = Die geschweiften Klammern in dieser Formel sind { $got } Ebenen tief verschachtelt,
         erlaubt sind aber höchstens { $most }.

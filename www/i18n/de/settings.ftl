@@ -8,10 +8,11 @@ control-delay = Laufzeit im Netz
 control-step =
     .less = { $label }: eins weniger
     .more = { $label }: eins mehr
-control-range = Hier sind { $min } bis { $max } möglich. Mehr erlaubt „Alle Einstellungen“.
+control-range = Hier sind { $min } bis { $max } möglich. Unter „Alle Einstellungen“ ist der Bereich
+    größer.
 control-clamped = „{ $label }“ wurde auf { $used } gesetzt, weil { $got } außerhalb des Bereichs
     liegt. { control-range }
-control-removed = Diese Änderung hat { $what } entfernt. Du kannst sie rückgängig machen.
+control-removed = Mit dieser Änderung hast du { $what } entfernt. Du kannst das rückgängig machen.
     .setting = die Einstellung „{ $label }“
     .schedule =
         { $count ->
@@ -54,10 +55,10 @@ cost-too-many = So viele Nachrichten lassen sich im Browser nicht simulieren.
 cost-slow = Das kann einige Sekunden dauern und viel Speicher brauchen.
 cost-exact =
     { $single ->
-        [true] Ohne Fehler sendet ein vollständiger Lauf 1 Nachricht.
-       *[false] Ohne Fehler sendet ein vollständiger Lauf { $count } Nachrichten.
+        [true] Ohne Fehler wird in einem vollständigen Lauf 1 Nachricht gesendet.
+       *[false] Ohne Fehler werden in einem vollständigen Lauf { $count } Nachrichten gesendet.
     }
-cost-estimate = Ein Lauf sendet meist etwa { $count } Nachrichten.
+cost-estimate = In einem Lauf werden meist etwa { $count } Nachrichten gesendet.
 cost-offer =
     { $single ->
         [true] { $setting } { $value }: 1 Nachricht
@@ -69,29 +70,29 @@ condition-generals =
         [one] General
        *[other] Generäle
     } voraus
-    .holds = { condition-generals }, und dieser Lauf hat { $left }.
-    .broken = { condition-generals }, aber dieser Lauf hat nur { $left }.
+    .holds = { condition-generals }. In diesem Lauf sind es { $left }.
+    .broken = { condition-generals }, aber in diesem Lauf sind es nur { $left }.
 condition-depth =
     Der Korrektheitsbeweis für { $algorithm }({ $left }) erlaubt { $left ->
         [0] keine Verräter
         [one] höchstens einen Verräter
        *[other] höchstens { $left } Verräter
     }
-    .holds = { condition-depth }, und dieser Lauf hat { $right }.
-    .broken = { condition-depth }, aber dieser Lauf hat { $right }.
+    .holds = { condition-depth }. In diesem Lauf gibt es { $right } Verräter.
+    .broken = { condition-depth }, aber in diesem Lauf gibt es { $right } Verräter.
 condition-rule =
     .broken = Der Korrektheitsbeweis für OM(m) gilt nicht für die Regel, die jede Nachricht als
         Stimme zählt.
 condition-nodes = Der Korrektheitsbeweis setzt mindestens { $formula } = { $right } Knoten voraus
-    .holds = { condition-nodes }, und dieser Lauf hat { $left }.
-    .broken = { condition-nodes }, aber dieser Lauf hat nur { $left }.
+    .holds = { condition-nodes }. In diesem Lauf sind es { $left }.
+    .broken = { condition-nodes }, aber in diesem Lauf sind es nur { $left }.
 condition-faults =
     Der Korrektheitsbeweis erlaubt höchstens f = { $left } { $left ->
         [one] fehlerhaften
        *[other] fehlerhafte
     } Knoten
-    .holds = { condition-faults }, und dieser Lauf hat { $right }.
-    .broken = { condition-faults }, aber dieser Lauf hat { $right }.
+    .holds = { condition-faults }. In diesem Lauf gibt es { $right } davon.
+    .broken = { condition-faults }, aber in diesem Lauf gibt es { $right } davon.
 condition-program =
     Das Programm soll { $left ->
         [one] 1 fehlerhaften Knoten
@@ -103,7 +104,7 @@ condition-program =
 condition-power =
     .holds = Die ehrlichen Knoten haben die Mehrheit der Rechenleistung ({ $left } zu { $below }).
     .broken = Die ehrlichen Knoten haben nicht die Mehrheit der Rechenleistung ({ $left } zu
-        { $below }), deshalb können die fehlerhaften Knoten die längste Kette bauen.
+        { $below }), sodass die fehlerhaften Knoten die längste Kette bauen können.
 condition-block-gap =
     .holds =
         Zwischen zwei Blöcken liegen { $leftMs } ms. Das ist mindestens das Zehnfache der längsten

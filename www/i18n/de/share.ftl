@@ -14,8 +14,8 @@ share-not-copied = Kopiere diesen Link. Er öffnet diesen Lauf zu diesem Zeitpun
 share-link = Link
 share-local = Dieser Link funktioniert nur auf diesem Computer. Um den Lauf mit anderen zu teilen,
     veröffentliche Bivouac auf einem Webserver oder schicke ihnen den Lauf als Datei.
-share-long = Dieser Link ist { $count } Zeichen lang, deshalb schneiden ihn manche Mail- und
-    Chatprogramme ab. Du kannst das Szenario stattdessen als Datei senden.
+share-long = Da dieser Link { $count } Zeichen lang ist, wird er von manchen Mail- und
+    Chatprogrammen womöglich abgeschnitten. Du kannst das Szenario stattdessen als Datei senden.
 share-code = Der Link als QR-Code
 share-no-code = Dieser Link ist zu lang für einen QR-Code. Teile stattdessen den Link selbst oder
     eine Datei.

@@ -25,7 +25,7 @@ spacetime-too-many =
         [one] Nachricht
        *[other] Nachrichten
     }, zu viele zum Zeichnen.
-spacetime-zoom-advice = Vergrößere, um Pfeile zu sehen.
+spacetime-zoom-advice = Zoome hinein, um Pfeile zu sehen.
 spacetime-lanes =
     Etwa { $seen } { $seen ->
         [one] Nachricht

@@ -1,7 +1,8 @@
 ## For screen readers. $generals is false where the nodes are peers.
 
 stage-label = Animation
-    .keys = Animation. Wähle mit den Pfeiltasten einen Knoten aus, und verlasse sie mit Escape.
+    .keys = Animation. Wähle mit den Pfeiltasten einen Knoten aus. Mit Escape verlässt du die
+        Animation.
 stage-node =
     .decided = entschieden: { $value }
     .holds = hat den Wert { $value }

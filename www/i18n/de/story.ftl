@@ -1,7 +1,7 @@
 narration-running = Der Lauf wird berechnet…
 narration-stopped = Du hast diesen Lauf angehalten. Du kannst ihn noch einmal starten.
-narration-failed = Der Lauf konnte nicht angezeigt werden. Dein Szenario bleibt erhalten, du kannst
-    es also noch einmal versuchen.
+narration-failed = Der Lauf konnte nicht angezeigt werden. Dein Szenario bleibt erhalten, sodass du
+    es noch einmal versuchen kannst.
 narration-invalid = Dieses Programm enthält einen Fehler. Behebe ihn im Tab „Code“ und führe es dann
     erneut aus.
 narration-unreadable = Dieser Link enthält kein Szenario, das Bivouac öffnen kann.
@@ -23,7 +23,7 @@ story-honest =
         [true] korrekt
        *[false] ehrlich
     }
-story-inputs = Die ehrlichen Knoten hatten { $counts } als Startwerte.
+story-inputs = Die ehrlichen Knoten hatten diese Startwerte: { $counts }.
 story-moment =
     { $round ->
         [0] Start
@@ -36,13 +36,14 @@ story-messages =
        *[other] { $count } Nachrichten
     }.
 story-followed = Du siehst nur die Nachrichten an { INFLECT($node, "den") }.
-story-lie = { CAPITALIZE($node) } log: Er sagte { INFLECT($peer, "dem") } { $value } statt { $held }{ story-arrival }
+story-lie = { CAPITALIZE($node) } log: Er meldete { $value } statt { $held } an
+    { INFLECT($peer, "den") }{ story-arrival }
 story-arrival =
     { $outcome ->
         [delivered] {"."}
-        [late] , aber zu spät.
+        [late] {"."} Das kam zu spät an.
         [rejected] {"."}
-       *[other] , was nie ankam.
+       *[other] {"."} Das kam nie an.
     }
 story-more = Dasselbe geschieht zwischen den beiden noch { $count }-mal.
     .omitted =
@@ -62,10 +63,11 @@ story-assumption =
         OM({ $m }) toleriert { $m ->
             [0] keinen Verräter
            *[other] höchstens { $m } Verräter
-        }, aber bis zur Verletzung gab es { $traitors }.
+        }, aber bis zur Verletzung gab es { $traitors } Verräter.
     .generals_for_traitors = Um { $traitors } Verräter zu tolerieren, sind mindestens { $needed }
         Generäle nötig.
-    .generals_for_depth = Gegen { $traitors } Verräter braucht OM({ $m }) mindestens { $needed } Generäle.
+    .generals_for_depth = Um { $traitors } Verräter zu tolerieren, braucht OM({ $m }) mindestens
+        { $needed } Generäle.
     .crash = Ein ausgefallener General zählt als Verräter.
     .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber bis zur Verletzung waren
         es { $faulty }.
@@ -98,4 +100,5 @@ story-agreed =
        *[false] Alle { story-honest }en Knoten sind sich einig: { $value }.
     }
 story-last-vote = Wenn die Knoten nacheinander abstimmen, zählt die letzte Stimme eines Nachbarn,
-    bis eine neue ankommt. Bleibt er ausgefallen oder abgeschnitten, zählt sie für immer.
+    bis eine neue ankommt. Ist der Nachbar dauerhaft ausgefallen oder abgeschnitten, zählt sie für
+    immer.

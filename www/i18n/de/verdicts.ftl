@@ -26,22 +26,23 @@ verdict-here =
     { $verdict ->
         [violated] In diesem Lauf ist das nicht erfüllt.
         [held] In diesem Lauf ist das erfüllt.
-        [vacuous] Diese Anforderung betrifft diesen Lauf nicht.
+        [vacuous] Für diesen Lauf gilt die Anforderung nicht.
        *[other] Ob das in diesem Lauf erfüllt ist, steht noch nicht fest.
     }
     .so-far = Bisher ist das erfüllt.
 
-property-generals-agreement = Keine zwei loyalen Leutnants entscheiden verschieden.
-property-generals-validity = Kein loyaler Leutnant entscheidet gegen den Befehl eines loyalen
+property-generals-agreement = Zwei loyale Leutnants entscheiden sich nie unterschiedlich.
+property-generals-validity = Kein loyaler Leutnant entscheidet sich gegen den Befehl eines loyalen
     Befehlshabers.
     .vacuous = In diesem Lauf ist der Befehlshaber ein Verräter oder ausgefallen, oder kein loyaler
         Leutnant hat sich entschieden.
 property-generals-termination = Jeder loyale Leutnant entscheidet sich, sofern er nicht dauerhaft
     ausfällt.
 property-agreement =
-    Keine zwei ehrlichen Knoten entscheiden verschieden, auch wenn einer später abstürzt.
-property-nonuniform-agreement = Keine zwei korrekten Knoten, die nie abstürzen, entscheiden
-    verschieden.
+    Zwei ehrliche Knoten entscheiden sich nie für verschiedene Werte, auch wenn einer von ihnen
+    später abstürzt.
+property-nonuniform-agreement = Zwei korrekte Knoten, die nie abstürzen, entscheiden sich nicht für
+    verschiedene Werte.
 property-termination = Jeder korrekte Knoten, der sich entscheiden muss, tut das irgendwann.
 property-all-or-none = Alle korrekten Knoten entscheiden sich. Ist Knoten 0 fehlerhaft oder stürzt
     er irgendwann ab, ist es auch zulässig, dass sich keiner von ihnen entscheidet.
@@ -60,12 +61,12 @@ property-sender = Wenn Knoten 0 korrekt ist und nie abstürzt, entscheiden sich 
     für seine Eingabe.
 property-commit = Ehrliche Knoten wählen Commit nur, wenn sie alle mit dem Wert für „Commit“
     beginnen. Ist das der Fall und tritt kein Fehler auf, brechen sie nicht ab.
-property-election = Die Entscheidung eines ehrlichen Knotens ist die Eingabe eines Knotens, und kein
-    korrekter Knoten hat eine größere Eingabe.
-property-log-agreement = Keine zwei ehrlichen Knoten schreiben am selben Index verschiedene Einträge
-    fest, und ein ehrlicher Knoten verliert festgeschriebene Einträge höchstens bei einem Absturz.
-property-requested = Ehrliche Knoten schreiben nur Befehle fest, die ein Client angefragt hat, oder
-    None.
+property-election = Ein ehrlicher Knoten entscheidet sich nur für einen Wert, der die Eingabe
+    irgendeines Knotens ist. Kein korrekter Knoten darf eine größere Eingabe haben.
+property-log-agreement = Zwei ehrliche Knoten schreiben am selben Index nie verschiedene Einträge
+    fest. Festgeschriebene Einträge verliert ein ehrlicher Knoten höchstens bei einem Absturz.
+property-requested = Ehrliche Knoten schreiben nur None oder Befehle fest, die ein Client angefragt
+    hat.
 property-log-termination = Alle korrekten Knoten schreiben jeden Befehl des Clients fest.
 property-linearizability = Jede Operation scheint zu einem einzigen Zeitpunkt zwischen Anfrage und
     Antwort wirksam zu werden.
@@ -73,13 +74,13 @@ property-answered = Jeder Befehl eines Clients wird beantwortet.
 property-answered-if-reached = Ein Befehl wird beantwortet, wenn er einen korrekten Knoten erreicht,
     der nie abstürzt.
 property-delivery = Am Ende hat jeder korrekte Knoten jede Zahlung erhalten.
-property-payments-convergence = Am Ende haben keine zwei korrekten Knoten verschiedene Versionen
-    derselben Zahlung.
-property-same-chain = Am Ende haben alle korrekten Miner die bestätigten Blöcke der längsten ihrer
-    Ketten gemeinsam, außer vielleicht deren neuesten Block. Nach diesem gemeinsamen Präfix dürfen
-    sich ihre Ketten unterscheiden.
-property-finality = Kein ehrlicher Miner verwirft einen bestätigten Block, und keine zwei ehrlichen
-    Miner bestätigen verschiedene Blöcke auf derselben Höhe.
+property-payments-convergence = Am Ende gibt es unter den korrekten Knoten keine unterschiedlichen
+    Versionen derselben Zahlung.
+property-same-chain = Maßgeblich ist die längste Kette, die ein korrekter Miner am Ende hat. Ihre
+    bestätigten Blöcke müssen bei allen korrekten Minern vorliegen, nur der neueste Block der Kette
+    darf fehlen. Nach diesem gemeinsamen Präfix dürfen sich die Ketten unterscheiden.
+property-finality = Kein ehrlicher Miner verwirft einen bestätigten Block, und zwei ehrliche Miner
+    bestätigen nie verschiedene Blöcke auf derselben Höhe.
 property-no-double-spend = Sobald ein ehrlicher Händler die Ware geliefert hat, taucht die andere
     Version der Zahlung nie in seiner Kette auf.
 property-python =

@@ -16,10 +16,11 @@ homework-status =
     .sending = Dein Ergebnis wird gesendet …
     .sent = Dein Ergebnis wurde an die Lernplattform gesendet.
     .changed = Die Lektion wurde geändert, deshalb beginnst du von vorn.
-    .unsent = Dein Fortschritt hat die Lernplattform vielleicht nicht erreicht. Lass diese Seite offen, bis die Warnung verschwindet.
+    .unsent = Dein Fortschritt wurde möglicherweise nicht an die Lernplattform übertragen. Lass
+        diese Seite offen, bis die Warnung verschwindet.
     .copy = Falls die Warnung bleibt, öffne diese Aktivität später noch einmal im selben Browser.
-    .doubtful = Dein Ergebnis hat die Lernplattform vielleicht nicht erreicht. Um es erneut zu senden, verlasse diese Aktivität und öffne
-        sie im selben Browser noch einmal.
+    .doubtful = Dein Ergebnis wurde möglicherweise nicht an die Lernplattform übertragen. Um es
+        erneut zu senden, verlasse diese Aktivität und öffne sie im selben Browser noch einmal.
     .missing = Offene Schritte:
     .complete = Du hast alle Aufgaben erledigt.
     .recorded = Laut der Lernplattform hast du diese Aktivität abgeschlossen.

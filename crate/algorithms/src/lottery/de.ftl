@@ -17,9 +17,9 @@ lottery-help =
     .gamma = Der Anteil der ehrlichen Miner, die auf dem Block der fehlerhaften Knoten aufbauen,
         wenn zwei Ketten gleich lang sind.
     .blocks = Die Kettenlänge, bei der der Lauf endet. Jeder korrekte Knoten, der Blöcke empfangen
-        kann, muss sie erreichen, und nach dem letzten Fehler geht der Lauf noch mindestens
+        kann, muss sie erreichen. Nach dem letzten Fehler geht der Lauf außerdem noch mindestens
         „confirmations“ Blöcke weiter. Der Standardwert ist confirmations + 34 bei strategy=private,
         100 bei strategy=selfish und 60.000, wenn „until“ gesetzt ist.
-    .fanout = An wie viele Knoten ein Knoten einen Block oder eine Zahlung weiterleitet oder wie
-        viele er auf einmal abfragt.
+    .fanout = Wie viele andere Knoten ein Knoten auf einmal kontaktiert, um einen Block oder eine
+        Zahlung weiterzuleiten oder abzufragen.
     .ttl = Wie oft ein Block oder eine Zahlung nach dem ersten Hop weitergegeben wird.

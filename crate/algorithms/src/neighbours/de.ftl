@@ -13,5 +13,5 @@ neighbours-help =
     .own_vote = Ob ein Knoten neben den Werten seiner Nachbarn auch den eigenen als Stimme zählt.
         Viele Fachartikel definieren die Mehrheitsregel so.
     .sample = Wie viele Nachbarn ein Knoten in jedem Zug fragt. Sie werden zufällig und mit
-        Zurücklegen gezogen. Standardmäßig fragt er alle. Der Wert 1 ergibt das Voter-Modell, der
-        Wert 3 ergibt 3-Majority.
+        Zurücklegen gezogen. Standardmäßig fragt er alle. Der Wert 1 entspricht dem Voter-Modell,
+        der Wert 3 der Regel 3-Majority.

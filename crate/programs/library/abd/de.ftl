@@ -1,7 +1,7 @@
 about-abd = ABD-Quorum-Speicher
     .summary = Jeder Knoten speichert zu jedem Schlüssel eine Kopie des Werts mit einer
         Versionsmarke. Um einen Befehl auszuführen, fragt ein Knoten zuerst eine Mehrheit nach ihren
-        Kopien. Bei einem put schreibt er dann den neuen Wert mit einer höheren Marke an eine
+        Kopien. Bei einem put speichert er dann den neuen Wert mit einer höheren Marke bei einer
         Mehrheit. Bei einem get schreibt er die neueste Kopie an eine Mehrheit zurück, bevor er
         antwortet.
     .guarantee-1 = Linearisierbarkeit: Jede Operation wirkt so, als fände sie zu einem einzigen
@@ -10,7 +10,8 @@ about-abd = ABD-Quorum-Speicher
         erreicht.
     .assumption-1 = Weniger als die Hälfte der Knoten stürzt ab, und keiner ist byzantinisch.
     .assumption-2 = Jede Nachricht kommt irgendwann an, kann sich aber beliebig verspäten. Clients
-        wiederholen keine Befehle, denn ein put an einen zweiten Knoten würde zweimal wirken.
+        wiederholen keine Befehle, denn ein put, das auch an einen zweiten Knoten ginge, würde
+        zweimal wirksam.
 
 example-abd-three-clients = ABD-Quorum-Speicher
     .text = Drei Clients schreiben und lesen Werte über beliebige Knoten. Jeder Befehl muss zweimal

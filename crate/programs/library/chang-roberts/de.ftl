@@ -7,8 +7,8 @@ about-chang-roberts = Leader-Wahl im Ring (Chang-Roberts)
     .guarantee-2 = [termination:Terminierung]: Die Wahl braucht zwischen 2n − 1 und n(n + 1)/2
         Nachrichten. Die Bekanntgabe braucht n weitere.
     .assumption-1 = Die Knoten bilden einen Ring, und keiner ist fehlerhaft.
-    .assumption-2 = Kennungen sind eindeutig. Hier ist die Kennung eines Knotens seine Eingabe, und
-        bei Gleichstand zählt seine Nummer.
+    .assumption-2 = Kennungen sind eindeutig. Hier dient die Eingabe eines Knotens als Kennung. Bei
+        gleichen Eingaben entscheidet die Knotennummer.
     .assumption-3 = Jede Nachricht kommt irgendwann an, kann sich aber beliebig verspäten.
 
 example-chang-roberts-worst-case = Leader-Wahl im Ring

@@ -8,5 +8,5 @@ about-leader = Ein Anführer, der nie fehlerhaft ist
     .assumption-2 = Jede Nachricht kommt irgendwann an, kann sich aber beliebig verspäten.
 
 example-leader-holds = Ein ehrlicher Anführer
-    .text = Knoten 0 sendet seine Eingabe direkt an alle Knoten, deshalb können die beiden
+    .text = Da Knoten 0 seine Eingabe direkt an alle sendet, können die beiden
         byzantinischen Knoten nichts ausrichten.

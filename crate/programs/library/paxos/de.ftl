@@ -10,10 +10,10 @@ about-paxos = Paxos
     .guarantee-3 = [termination:Terminierung]: Ein Proposer entscheidet sich, wenn eine Mehrheit
         antwortet, bevor sein Timer abläuft, und kein anderer Proposer ihn stört.
     .assumption-1 = Knoten dürfen ausfallen und neu starten, aber keiner ist byzantinisch. Was sie
-        zugesagt und angenommen haben, liegt auf der Festplatte.
+        zugesagt und angenommen haben, speichern sie auf der Festplatte.
     .assumption-2 = Nachrichten dürfen sich verspäten, verloren gehen oder doppelt ankommen.
 
 example-paxos-two-proposers = Paxos
-    .text = Knoten 0 schlägt A vor. Danach will Knoten 4 mit einer höheren Ballot-Nummer B
+    .text = Knoten 0 schlägt A vor. Danach will Knoten 4 den Wert B mit einer höheren Ballot-Nummer
         vorschlagen. Er erfährt aber, dass A schon angenommen wurde, und muss deshalb ebenfalls A
         vorschlagen.

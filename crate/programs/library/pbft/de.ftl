@@ -1,7 +1,7 @@
 about-pbft = PBFT
-    .summary = Der Primary schlägt einen Wert vor. Ein Knoten entscheidet sich nach je einem Quorum
-        von Prepare- und Commit-Nachrichten. Dauert das zu lange, ersetzt ein View-Wechsel den
-        Primary.
+    .summary = Der Primary schlägt einen Wert vor. Ein Knoten entscheidet sich, sobald er je ein
+        Quorum von Prepare- und Commit-Nachrichten erhalten hat. Dauert das zu lange, wird der
+        Primary durch einen View-Wechsel abgelöst.
     .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
         verschiedene Werte.
     .guarantee-2 = [termination:Terminierung]: Die korrekten Knoten entscheiden sich in einer View

@@ -12,9 +12,9 @@ about-phase-king = Phase King
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-phase-king-holds = Phase King
-    .text = Fünf Knoten können einen Lügner tolerieren. Ändere eine Zeile im Code und führe ihn
-        erneut aus.
+    .text = Fünf Knoten können einen Lügner tolerieren. Ändere eine Zeile und führe den Code erneut
+        aus.
 
 example-phase-king-fails = Phase King: ein Knoten zu wenig
     .text = Phase King braucht fünf Knoten, um einen Lügner zu tolerieren. Hier sind es nur vier,
-        und zwei ehrliche Knoten entscheiden sich verschieden.
+        und zwei ehrliche Knoten entscheiden sich unterschiedlich.

@@ -7,15 +7,15 @@ about-raft = Raft
         Terms festgeschrieben wurden.
     .guarantee-3 = State Machine Safety: Zwei Knoten schreiben nie verschiedene Einträge am selben
         Index fest.
-    .guarantee-4 = [termination:Terminierung]: Ein Befehl wird festgeschrieben, wenn ein Leader ihn erhält
-        und lange genug eine Mehrheit erreicht.
+    .guarantee-4 = [termination:Terminierung]: Ein Befehl wird festgeschrieben, wenn ein Leader ihn
+        erhält und lange genug mit einer Mehrheit in Kontakt bleibt.
     .assumption-1 = Knoten dürfen ausfallen und neu starten, aber keiner ist byzantinisch. Term,
         Stimme und Log liegen auf der Festplatte.
     .assumption-2 = Nachrichten dürfen sich verspäten, verloren gehen oder doppelt ankommen.
 
 example-raft-requests = Raft
-    .text = Fünf Knoten wählen einen Leader, der drei Befehle repliziert. Sobald es einen Leader
-        gibt, wähle ihn aus und lass ihn ausfallen.
+    .text = Fünf Knoten wählen einen Leader, der drei Befehle repliziert. Sobald der Leader
+        feststeht, kannst du ihn auswählen und ausfallen lassen.
 
 example-raft-leader-crashes = Raft: Der Leader fällt aus
     .text = Knoten 0 wird gewählt, repliziert einen Befehl und fällt aus. Die anderen wählen einen

@@ -11,5 +11,5 @@ about-reliable-broadcast = Zuverlässiger Broadcast
     .assumption-2 = Jede Nachricht kommt irgendwann an, kann sich aber beliebig verspäten.
 
 example-reliable-broadcast-faulty-sender = Zuverlässiger Broadcast
-    .text = Knoten 0 lügt, indem er verschiedene Werte sendet. Die anderen berichten einander, was
-        sie gehört haben, deshalb nehmen zwei ehrliche Knoten nie verschiedene Werte an.
+    .text = Knoten 0 lügt, indem er verschiedene Werte sendet. Da die anderen einander berichten,
+        was sie gehört haben, nehmen zwei ehrliche Knoten nie verschiedene Werte an.
