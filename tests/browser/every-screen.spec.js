@@ -76,10 +76,10 @@ async function audit(frame, moment, required, optional = PARTS) {
 
 /**
  * @param {Step} step
- * @param {boolean} isPhone a phone shows one of three worlds
+ * @param {boolean} isNarrow a narrow stage shows one of three worlds
  */
-function subjectOf({ scenario, show: { worlds, parts, view, follow } }, isPhone) {
-  if (worlds.length === 3 && isPhone) return ['.world > canvas'];
+function subjectOf({ scenario, show: { worlds, parts, view, follow } }, isNarrow) {
+  if (worlds.length === 3 && isNarrow) return ['.world > canvas'];
   if (worlds.length > 0) return worlds.map((_, i) => `[data-world="${i}"]`);
   if (parts.includes('chart')) return ['.runs-figure'];
   if (view === 'blocks') return ['.block-levels'];
@@ -117,7 +117,7 @@ async function auditStep(frame, step, label = '') {
   await expect(frame.locator('#lesson')).not.toContainText('[object');
   // In Moodle's frame on a phone, some pictures show one part at a time.
   const isCramped = isHomework && isPhone && show.view !== 'none';
-  const subject = isCramped ? ['#stage'] : subjectOf(step, isPhone);
+  const subject = isCramped ? ['#stage'] : subjectOf(step, isPhone || isHomework);
   const parts = isCramped ? [] : PARTS;
   // Another view could give the answer away.
   const isViewHidden = task?.kind.directive === 'question' && !/stage|none/.test(show.view);

@@ -187,7 +187,7 @@ export const mount = defineView(({ el, store, query }, control) => {
     const { heading, text: body, scenario, task } = control.step();
     const hasButtons = stepShowsPart(state, 'timeouts') || stepShowsPart(state, 'winners');
     const tools = hasButtons ? actions : nothing;
-    return html`<div class="lesson-inner">
+    return html`<div class="lesson-inner" ?data-done=${lesson.phase === 'done'}>
       <h2 id="lesson-heading" tabindex="-1" dir="auto">${heading}</h2>
       <div class="lesson-text">${renderMarkdown(body)}</div>
       ${stepShowsPart(state, 'program') ? programListing(programIn(scenario)) : nothing}
