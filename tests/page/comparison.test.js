@@ -111,7 +111,7 @@ test('if the first run of a link cannot be shown, the second is, and a notice sa
     assert.deepEqual([page.store.state().comparison, page.store.state().phase], [null, 'ready']);
   }
   const changed = await pageWith(withComparison(FOUR, `${SHALLOW}&d=00000000`));
-  assert.match(noticesOf(changed), /not the one that was shared/);
+  assert.match(noticesOf(changed), /differs from the run that the sender of this link saw/);
 });
 
 test('Compare says why if the run on the page is too large', async () => {

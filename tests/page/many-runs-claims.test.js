@@ -395,7 +395,7 @@ const BASELINES = {
     const { power, blocks } = parse(scenario).parsed.values;
     return power * blocks;
   },
-  'probability = initial share (voter model, if all runs finish)'(scenario) {
+  'the voter model predicts probability = initial share, if all runs finish'(scenario) {
     const [a, b] = parse(scenario).parsed.values.shares.split(',').map(Number);
     return a / (a + b);
   },

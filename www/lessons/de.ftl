@@ -146,8 +146,8 @@ lesson-problem-out-of-reach = Die Lösung { $solution } lässt sich mit den aufg
     allein nicht erreichen.
 lesson-problem-puzzle = Ein Rätsel braucht change="inputs", "edges" oder "faulty" und eine
     Abstimmung unter Nachbarn mit höchstens { $most } Knoten.
-lesson-problem-moves = Die Lösung darf nur { $key } setzen und muss vom Lauf des Schritts aus mit
-    höchstens moves="{ $moves }" Zügen erreichbar sein.
+lesson-problem-moves = Die Lösung darf nur { $key } setzen und muss vom Lauf des Schritts aus mit so
+    vielen Zügen erreichbar sein, wie moves="{ $moves }" erlaubt.
 lesson-problem-reached-before = Das Ziel ist schon erreicht, bevor etwas geändert wurde.
 lesson-problem-not-reached = Mit der Lösung { $solution } wird das Ziel nicht erreicht.
 

@@ -142,7 +142,7 @@ lesson-problem-out-of-reach = The student cannot reach the solution { $solution 
 lesson-problem-puzzle = A puzzle requires change="inputs", "edges" or "faulty", and a vote among
     neighbours with at most { $most } nodes.
 lesson-problem-moves = The solution may set only { $key }, and must be reachable from the step’s run
-    within moves="{ $moves }".
+    within the number of moves allowed by moves="{ $moves }".
 lesson-problem-reached-before = The goal is already reached before the student has changed anything.
 lesson-problem-not-reached = The solution { $solution } does not reach the goal.
 

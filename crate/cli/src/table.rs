@@ -177,10 +177,14 @@ fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
         .first()
         .map(texts::error_message);
     let settings = values.collect::<Vec<_>>().join(", ");
-    let place = if settings.is_empty() { settings } else { format!(", starting at {settings}") };
+    let first = if settings.is_empty() {
+        settings
+    } else {
+        format!(" The first was a run with {settings}.")
+    };
     let reason = reason.unwrap_or_default();
     let all = runs + refused;
-    eprintln!("bivouac: {refused} of {all} runs were refused{place}. {reason}");
+    eprintln!("bivouac: {refused} of {all} runs were refused.{first} {reason}");
 }
 
 /// If some runs had an error, prints how many, and the error of the first one.
@@ -195,5 +199,7 @@ fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let seed = format!("seed={}", grid.seed(cell, run));
     let first = values.chain([seed]).collect::<Vec<_>>().join(", ");
-    eprintln!("bivouac: {errors} of {runs} runs raised an error, starting at {first}. {reason}");
+    eprintln!(
+        "bivouac: {errors} of {runs} runs raised an error. The first was the run with {first}. {reason}"
+    );
 }

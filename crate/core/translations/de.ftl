@@ -232,16 +232,16 @@ core-allowed =
     .entries = höchstens { $max } Einträge
     .bytes = höchstens { $max } Byte
     .whole_link = die gesamten komprimierten Daten
-    .unpacked_keys = v und c außerhalb des komprimierten Teils z und alle anderen Schlüssel
-        innerhalb davon
+    .unpacked_keys = die Schlüssel v und c außerhalb des komprimierten Teils des Links (z=…) und
+        alle anderen Schlüssel innerhalb davon
     .messages = höchstens { $max } Nachrichten
     .messages_or = höchstens { $max } Nachrichten. Versuche es mit einer dieser Einstellungen:
         { $nearest }
     .model = ein Fehlermodell mit Angaben zu faults, timing und problem. Es kann in der ersten Zeile
         des Programms stehen, zum Beispiel „# bivouac: n=3 f=1 faults=crash timing=async
         problem=consensus“
-    .synchronous = timing=sync, denn dieser Algorithmus arbeitet in Runden (end_round) und könnte
-        dadurch Ausfälle erkennen
+    .synchronous = timing=sync, denn dieser Algorithmus muss wissen, wann eine Runde vorbei ist
+        (etwa für end_round), und das setzt ein Zeitlimit für Nachrichten voraus
     .unchosen = ein Szenario ohne diesen Schlüssel, denn die Prüfung wählt die Fehler selbst
     .needs_model = Das Fehlermodell erlaubt { $feature } nur mit { $needs }
     .nothing = ein Szenario ohne diesen Schlüssel
@@ -444,8 +444,8 @@ core-help =
     .shares = Die relative Wahrscheinlichkeit jedes Anfangswerts, beginnend mit „a“. Bei „70,30“
         beginnt ein Knoten zum Beispiel in 70 % der Fälle mit „a“ und in 30 % mit „b“. Standardmäßig
         sind alle Werte gleich wahrscheinlich.
-    .f = Wie viele fehlerhafte Knoten der Algorithmus tolerieren soll. Jeder Knoten wartet auf n - f
-        Nachrichten.
+    .f = Wie viele fehlerhafte Knoten der Algorithmus tolerieren soll. Jeder Knoten wartet nur auf
+        Nachrichten von n - f der n Knoten, weil die übrigen vielleicht nie antworten.
     .rule = Wie viele Stimmen ein Wert braucht, um zu gewinnen: mehr als die Hälfte, mehr als jeder
         andere Wert oder zwei Drittel.
     .tie = Welcher Wert bei Gleichstand gewinnt: der Wert des Nachbarn mit der kleinsten ID
@@ -479,11 +479,13 @@ core-help =
         Informationen zu senden, abzufragen oder beides zu tun.
     .fanout = Wie viele andere Knoten ein Knoten auf einmal kontaktiert, um eine Zahlung
         weiterzuleiten oder abzufragen.
-    .ttl = Wie oft eine Zahlung nach dem ersten Hop weitergegeben wird.
+    .ttl = Wie oft eine Zahlung von Knoten zu Knoten weitergegeben werden darf. Das erste Senden
+        zählt nicht mit.
     .interval = Wie oft ein Knoten andere nach Daten fragt, die ihm fehlen. Bei den
         uniform-Varianten von Gossip ist das die Dauer einer Runde.
     .client = Ob ein Client Zahlungen sendet und ob er ehrlich ist. Mit „conflicting“ verschickt er
-        von jeder Zahlung zwei Versionen. Seine ID ist gleich „n“.
+        von jeder Zahlung zwei Versionen. Seine ID ist n, also die erste Zahl nach den IDs der
+        Knoten.
     .payments = Die maximale Anzahl der Zahlungen. Der Client sendet alle 200 ms eine.
     .network = Das Netzmodell. Bei „ideal“ ist die Laufzeit überall gleich. „p2psimpy“ verwendet
         Laufzeiten, die zwischen Ohio, Irland und Tokio gemessen wurden; in diesem Modell tauschen
@@ -497,7 +499,8 @@ core-help =
         Zeitpunkten offline.
     .seed = Der Seed für alle Zufallsentscheidungen. Derselbe Seed ergibt immer denselben Lauf.
     .disk = Der anfängliche Inhalt von „me.disk“ als Python-Dictionary mit den IDs der Knoten als
-        Schlüsseln. Die genannten Knoten rufen beim Start „recover“ auf.
+        Schlüsseln. Die genannten Knoten rufen beim Start „recover“ auf, wie bei einem Neustart nach
+        einem Absturz.
     .schedule = Der Fehlerplan. Mit „crash-2-at-5ms“ fällt zum Beispiel Knoten 2 nach 5 ms aus, und
         mit „drop-0-to-1-msg-3“ geht die dritte Nachricht von Knoten 0 an Knoten 1 verloren.
     .at = Der Zeitpunkt des Laufs, der zuerst angezeigt wird. Ein Link kann ihn auch mit einem Namen
@@ -534,8 +537,8 @@ core-help =
     .constants = Neue Werte für die Konstanten des Programms, etwa „TIMEOUT:200“. Eine Konstante ist
         eine Zeile der Form „NAME = Zahl“ auf oberster Ebene.
     .deadline = Die Frist, bis zu der Lebendigkeitseigenschaften wie die Terminierung erfüllt sein
-        müssen. Sie verlängert sich um die vierfache Stabilisierungszeit des Netzes. Eine Prüfung
-        wählt die Frist anhand der gemessenen Laufzeit des Programms.
+        müssen. Ist das Netz anfangs unzuverlässig, verlängert sie sich um die vierfache Dauer
+        dieser Phase. Eine Prüfung wählt die Frist anhand der gemessenen Laufzeit des Programms.
     .steps_max = Die maximale Anzahl der Schritte eines Laufs, in Millionen. Der Standardwert ist
         50.
     .properties = Python-Funktionen mit Namen der Form „invariant_NAME“ oder „eventually_NAME“. Sie
@@ -597,10 +600,10 @@ core-measures =
     .bytes = Die Gesamtgröße der Nachrichten, die korrekte Knoten empfangen haben, in Byte.
     .payments = Die Anzahl der Zahlungen, die Clients gesendet haben.
     .overdraft = Der größte Betrag, um den ein Client sein Guthaben überzogen hat.
-    .true_pm = Der Anteil der korrekten Knoten, deren Kopie einer Zahlung mit der Buchung des
-        Clients übereinstimmt, gemittelt über alle Zahlungen.
-    .false_pm = Der Anteil der korrekten Knoten, deren Kopie einer Zahlung von der Buchung des
-        Clients abweicht, gemittelt über alle Zahlungen.
+    .true_pm = Der Anteil der korrekten Knoten, die von einer Zahlung die Version haben, die der
+        Client von seinem Guthaben abgezogen hat, gemittelt über alle Zahlungen.
+    .false_pm = Der Anteil der korrekten Knoten, die von einer Zahlung eine andere Version haben,
+        als der Client von seinem Guthaben abgezogen hat, gemittelt über alle Zahlungen.
     .none_pm = Der Anteil der korrekten Knoten, die keine Kopie einer Zahlung haben, gemittelt über
         alle Zahlungen.
     .coverage_pm = Der Anteil der korrekten Knoten, bei denen eine Zahlung im Durchschnitt
@@ -610,9 +613,9 @@ core-measures =
     .unanimous_pm = Der Anteil der Zahlungen, von denen es unter den korrekten Knoten keine
         widersprüchlichen Versionen gibt. Zahlungen aus den letzten zwei Sekunden des Laufs zählen
         nicht.
-    .holders_true_pm = Der Anteil der Zahlungskopien, die mit der Buchung des Clients
-        übereinstimmen. Gezählt werden nur Kopien bei korrekten Knoten. Zahlungen aus den letzten
-        zwei Sekunden des Laufs zählen nicht.
+    .holders_true_pm = Der Anteil der Zahlungskopien, die der Version entsprechen, die der Client
+        von seinem Guthaben abgezogen hat. Gezählt werden nur Kopien bei korrekten Knoten. Zahlungen
+        aus den letzten zwei Sekunden des Laufs zählen nicht.
     .tampered_pm = Der Anteil der Zahlungskopien, die gefälscht sind. Gezählt werden nur Kopien bei
         korrekten Knoten.
     .seen_pm = Wie oft ein Knoten jede Zahlung im Durchschnitt empfängt.
@@ -698,8 +701,9 @@ core-check =
     .inputs = Alle Läufe verwenden die Eingaben { $inputs }.
     .problem = Geprüft wird das Problem „{ $problem }“. Signaturen sind { $signatures }.
     .properties = Geprüft werden diese Eigenschaften: { $properties }.
-    .deadline = Die Frist beträgt { $deadline } ms plus die vierfache Stabilisierungszeit. Nach der
-        Terminierung geht jeder Lauf noch { $grace } ms weiter.
+    .deadline = Die Frist beträgt { $deadline } ms plus das Vierfache der Zeit, die das Netz
+        braucht, um stabil zu werden. Nach der Terminierung geht jeder Lauf noch { $grace } ms
+        weiter.
     .rounds = Jeder Lauf ist auf { $rounds } Runden begrenzt.
     .chance = Der Algorithmus ist randomisiert. Ein Lauf, der die Frist überschreitet, könnte also
         später noch terminieren.
@@ -804,8 +808,9 @@ core-story =
         empfangen.
     .waits_unheard = Knoten { $node } wartet noch und hat von den anderen Knoten nichts empfangen.
     .crash_model = { $ending ->
-            [model] {" "}Bei einem Absturz spielt die Reihenfolge innerhalb eines Handlers keine
-                Rolle: Jede seiner Nachrichten kann verloren gehen, und Eigenschaften sehen die
+            [model] {" "}Stürzt ein Knoten in einem Handler ab, spielt die Reihenfolge der Zeilen
+                keine Rolle: Jede seiner Nachrichten kann verloren gehen, und Eigenschaften sehen
+                die
                 Variablen so, wie sie am Ende des Handlers sind. Was erst später geschehen darf,
                 sollte nach einem Timer oder einer Antwort geschehen.
            *[none] {""}

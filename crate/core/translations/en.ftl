@@ -222,13 +222,14 @@ core-allowed =
     .entries = at most { $max } entries
     .bytes = at most { $max } bytes
     .whole_link = all of the compressed data
-    .unpacked_keys = v and c outside the compressed part z, and all other keys inside it
+    .unpacked_keys = the keys v and c outside the link’s compressed part (z=…), and all other keys
+        inside it
     .messages = at most { $max } messages
     .messages_or = at most { $max } messages. Try one of these settings: { $nearest }
     .model = a fault model that sets faults, timing and problem. You can state it in the first line
         of the program, for example “# bivouac: n=3 f=1 faults=crash timing=async problem=consensus”
-    .synchronous = timing=sync, because this algorithm relies on rounds (end_round), which would let
-        it detect failures
+    .synchronous = timing=sync, because this algorithm needs to know when a round is over (as with
+        end_round), and that requires a time limit on messages
     .unchosen = a scenario without this key, because the checker chooses the faults itself
     .needs_model = the fault model allows { $feature } only with { $needs }
     .nothing = a scenario without this key
@@ -413,8 +414,8 @@ core-help =
     .shares = The relative probability of each initial value, starting with “a”. For example,
         “70,30” means that a node starts with “a” 70% of the time and with “b” 30% of the time. By
         default, all values are equally likely.
-    .f = How many faulty nodes the algorithm is designed to tolerate. Each node waits for n - f
-        messages.
+    .f = How many faulty nodes the algorithm is designed to tolerate. Each node waits for messages
+        from only n - f of the n nodes, because the rest may never answer.
     .rule = How many votes a value needs to win: more than half, more than any other value, or two
         thirds.
     .tie = Which value wins a tie: the value of the neighbour with the lowest id (“first”), the
@@ -446,11 +447,13 @@ core-help =
         “uniform_pull” and “uniform_push_pull”, every node contacts one random node per round to
         send information, ask for it, or both.
     .fanout = The number of nodes that each node forwards a payment to, or queries at a time.
-    .ttl = How many times a payment is forwarded after its first hop.
+    .ttl = How many times a payment may be passed on from node to node, not counting the first time
+        it is sent.
     .interval = How often a node asks others for data that it is missing. With the uniform gossip
         variants, this is the length of a round.
     .client = Whether a client makes payments, and whether that client is honest. A “conflicting”
-        client sends two versions of each payment. The client’s id is equal to “n”.
+        client sends two versions of each payment. The client’s id is n, the first number after the
+        ids of the nodes.
     .payments = The maximum number of payments. The client makes one payment every 200 ms.
     .network = The network model. With “ideal”, the delay is the same everywhere. With “p2psimpy”,
         the delays are those measured between Ohio, Ireland and Tokyo. In that model, gossip and
@@ -462,7 +465,7 @@ core-help =
     .churn = The fraction of time that a node spends offline. Nodes go offline at random moments.
     .seed = The seed for all random choices. The same seed always gives the same run.
     .disk = The initial contents of “me.disk”, as a Python dictionary keyed by node id. Each node in
-        the dictionary starts by calling “recover”.
+        the dictionary starts by calling “recover”, as if it had just restarted after a crash.
     .schedule = The fault schedule. For example, “crash-2-at-5ms” crashes node 2 after 5 ms, and
         “drop-0-to-1-msg-3” drops the third message from node 0 to node 1.
     .at = The point in the run to show first. In a link, you can also name an event, as in
@@ -496,9 +499,9 @@ core-help =
         remains pending and the client moves on.
     .constants = New values for the program’s constants, such as “TIMEOUT:200”. A constant is
         defined by a top-level line of the form “NAME = number”.
-    .deadline = The time by which liveness properties, such as termination, must hold. The deadline
-        is extended by four times the network’s stabilisation time. A check chooses the deadline by
-        measuring how long the program takes.
+    .deadline = The time by which liveness properties, such as termination, must hold. If the
+        network is unreliable at first, the deadline is extended by four times the length of that
+        period. A check chooses the deadline by measuring how long the program takes.
     .steps_max = The maximum number of steps in a run, in millions. The default is 50.
     .properties = The properties to check, as Python functions named “invariant_NAME” or
         “eventually_NAME”. They replace the program’s own properties. If you set this, the program’s
@@ -558,10 +561,10 @@ core-measures =
     .bytes = The total size of the messages received by correct nodes, in bytes.
     .payments = The number of payments made by clients.
     .overdraft = The largest amount by which a client overspent its balance.
-    .true_pm = The share of correct nodes whose copy of a payment matches the client’s record,
-        averaged over all payments.
-    .false_pm = The share of correct nodes whose copy of a payment differs from the client’s record,
-        averaged over all payments.
+    .true_pm = The share of correct nodes whose copy of a payment is the version that the client
+        deducted from its balance, averaged over all payments.
+    .false_pm = The share of correct nodes whose copy of a payment is not the version that the
+        client deducted from its balance, averaged over all payments.
     .none_pm = The share of correct nodes that have no copy of a payment, averaged over all
         payments.
     .coverage_pm = The share of correct nodes that a payment reached, on average. Payments made in
@@ -570,8 +573,9 @@ core-measures =
         seconds of the run are ignored.
     .unanimous_pm = The share of payments that have no conflicting versions among the correct nodes.
         Payments made in the last two seconds of the run are ignored.
-    .holders_true_pm = The share of payment copies that match the client’s record, counting only
-        copies held by correct nodes. Payments made in the last two seconds of the run are ignored.
+    .holders_true_pm = The share of payment copies that match the version that the client deducted
+        from its balance, counting only copies held by correct nodes. Payments made in the last two
+        seconds of the run are ignored.
     .tampered_pm = The share of payment copies that are forged, counting only copies held by correct
         nodes.
     .seen_pm = The average number of times that a node receives each payment.
@@ -653,8 +657,8 @@ core-check =
     .inputs = All runs use the inputs { $inputs }.
     .problem = The problem is “{ $problem }”, and signatures are { $signatures }.
     .properties = The following properties are checked: { $properties }.
-    .deadline = The deadline is { $deadline } ms plus four times the stabilisation time. Each run
-        continues for { $grace } ms after termination.
+    .deadline = The deadline is { $deadline } ms plus four times as long as the network takes to
+        stabilise. Each run continues for { $grace } ms after termination.
     .rounds = Each run is limited to { $rounds } rounds.
     .chance = The algorithm is randomised, so a run that misses the deadline might still terminate
         later.
@@ -756,7 +760,8 @@ core-story =
         { core-story.peer }.
     .waits_unheard = Node { $node } is still waiting and has received nothing from the other nodes.
     .crash_model = { $ending ->
-            [model] {" "}A crash does not respect the order within a handler: any of its messages
+            [model] {" "}If a node crashes during a handler, the order of its lines does not matter:
+                any of its messages
                 may be lost, and properties see the variables as they are at the end of the handler.
                 If something must happen later, do it after a timer or a reply.
            *[none] {""}

@@ -116,7 +116,7 @@ def wake(me, name):
 #[ignore = "slow"]
 fn a_story_says_what_a_crash_within_a_handler_means() {
     for name in ["ordered-sends", "flag-mid-handler"] {
-        assert_says(name, &[], &["A crash does not respect the order within a handler"]);
+        assert_says(name, &[], &["during a handler, the order of its lines does not matter"]);
     }
 }
 

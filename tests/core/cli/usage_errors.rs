@@ -72,7 +72,8 @@ fn a_refused_run_leaves_an_earlier_file_as_it_was() {
 fn a_table_with_gaps_says_how_many_and_why() {
     let Answer { code, err, .. } = call(&["sweep", FOUR, "--vary", "t=3..6", "--seeds", "3"], "");
     assert_eq!(code, 0, "{err}");
-    let sentence = "6 of 12 runs were refused, starting at t=5. t: “5” is not allowed. Use";
+    let sentence =
+        "6 of 12 runs were refused. The first was a run with t=5. t: “5” is not allowed. Use";
     assert!(err.contains(sentence), "{err}");
 }
 

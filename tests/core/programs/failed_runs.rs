@@ -64,8 +64,10 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
         cells.out.starts_with("runs,refused,errors,at_limit,agreement_held,agreement_held_of,")
     );
     assert!(cells.out.contains(&format!("\n100,0,{errors},0,{others},100,")), "{}", cells.out);
-    let said =
-        format!("{errors} of 100 runs raised an error, starting at seed={}. At 0 ms", seeds[0]);
+    let said = format!(
+        "{errors} of 100 runs raised an error. The first was the run with seed={}. At 0 ms",
+        seeds[0]
+    );
     assert!(cells.err.contains(&said) && each.err == cells.err, "{}", cells.err);
     assert!(sweep(&["--format=table"]).out.starts_with("runs  errors"));
     assert_eq!((cells.code, each.code), (1, 1));

@@ -249,7 +249,7 @@ test('a search without a finding has a tick only if there are enough generals an
       const markup = markupOf(Object.values(searchResult(page.state()) ?? {}));
       const lack =
         alg === 'om' && n <= 2 * t + Math.max(m, t) ? 'generals' : m < t ? 'rounds' : undefined;
-      assert.equal(markup.match(/does not cover so few (\w+)/)?.[1], lack, scenario);
+      assert.equal(markup.match(/proof requires more (\w+)/)?.[1], lack, scenario);
       assert.equal(markup.includes('check-held'), !lack, scenario);
     }
 });

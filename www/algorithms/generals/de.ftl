@@ -171,7 +171,7 @@ counts-forecast = Dieses Ergebnis wurde mit einer Formel berechnet, ohne Nachric
         } die Entscheidung der loyalen Leutnants beeinflussen { $paths ->
             [one] kann
            *[other] können
-        } (Lemma 1).
+        } (nach Lemma 1 von Lamport, Shostak und Pease).
 inbox-title = Posteingang
 tree-vote = Für { INFLECT($node, "den") } wird { $value } als Stimme gezählt.
 tree-hidden =
@@ -282,8 +282,8 @@ tree-legend = Jedes Blatt ist eine Nachricht. Jeder andere Kreis zeigt die Mehrh
     rechts von ihm.
     .flat = Jeder Kreis ist eine Nachricht und trägt die Nummer des Absenders. Jede Nachricht zählt
         als eine Stimme.
-    .branch = Jeder Zweig steht für einen kleineren Lauf. Dessen Mehrheitsergebnis zählt als eine
-        Stimme.
+    .branch = Jeder Zweig enthält die Berichte darüber, was ein General gesagt hat. Sein
+        Mehrheitsergebnis zählt als eine Stimme.
     .majority =
         { $m ->
             [2] die Mehrheit seiner Berichte

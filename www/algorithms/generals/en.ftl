@@ -162,7 +162,7 @@ counts-forecast = This result was calculated with a formula, without simulating 
         { $paths } { $paths ->
             [one] path
            *[other] paths
-        } can affect what the loyal lieutenants decide (Lemma 1).
+        } can affect what the loyal lieutenants decide (by Lemma 1 of Lamport, Shostak and Pease).
 inbox-title = Inbox
 tree-vote = The vote counted for { $node } is { $value }.
 tree-hidden =
@@ -272,7 +272,8 @@ tree-legend = Each leaf is a message. Each inner circle shows the majority of th
     right.
     .flat = Each circle is a message, labelled with its sender’s number. Every message counts as one
         vote.
-    .branch = Each branch is a smaller run whose majority is one vote.
+    .branch = Each branch holds the reports of what one general said. Its majority counts as one
+        vote.
     .majority =
         { $m ->
             [2] the majority of its reports

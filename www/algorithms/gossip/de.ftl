@@ -81,8 +81,9 @@ table-stage-legend = Welche Versionen die Tabelle zeigt
 table-stage =
     .before = Zuerst erhalten
     .after = Bestätigt
-table-versions = „Wahr“ bedeutet, dass der Knoten dieselbe Version wie der Client hat, und „Falsch“,
-    dass er eine andere hat. Bei einem leeren Feld hat er die Zahlung nicht erhalten.
+table-versions = „Wahr“ bedeutet, dass der Knoten die Version hat, die der zahlende Client von
+    seinem Guthaben abgezogen hat, und „Falsch“, dass er eine andere hat. Bei einem leeren Feld hat
+    er die Zahlung nicht erhalten.
 table-legend =
     .balances = Das Guthaben des Clients nach jeder Zahlung, berechnet aus den Versionen des
         jeweiligen Knotens.
@@ -270,7 +271,7 @@ question-versions = Eine Zahlung hat zwei gültige Versionen. Welche sollen die 
     .answer = Das ist egal, solange alle dieselbe wählen. Gossip allein kann das nicht
         sicherstellen. Eine Mehrheitsabstimmung, mündliche Nachrichten, der Ben-Or-Algorithmus oder
         eine Blockchain können es, jeweils unter eigenen Annahmen.
-    .see = Gossip ansehen, dann über eine Zahlung entscheiden
+    .see = Ansehen, wie Gossip beide Versionen verbreitet
 
 question-order = Was ist, wenn die Reihenfolge der Zahlungen wichtig ist?
     .answer = Dann reicht es nicht, sich über jede Zahlung einzeln zu einigen. Alle Knoten müssen

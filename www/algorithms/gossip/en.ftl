@@ -80,8 +80,9 @@ table-stage-legend = Which versions the table shows
 table-stage =
     .before = Received first
     .after = Confirmed
-table-versions = “True” means that the node has the same version as the client, and “False” that it
-    has a different one. An empty cell means that it has not received the payment.
+table-versions = “True” means that the node has the version that the paying client deducted from its
+    own balance, and “False” that it has a different one. An empty cell means that it has not
+    received the payment.
 table-legend =
     .balances = The client’s balance after each payment, according to the versions that each node
         holds.
@@ -277,7 +278,7 @@ question-versions = A payment has two valid versions. Which one should the nodes
     .answer = Either one, as long as they all choose the same. Gossip alone cannot ensure this, but
         a majority vote, oral messages, Ben-Or’s algorithm or a blockchain can, each under its own
         assumptions.
-    .see = Watch gossip, then decide on a payment
+    .see = See gossip spread both versions
 
 question-order = What if the order of the payments matters?
     .answer = Then it is not enough to agree on each payment separately. All nodes must agree on a

@@ -158,7 +158,8 @@ stage-merchant = Händler
 
 hashes-about = Der Hash eines Blocks ist der SHA-256-Wert seines Inhalts. Als Proof of Work muss er
     mit 000 beginnen. Um Zeit zu sparen, lost die Simulation die Gewinner aus (sofern du sie nicht
-    selbst gewählt hast) und sucht diese Nonces nachträglich.
+    selbst gewählt hast) und sucht erst danach eine Nonce, also eine Zahl, die dem Block einen
+    solchen Hash gibt.
     .copy = Da du eine Kopie bearbeitest, wirken sich deine Änderungen nicht auf den Lauf aus.
 hashes-editing = Du bearbeitest eine Kopie der Blöcke dieses Laufs.
 hashes-none = Bisher wurde kein Block geschürft.
@@ -223,7 +224,8 @@ lottery-table-versions =
         [after] bestätigt
        *[before] zuerst erhalten
     } hat. Version A geht an den Händler, Version B an jemand anderen. „Wahr“ markiert die Version,
-    die der Client selbst verbucht hat, unabhängig davon, welche er gesendet hat.
+    die der zahlende Client von seinem Guthaben abgezogen hat. Hat er beide Versionen erzeugt, ist
+    das Version B.
 lottery-table-node-head = Miner
 lottery-node-name = Miner { $name }
 lottery-node-list = die Miner { $list }

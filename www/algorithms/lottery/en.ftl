@@ -156,7 +156,7 @@ stage-merchant = merchant
 
 hashes-about = A block’s hash is the SHA-256 of its contents. As proof of work, it must start with
     000. To save time, the simulation picks the winning miners at random (unless you chose them
-    yourself) and finds these nonces afterwards.
+    yourself) and only afterwards finds a nonce, a number that gives the block such a hash.
     .copy = You are editing a copy, so your changes do not affect the run.
 hashes-editing = You are editing a copy of the run’s blocks.
 hashes-none = No blocks have been mined yet.
@@ -223,7 +223,8 @@ lottery-table-versions =
         [after] has confirmed
        *[before] received first
     }. Version A pays the merchant, and version B pays somebody else. “True” marks the version that
-    the client keeps in its own record, regardless of which one it sent.
+    the paying client deducted from its own balance. If the client made both versions, that is
+    version B.
 lottery-table-node-head = Miner
 lottery-node-name = miner { $name }
 lottery-node-list = miners { $list }

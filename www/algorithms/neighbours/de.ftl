@@ -4,7 +4,7 @@ runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
     .lasting = Wie oft einigen sich die ehrlichen Knoten? Gibt es fehlerhafte Knoten, muss die Einigung auch { $rounds } Runden später noch bestehen.
     .listed = Wie oft gewinnt A mit diesen Anfangswerten?
     .sampled = Wie hängt die Wahrscheinlichkeit, dass A gewinnt, von seinem Anfangsanteil ab?
-runs-proportional = Wahrscheinlichkeit = Anfangsanteil (Voter-Modell, wenn alle Läufe enden)
+runs-proportional = laut Voter-Modell: Wahrscheinlichkeit = Anfangsanteil, wenn alle Läufe enden
 runs-setting-values = Werte
 runs-setting-shares = Anfangsanteil von A, zufällig verteilt
 runs-setting-liars = Lügner
@@ -208,9 +208,9 @@ neighbours-resting =
        *[off] erhaltene Stimme
     }
 neighbours-travelling = unterwegs
-neighbours-border = uneinig
+neighbours-border = Werte ungleich
 neighbours-turn = Runde { $round }, Zug { $turn }
-neighbours-skipped = schmales Feld: kein Zug
+neighbours-skipped = hat nicht abgestimmt
 neighbours-sample = wurde gefragt
 field-brush = Zum Malen ziehen
 
@@ -274,8 +274,8 @@ votes-story-wrong =
             [rounds] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
            *[other] Am Ende sind sich die Knoten noch immer nicht einig.
         }
-story-ring = Bei zwei Nachbarn und dieser Gleichstandsregel übernimmt jeder Knoten einfach den Wert
-    seines ersten Nachbarn.
+story-ring = Zwei Nachbarn sind sich einig, oder es gibt Gleichstand. Darum folgt jeder Knoten stets
+    dem mit der kleineren Nummer.
 story-observer =
     Der Beobachter beendete den Lauf, ohne zu prüfen, ob fehlerhafte Knoten die Einigkeit später
     zerstören könnten.

@@ -5,7 +5,7 @@ runs-question-votes = How many rounds do the nodes need to agree?
         still hold { $rounds } rounds later.
     .listed = How often does A win with these initial values?
     .sampled = How does A’s probability of winning depend on its initial share?
-runs-proportional = probability = initial share (voter model, if all runs finish)
+runs-proportional = the voter model predicts probability = initial share, if all runs finish
 runs-setting-values = values
 runs-setting-shares = initial share of A, placed at random
 runs-setting-liars = liars
@@ -24,7 +24,7 @@ votes-diagram = The value of each node after each round
     .without-counts = The value of each node after each round.
     .click = Choose a cell to jump to that moment.
     .liars = A cell without a colour shows what a liar last said, not its value.
-    .skipped = A narrow cell means that the node had no turn in that round.
+    .skipped = A narrow cell means that the node did not get a turn to vote in that round.
     .some = Only { $count } of the { $n } nodes fit in the table.
 worksheet-value = Which value does { $node } hold after the round?
     .facts =
@@ -209,9 +209,9 @@ neighbours-resting =
        *[off] received vote
     }
 neighbours-travelling = on its way
-neighbours-border = disagree
+neighbours-border = values differ
 neighbours-turn = round { $round }, turn { $turn }
-neighbours-skipped = narrow cell: no turn
+neighbours-skipped = node did not vote
 neighbours-sample = was asked
 field-brush = Drag to paint
 
@@ -274,7 +274,8 @@ votes-story-wrong =
             [rounds] After { story-rounds }, the nodes still disagree.
            *[other] In the end, the nodes still disagree.
         }
-story-ring = With two neighbours and this tie rule, each node simply copies its first neighbour.
+story-ring = Each node’s two neighbours either agree or tie, so it always copies the lower-numbered
+    one.
 story-observer =
     The observer ended the run without checking whether faulty nodes could undo the agreement later.
 ben-or-story-votes = Now { story-running } hold { $counts }{ story-votes.decided }

@@ -1,6 +1,6 @@
 fault-no-proposal = kein Vorschlag
 fault-to-all = An alle
-fault-lies = Seine Nachrichten wählen (gilt ab Start)
+fault-lies = Wählen, was er im ganzen Lauf sagt
     .round = Runde
 fault-more = Weitere Eingriffe
 fault-label =

@@ -38,9 +38,10 @@ runs-legend =
     .bound = theoretische Schranke: { $bound }
     .open =
         { $isOmitted ->
-            [true] Ein grauer Balken zeigt den Anteil der unfertigen Läufe, die nicht in die Punkte
-                eingehen.
-           *[false] Ein blasser Balken zeigt die Läufe, die abgebrochen wurden, bevor das Ergebnis feststand.
+            [true] Ein grauer Balken zeigt den Anteil der unfertigen Läufe, die nicht in die
+                gezeigten Ergebnisse eingehen.
+           *[false] Ein blasser Balken zeigt die Läufe, die abgebrochen wurden, bevor das Ergebnis
+               feststand.
         }
     .at-least =
         { $isOmitted ->

@@ -102,16 +102,17 @@ condition-program =
        *[other] sind { $right } Knoten
     } fehlerhaft.
 condition-power =
-    .holds = Die ehrlichen Knoten haben die Mehrheit der Rechenleistung ({ $left } zu { $below }).
-    .broken = Die ehrlichen Knoten haben nicht die Mehrheit der Rechenleistung ({ $left } zu
-        { $below }), sodass die fehlerhaften Knoten die längste Kette bauen können.
+    .holds = Die ehrlichen Knoten haben die Mehrheit der Rechenleistung. Ihre Rechenleistung verhält
+        sich zu der der fehlerhaften Knoten wie { $left } zu { $below }.
+    .broken = Die ehrlichen Knoten haben nicht die Mehrheit der Rechenleistung, sodass die
+        fehlerhaften Knoten die längste Kette bauen können. Das Verhältnis ist { $left } zu
+        { $below }.
 condition-block-gap =
-    .holds =
-        Zwischen zwei Blöcken liegen { $leftMs } ms. Das ist mindestens das Zehnfache der längsten
-        Laufzeit ({ $rightMs } ms).
-    .broken =
-        Zwischen zwei Blöcken liegen nur { $leftMs } ms. Das ist weniger als das Zehnfache der
-        längsten Laufzeit ({ $rightMs } ms). Darum kann es häufig Forks geben.
+    .holds = Zwischen zwei Blöcken liegen { $leftMs } ms. Damit Forks selten bleiben, sollten es
+        mindestens { $rightMs } ms sein, also das Zehnfache der längsten Nachrichtenlaufzeit.
+    .broken = Zwischen zwei Blöcken liegen nur { $leftMs } ms, sodass es häufig Forks geben kann. Es
+        sollten mindestens { $rightMs } ms sein, also das Zehnfache der längsten
+        Nachrichtenlaufzeit.
 
 param-n = Knoten
 param-rule = Nötige Stimmen

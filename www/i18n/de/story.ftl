@@ -45,7 +45,7 @@ story-arrival =
         [rejected] {"."}
        *[other] {"."} Das kam nie an.
     }
-story-more = Dasselbe geschieht zwischen den beiden noch { $count }-mal.
+story-more = Dasselbe geschieht mit demselben Absender und Empfänger noch { $count }-mal.
     .omitted =
         Der Verlauf lässt { $count ->
             [one] 1 weiteres Ereignis
@@ -76,8 +76,9 @@ story-assumption =
         zu sein.
     .no_liars = Diese Variante toleriert nur Abstürze.
     .honest_majority = Ehrliche Miner müssen mehr als die Hälfte der Rechenleistung haben.
-    .rare_forks = Forks müssen selten sein. Dazu darf es jeweils nur einen Gewinner geben, und
-        zwischen zwei Blöcken müssen im Mittel mindestens zehn Nachrichtenlaufzeiten liegen.
+    .rare_forks = Forks müssen selten sein. Dazu darf es jeweils nur einen Gewinner geben, und der
+        mittlere Abstand zweier Blöcke muss mindestens das Zehnfache der Nachrichtenlaufzeit
+        betragen.
     .random_winners = Jeder Gewinner muss zufällig bestimmt werden.
     .timely_blocks = Jeder veröffentlichte Block muss alle ehrlichen Miner innerhalb eines
         Blockintervalls erreichen.

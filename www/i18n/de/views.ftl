@@ -60,7 +60,8 @@ comparison-only =
     }
 comparison-refused = Diese Läufe lassen sich nicht vergleichen. { $reason }
     .algorithm = Nur Läufe desselben Algorithmus lassen sich vergleichen.
-comparison-not-shared = Der erste der beiden Läufe ist nicht der, der geteilt wurde.
+comparison-not-shared = Der erste der beiden Läufe weicht von dem ab, den der Absender dieses Links
+    gesehen hat.
 
 ## Runs side by side
 

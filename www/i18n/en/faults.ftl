@@ -2,7 +2,7 @@
 
 fault-no-proposal = no proposal
 fault-to-all = To all
-fault-lies = Choose its messages (applies from the start)
+fault-lies = Choose what it says during the whole run
     .round = Round
 fault-more = More changes
 fault-label =

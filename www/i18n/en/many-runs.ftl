@@ -38,7 +38,8 @@ runs-legend =
     .bound = theoretical bound: { $bound }
     .open =
         { $isOmitted ->
-            [true] A grey bar shows the share of unfinished runs, which the points exclude.
+            [true] A grey bar shows the share of unfinished runs, which are not counted in the
+                plotted results.
            *[false] A pale bar shows the runs that were stopped before the result was known.
         }
     .at-least =

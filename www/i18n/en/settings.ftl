@@ -110,14 +110,16 @@ condition-program =
        *[other] { $right } nodes are
     } faulty.
 condition-power =
-    .holds = The honest nodes have the majority of the hash power ({ $left } against { $below }).
-    .broken = The honest nodes do not have the majority of the hash power ({ $left } against
-        { $below }), so the faulty nodes can build the longest chain.
+    .holds = The honest nodes have the majority of the hash power. The ratio of honest to faulty
+        hash power is { $left } to { $below }.
+    .broken = The honest nodes do not have the majority of the hash power, so the faulty nodes can
+        build the longest chain. The ratio of honest to faulty hash power is { $left } to
+        { $below }.
 condition-block-gap =
-    .holds = The time between blocks is { $leftMs } ms, which is at least ten times the longest
-        message delay ({ $rightMs } ms).
-    .broken = The time between blocks is only { $leftMs } ms. That is less than ten times the
-        longest message delay ({ $rightMs } ms), so forks may be frequent.
+    .holds = The time between blocks is { $leftMs } ms. To keep forks rare, it should be at least
+        { $rightMs } ms, which is ten times the longest message delay.
+    .broken = The time between blocks is only { $leftMs } ms, so forks may be frequent. It should be
+        at least { $rightMs } ms, which is ten times the longest message delay.
 
 ## The name of each setting, and of its options. A family may have param-FAMILY-KEY.
 

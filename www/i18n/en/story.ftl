@@ -54,7 +54,7 @@ story-more =
     The same happens to { $count ->
         [one] 1 more message
        *[other] { $count } more messages
-    } between them.
+    } with the same sender and receiver.
     .omitted =
         The Story omits { $count ->
             [one] 1 more event
@@ -92,8 +92,8 @@ story-assumption =
         numbers.
     .no_liars = This variant tolerates only crashes.
     .honest_majority = Honest miners must have more than half of the hash power.
-    .rare_forks = Forks must be rare, which requires one winner at a time and an average of at least
-        ten message delays between blocks.
+    .rare_forks = Forks must be rare, which requires one winner at a time and an average time
+        between blocks of at least ten times the message delay.
     .random_winners = Every winner must be chosen at random.
     .timely_blocks = Every published block must reach all honest miners within one block interval.
     .connected = The network must stay connected, and no connection may be cut.

@@ -60,7 +60,8 @@ comparison-only =
     }
 comparison-refused = These runs cannot be compared. { $reason }
     .algorithm = Only runs of the same algorithm can be compared.
-comparison-not-shared = The first of the two runs is not the one that was shared.
+comparison-not-shared = The first of the two runs differs from the run that the sender of this link
+    saw.
 
 ## Runs side by side
 

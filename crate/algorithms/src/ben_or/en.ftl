@@ -6,5 +6,5 @@ ben-or-help =
         tolerates crashes. “course” is like “byzantine” with fixed thresholds: a node adopts a value
         after more than 5 proposals and decides it after more than 15.
     .coin = Whether each node tosses its own coin, or all nodes see the same coin.
-    .miss = How many of the n messages in each phase a node misses. The missed messages are chosen
-        at random.
+    .miss = How many messages a node misses in each phase, out of the n that the nodes send to it.
+        The missed messages are chosen at random.

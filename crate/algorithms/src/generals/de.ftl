@@ -16,7 +16,8 @@ om-help =
     .tie = Was ein Leutnant bei Gleichstand tut, wenn jede Nachricht als eine Stimme zählt: Er zieht
         sich zurück oder folgt dem Befehl, den er vom Befehlshaber erhalten hat.
     .strategy = Was Verräter den anderen Generälen sagen.
-    .delay = Wie lange ein Bote bis zum General auf der gegenüberliegenden Seite braucht.
+    .delay = Wie lange ein Bote braucht, um den Kreis zu durchqueren, auf dem die Generäle lagern.
+        Zwischen näher gelegenen Lagern geht es schneller.
     .until = Der Zeitpunkt, ab dem die Generäle nicht länger warten. Nachrichten, die dann noch
         unterwegs sind, gehen verloren.
     .names = Die Namen der Generäle, nach IDs geordnet.

@@ -15,7 +15,8 @@ om-help =
     .tie = How a lieutenant breaks a tie when every message counts as one vote: by retreating, or by
         following the order received from the commander.
     .strategy = What traitors tell the other generals.
-    .delay = How long a messenger takes to reach the general on the opposite side.
+    .delay = How long a messenger takes to cross the circle on which the generals are camped. Trips
+        between generals who are closer together take less time.
     .until = The time at which all generals stop waiting. Any messages still on their way are lost.
     .names = The names of the generals, in order of id.
 

@@ -16,10 +16,11 @@ lottery-help =
         contains it. The merchant (the first honest node) then ships the goods.
     .gamma = The share of honest miners who build on the faulty nodes’ block when two chains are
         equally long.
-    .blocks = The chain length at which the run ends. Every correct node that can receive blocks
-        must reach it, and the run continues for at least “confirmations” blocks after the last
-        fault. The default is confirmations + 34 with strategy=private, 100 with strategy=selfish,
-        and 60,000 if “until” is set.
+    .blocks = The chain length at which the run ends. The run waits until every correct node that
+        can receive blocks has a chain of this length. After the last fault, it also continues for
+        at least as many blocks as it takes to confirm a payment. The default is confirmations + 34
+        with strategy=private, 100 with strategy=selfish, and 60,000 if “until” is set.
     .fanout = How many nodes a node forwards a block or payment to, or how many it queries at a
         time.
-    .ttl = How many times a block or payment is forwarded after its first hop.
+    .ttl = How many times a block or payment may be passed on from node to node, not counting the
+        first time it is sent.

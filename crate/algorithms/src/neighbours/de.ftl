@@ -2,9 +2,9 @@
 ### algorithms share are in `core-help`.
 
 neighbours-help =
-    .update = Ob die Knoten ihre Werte nacheinander in fester Reihenfolge, alle gleichzeitig oder in
-        zufälligen Zügen aktualisieren. Bei zufälligen Zügen hat eine Runde so viele Züge, wie es
-        Knoten gibt.
+    .update = Ob die Knoten ihre Werte nacheinander in fester Reihenfolge, alle gleichzeitig oder
+        nacheinander nach dem Zufall aktualisieren. Im letzten Fall wird pro Runde n-mal einer der n
+        Knoten ausgelost, sodass ein Knoten mehrmals oder gar nicht abstimmen kann.
     .rounds = Die maximale Anzahl der Runden. Danach endet der Lauf auch ohne Einigung. Der
         Standardwert ist 1.000, bei mehr als 256 Knoten 10.000. Mit fehlerhaften Knoten gilt ein
         Zehntel davon.

@@ -2,8 +2,9 @@
 ### algorithms share are in `core-help`.
 
 neighbours-help =
-    .update = Whether nodes update their values one by one in a fixed order, all at once, or in
-        random turns. With random turns, a round has as many turns as there are nodes.
+    .update = Whether nodes update their values one by one in a fixed order, all at once, or one by
+        one at random. In the last case, a round consists of n random picks among the n nodes, so a
+        node may vote several times or not at all.
     .rounds = The maximum number of rounds. The run then ends even if the nodes do not agree. The
         default is 1,000, or 10,000 for more than 256 nodes. With faulty nodes, it is a tenth of
         that.

@@ -12,10 +12,10 @@ about-consistency = Interaktive Konsistenz
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-consistency-vectors = Der Austausch von Vektoren
-    .text = G3 nennt jedem General eine andere Zahl, doch alle loyalen Generäle kommen auf (1, 2,
-        unknown, 4).
+    .text = Jeder General meldet eine Zahl. G3 nennt jedem eine andere, doch alle loyalen Generäle
+        kommen auf dieselbe Liste: (1, 2, unknown, 4).
     .end = Alle loyalen Generäle haben denselben Vektor: (1, 2, unknown, 4). Keine Zahl hat darin die
         Mehrheit.
-example-consistency-holds = Jeder General beobachtet
+example-consistency-holds = Jeder General hat eine Meinung
     .text = Jeder General ist für Angriff (A) oder Rückzug (R). Einer lügt, doch alle loyalen
         Generäle planen den Angriff.

@@ -10,9 +10,9 @@ about-consistency = Interactive consistency
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 
 example-consistency-vectors = The exchange of vectors
-    .text = G3 tells each general a different number, yet all loyal generals arrive at (1, 2,
-        unknown, 4).
+    .text = Each general reports a number. G3 tells everyone a different one, yet all loyal generals
+        end up with the same list: (1, 2, unknown, 4).
     .end = All loyal generals have the same vector: (1, 2, unknown, 4). No number has a majority in it.
-example-consistency-holds = Every general observes
+example-consistency-holds = Every general has an opinion
     .text = Each general favours attack (A) or retreat (R). One lies, yet all loyal generals plan to
         attack.

@@ -1,7 +1,7 @@
 about-phase-king = Phase King
     .summary = In jeder Phase tauschen alle Knoten ihre Werte aus. Sieht ein Knoten keine große
-        Mehrheit, übernimmt er den Wert des Königs dieser Phase. Mindestens einer der f + 1 Könige
-        ist korrekt.
+        Mehrheit, übernimmt er den Wert des Königs, also des Knotens, der diese Phase leitet. Jede
+        der f + 1 Phasen hat einen anderen König, sodass mindestens einer korrekt ist.
     .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
         verschiedene Werte.
     .guarantee-2 = [validity:Gültigkeit]: Haben alle ehrlichen Knoten dieselbe Eingabe, entscheiden

@@ -1,6 +1,7 @@
 about-phase-king = Phase King
     .summary = In each phase, all nodes exchange their values. A node that does not see a large
-        majority adopts the value of that phase’s king. At least one of the f + 1 kings is correct.
+        majority adopts the value of the king, the node that leads this phase. Each of the f + 1
+        phases has a different king, so at least one king is correct.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: If all honest nodes have the same input, the correct nodes
         decide that value.

@@ -7,5 +7,5 @@ about-two-generals = Two generals
         message is lost, one general may attack alone, no matter how many receipts they exchange.
 
 example-two-generals-fails = Two generals
-    .text = Both generals are loyal, but the last receipt is lost. Its sender cannot know and
+    .text = Both generals are loyal, but the last receipt is lost. Its sender cannot know this and
         attacks alone.

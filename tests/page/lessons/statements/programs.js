@@ -280,7 +280,7 @@ export const PROGRAMS = [
   {
     says: about(
       'about-phase-king',
-      'At least one of the f + 1 kings is correct',
+      'Each of the f + 1 phases has a different king, so at least one king is correct',
       'Agreement: No two honest nodes decide differently',
       'Validity: If all honest nodes have the same input, the correct nodes decide that value',
       'Termination: All correct nodes decide after 2(f + 1) rounds',

@@ -227,7 +227,10 @@ const inbox = [
     'Each leaf is a message. Each inner circle shows the majority of the circles to its right.',
     'Each circle is a message, labelled with its sender’s number. Every message counts as one vote.',
   ),
-  sentence('Each branch is a smaller run whose majority is one vote.', ({ run }) => !isFlat(run)),
+  sentence(
+    'Each branch holds the reports of what one general said. Its majority counts as one vote.',
+    ({ run }) => !isFlat(run),
+  ),
   aboutGeneral(
     'The last [round is|{number} rounds are] counted, but not drawn.',
     ({ run }, count = 1) => count <= depthOf(run),

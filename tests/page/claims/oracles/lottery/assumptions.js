@@ -51,7 +51,7 @@ function hasLateBlock(run) {
 
 export const oracles = assumptionOracles(['lottery'], {
   'Honest miners must have more than half of the hash power.': lacksMajority,
-  'Forks must be rare, which requires one winner at a time and an average of at least ten message delays between blocks.':
+  'Forks must be rare, which requires one winner at a time and an average time between blocks of at least ten times the message delay.':
     hasFrequentForks,
   'Every published block must reach all honest miners within one block interval.': hasLateBlock,
   'Every winner must be chosen at random.': (run) => run.all('win').length > 0,

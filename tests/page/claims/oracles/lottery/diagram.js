@@ -112,6 +112,6 @@ export const oracles = [
     'Which miner has which version?',
     'Received first Confirmed',
     'none yet',
-    '“True” marks the version that the client keeps in its own record, regardless of which one it sent.',
+    '“True” marks the version that the paying client deducted from its own balance. If the client made both versions, that is version B.',
   ),
 ];

@@ -21,7 +21,7 @@ import {
 const SAID = String.raw`(?:\d+ nodes|nodes? \d+(?:(?:,| and) \d+)*) says? [a-h]`;
 
 /** @param {Moment} moment */
-const hasBorders = ({ passages }) => passages.some(({ text }) => text === 'disagree');
+const hasBorders = ({ passages }) => passages.some(({ text }) => text === 'values differ');
 
 const resting = fact(
   'the votes around a node are those that it would count',
@@ -107,7 +107,7 @@ export const oracles = [
   }),
   borders,
   sampled,
-  ...labels('disagree'),
+  ...labels('values differ'),
   sentence('received vote', ({ run }) => !countsOwnVote(run)),
   sentence('received or own vote', ({ run }) => countsOwnVote(run)),
   sentence('was asked', ({ run }) => run.settings.sample),

@@ -10,7 +10,7 @@ const haveAgreed = (run) => new Set(valuesAt(run, run.end, run.correct)).size ==
 
 export const oracles = [
   sentence(
-    'With two neighbours and this tie rule, each node simply copies its first neighbour.',
+    'Each node’s two neighbours either agree or tie, so it always copies the lower-numbered one.',
     ({ run }) => {
       const { sample, rule, tie } = run.settings;
       const hasTwo = run.nodes.every((node) => neighboursOf(run, node).length === 2);

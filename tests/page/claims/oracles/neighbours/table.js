@@ -91,7 +91,9 @@ const turns = fact('a cell is narrow if chance gave its node no turn', (moment, 
     turnsOf(run, node).map(({ tick }) => Math.max(1, roundAt(run, tick))),
   );
   for (const [view, key] of Object.entries({ stage: 'legend', diagram: 'caption' })) {
-    const isExplained = moment.passages.some((one) => one.view === key && /no turn/.test(one.text));
+    const isExplained = moment.passages.some(
+      (one) => one.view === key && /did not (vote|get a turn)/.test(one.text),
+    );
     const rows = rowsIn(moment.pictures[view] ?? []);
     // A wide table has only every k-th node.
     const stride = Math.min(...rows.flatMap(({ cells }) => [...cells.keys()].filter(Boolean)));
@@ -201,7 +203,7 @@ export const oracles = [
       expect(/liar/.test(caption), true);
   }),
   sentence(
-    '[narrow cell: no turn|A narrow cell means that the node had no turn in that round.]',
+    '[node did not vote|A narrow cell means that the node did not get a turn to vote in that round.]',
     ({ run }) => hasRandomTurns(run),
   ),
   turns,

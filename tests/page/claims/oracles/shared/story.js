@@ -174,7 +174,7 @@ export const oracles = [
     (context, ...said) => isLieReported(context, said),
   ),
   sentence(
-    'The same happens to {number} more message[s|] between them.',
+    'The same happens to {number} more message[s|] with the same sender and receiver.',
     ({ run, event }, count) => {
       const alike = run
         .all(event.kind)
