@@ -91,7 +91,7 @@ exam-forks = Welche Blöcke sind verwaist?
 lottery-check-others = Da sich mit den von dir gewählten Angreifern keine Verletzung finden ließ,
     wurden bei der Suche andere Miner zu Angreifern gemacht.
 blocks-hint =
-    .dice = Würfel drücken wählt Gewinner
+    .dice = per Würfel Gewinner wählen
     .win = Einen Block gewinnen lassen
     .split = Das Netz hier teilen
     .heal = Das Netz wieder verbinden

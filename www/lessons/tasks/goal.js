@@ -298,8 +298,10 @@ function stepper({ key, range, label }, current, choose) {
  */
 const choices = ({ key, choices: all }, current, choose) =>
   html`<ul class="answers">${all.map(({ value, label }) =>
-    answerButton(renderMarkdown(label), { value: `${key}=${value}`, isChosen: value === current }, () =>
-      choose(value),
+    answerButton(
+      renderMarkdown(label),
+      { value: `${key}=${value}`, isChosen: value === current },
+      () => choose(value),
     ),
   )}</ul>`;
 

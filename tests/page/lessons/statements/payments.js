@@ -393,7 +393,7 @@ export const PAYMENTS = [
     always: stepStates('selfish-mining', 4, (text) => {
       const power = firstShareIn(text);
       const [own, others] = blocksInChain(power);
-      assert.match(text, /nobody helps it in a tie|bei Gleichstand niemand hilft/);
+      assert.match(text, /still build on the honest block|weiter auf dem ehrlichen Block/);
       assert.ok(Math.abs((100 * own) / (own + others) - selfishShare(power, 0)) < 0.5);
       assert.equal(Math.round(selfishShare(power, 0)), 48);
       return [own, others];
