@@ -105,8 +105,9 @@ fn describe_tables() -> Tables {
         single("at_limit", "The number of runs that were cut off by a limit."),
     ];
     cell.extend(VERDICTS);
-    let rounds = "The number of rounds per run. A run is left out if a liveness property, such as \
-                  termination, was violated or was still open at the end.";
+    let rounds = "The number of rounds per run. These statistics exclude runs in which a liveness \
+                  property, such as termination, was violated or had not yet been satisfied when \
+                  the run ended.";
     cell.push(distribution("rounds", "rounds", rounds));
     cell.push(distribution("messages", "messages", "The number of messages sent."));
     cell.extend(bivouac::sweep::all_measures(&REGISTRY).map(|measure| {

@@ -44,7 +44,8 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 const EXIT_CODES: &str = "\
 Exit codes:
   0  Success
-  1  The program or a property raised an error, or a file could not be read or written
+  1  Your Python program or one of its properties raised an error, or a file could
+     not be read or written
   2  The input is invalid
   3  The run was refused because it would send too many messages
 

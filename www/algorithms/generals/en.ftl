@@ -251,7 +251,7 @@ worksheet-question =
 worksheet-facts =
     .decision = These are the messages to { $node }, listed by sender. { $votes }.
     .branch = These are the reports in the branch for { $node }, listed by sender. { $votes }.
-    .result = These are the commander’s order and the votes from the branches. { $votes }.
+    .result = The commander’s order and the votes from the branches are as follows. { $votes }.
 worksheet-majority =
     { $kind ->
         [branch] The branch contains
@@ -505,7 +505,7 @@ stage-signature = signature
 stage-forgery = rejected forgery
     .rejected = has rejected a forgery
 stage-set = V: accepted orders
-    .shapes = shapes by a tent: accepted orders
+    .shapes = beside a tent: accepted orders
 sm-event-send = { CAPITALIZE($node) } sent { $chain } to { $peer }.
 sm-event-arrive = { CAPITALIZE($node) } received { $chain } with valid signatures.
 event-add_order = { CAPITALIZE($node) } added { $value } to its set V.

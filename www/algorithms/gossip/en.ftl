@@ -80,8 +80,8 @@ table-stage-legend = Which versions the table shows
 table-stage =
     .before = Received first
     .after = Confirmed
-table-versions = “True” means that the node has the version that the paying client deducted from its
-    own balance, and “False” that it has a different one. An empty cell means that it has not
+table-versions = “True” means that the node has the same version of the payment as the client who
+    paid. “False” means that the node has a different version. If a cell is empty, the node has not
     received the payment.
 table-legend =
     .balances = The client’s balance after each payment, according to the versions that each node

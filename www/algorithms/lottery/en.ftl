@@ -461,9 +461,10 @@ about-lottery = { core-algorithms.lottery }
         it has heard of the latest one, the result is a [fork]. Switching to a longer branch is
         called a reorganisation.
     .step-pay = When a client makes a payment, the payment spreads through the network by [gossip].
-    .step-confirm = A payment counts as final after a set number of [confirmation:confirmations].
-        The merchant then ships the goods, but only for version A, because version B pays somebody
-        else. In a double spend, the attacker secretly mines a chain with version B and publishes it
+    .step-confirm = A payment can have two versions: A pays a merchant, and B pays somebody else.
+        The merchant ships the goods once version A has a set number of [confirmation:confirmations]
+        and so counts as final. In a double spend, the attacker secretly mines a chain with version
+        B and publishes it
         only after the goods have been shipped.
     .step-link = With network=p2psimpy, the nodes also open connections with hello messages and
         check them with pings. A node drops a connection for as long as its pings go unanswered.
