@@ -464,8 +464,7 @@ about-lottery = { core-algorithms.lottery }
     .step-confirm = A payment can have two versions: A pays a merchant, and B pays somebody else.
         The merchant ships the goods once version A has a set number of [confirmation:confirmations]
         and so counts as final. In a double spend, the attacker secretly mines a chain with version
-        B and publishes it
-        only after the goods have been shipped.
+        B and publishes it only after the goods have been shipped.
     .step-link = With network=p2psimpy, the nodes also open connections with hello messages and
         check them with pings. A node drops a connection for as long as its pings go unanswered.
 

@@ -297,7 +297,7 @@ function stepper({ key, range, label }, current, choose) {
  * @param {(value: string) => unknown} choose
  */
 const choices = ({ key, choices: all }, current, choose) =>
-  html`<ul class="answers">${all.map(({ value, label }) =>
+  html`<ul class="answers goal-choices">${all.map(({ value, label }) =>
     answerButton(
       renderMarkdown(label),
       { value: `${key}=${value}`, isChosen: value === current },

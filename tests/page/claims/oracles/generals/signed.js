@@ -252,7 +252,7 @@ const pictures = [
   ...labels(
     'signature',
     'A:0:1 is signed by 0, then 1',
-    '[V|shapes by a tent]: accepted orders',
+    '[V|beside a tent]: accepted orders',
     'valid orders',
     '0: commander',
   ),
