@@ -77,8 +77,8 @@ worksheet-go-on = richtig: zum Fortfahren drücken
 worksheet-right = Richtig. Hier ist die nächste Frage.
 worksheet-score = { $right } von { $count } richtig
 worksheet-another = Noch eine
-worksheet-own-picture = Da ein Arbeitsblatt eine eigene Abbildung hat, darf der zugehörige Schritt
-    kein ::show, ::world oder ::remark enthalten.
+worksheet-own-picture = Ein Arbeitsblatt bringt seine eigene Abbildung mit. Deshalb darf der
+    zugehörige Schritt kein ::show, ::world oder ::remark enthalten.
 worksheet-unfit = Die Abfrage „{ $query }“ passt nicht zu diesem Algorithmus. „decisions“ und „votes of 2“
     brauchen alg=om, „values after round 1“ braucht alg=neighbours, und „stale blocks“ braucht alg=lottery.
 worksheet-blanks = Dieser Lauf ergibt { $count } Lücken, ein Arbeitsblatt muss aber 1 bis { $most }

@@ -142,7 +142,7 @@ editor-api-me = Was ein Knoten tun kann und was er weiß
         fälschen kann.
     .id = Die Nummer dieses Knotens, von 0 bis me.n - 1.
     .n = Die Zahl der Knoten.
-    .f = Die Zahl der fehlerhaften Knoten, die zu tolerieren sind.
+    .f = Wie viele fehlerhafte Knoten das Programm tolerieren soll.
     .input = Der Wert, mit dem dieser Knoten beginnt.
     .values = Die möglichen Werte in diesem Szenario, etwa 'a' und 'b'.
     .neighbours = Die Knoten, mit denen dieser Knoten verbunden ist.
@@ -176,7 +176,7 @@ editor-phrase =
 ## Drafts
 
 drafts-restored = Das ist dein Entwurf, der noch nicht ausgeführt wurde. Der angezeigte Lauf und
-    seine Ergebnisse beruhen auf dem Programm, wie es vor deinen Änderungen war.
+    seine Ergebnisse stammen noch vom Programm ohne deine Änderungen.
     .original = Das Programm dieses Laufs zeigen
 drafts-save-file = Als Datei speichern
 drafts-remove = Löschen
@@ -250,12 +250,12 @@ check-meaning-timing =
 check-meaning-problem =
     .consensus = Alle korrekten Knoten entscheiden sich. Zwei ehrliche Knoten entscheiden sich nie
         für verschiedene Werte, auch wenn einer von ihnen später abstürzt. Haben alle ehrlichen
-        Knoten dieselbe Eingabe, entscheiden sie sich für diese.
+        Knoten dieselbe Eingabe, entscheiden sie sich für diesen Wert.
     .nonuniform-consensus = Wie Konsens, aber ein Knoten, der abstürzt, darf sich anders entschieden
         haben.
     .agreement = Wie Konsens, aber jeder Wert aus me.values ist erlaubt.
-    .broadcast = Wie Konsens, aber die Entscheidung muss die Eingabe von Knoten 0 sein, wenn dieser nie
-        versagt.
+    .broadcast = Wie Konsens, aber wenn Knoten 0 nie versagt, muss die Entscheidung seine Eingabe
+        sein.
     .generals = Wie Broadcast, aber nur Knoten 0 hat eine Eingabe, und nur die anderen müssen sich
         entscheiden.
     .reliable-broadcast = Wie Broadcast, aber wenn Knoten 0 versagt, entscheiden sich entweder alle

@@ -3,7 +3,7 @@
 
 example-four-generals = Vier Generäle, ein Verräter
     .text = Der Befehlshaber befiehlt den Angriff, aber General 3 ist ein Verräter und meldet
-        „Rückzug“ an General 1.
+        General 1 „Rückzug“.
 example-seven-generals = Sieben Generäle, zwei Verräter
     .text = Der Befehlshaber befiehlt den Angriff, aber zwei der sieben Generäle sind Verräter und
         melden immer „Rückzug“.
@@ -48,8 +48,8 @@ example-neighbours-ring = Ein Ring, der sich nie einigt
         sie sich nie auf einen Wert.
 example-karate-club = Zacharys Karateklub
     .text = Ein echter Klub mit 34 Mitgliedern spaltete sich in zwei Lager (Zachary, 1977). Jedes
-        Mitglied beginnt in dem Lager, dem es sich tatsächlich anschloss. Da nur Knoten 8 mehr
-        Freunde im anderen Lager hat, bleibt die Spaltung bestehen.
+        Mitglied beginnt in dem Lager, dem es sich tatsächlich anschloss. Nur Knoten 8 hat mehr
+        Freunde im anderen Lager, deshalb bleibt die Spaltung bestehen.
 example-neighbours-field = Gebiete wachsen auf einem großen Gitter
     .text = Jeder der 4.096 Knoten folgt der Mehrheit seiner Nachbarn und wirft bei Gleichstand eine
         Münze. Beobachte, wie Gebiete entstehen und wachsen.
@@ -67,8 +67,9 @@ example-lottery-rounds = Wie viele Blöcke, bis alle einig sind?
 example-double-spend = Double Spend: Der Händler verliert
     .text = Ein Angreifer bezahlt einen Händler und holt sich die Zahlung dann zurück.
 example-majority-same = Mehrheit aller Knoten
-    .text = Jeder Knoten sendet seinen Wert einmal an alle anderen. Unter den ehrlichen Knoten ist D
-        am häufigsten, aber fünf fehlerhafte Knoten melden B. Deshalb entscheiden sich alle für B.
+    .text = Jeder Knoten sendet seinen Wert einmal an alle anderen. Bei den ehrlichen Knoten ist D
+        der häufigste Wert, aber fünf fehlerhafte Knoten melden B. Deshalb entscheiden sich alle für
+        B.
 example-majority-equivocate = Mehrheit aller Knoten: verschiedene Lügen
     .text = Hier erzählen die fehlerhaften Knoten nicht allen dasselbe. Die ehrlichen
         Knoten brauchen drei Runden, um sich auf einen Wert zu einigen.
@@ -76,8 +77,8 @@ example-benor-b = Ben-Or: zwei fehlerhafte Knoten
     .text = Zwei der elf Knoten lügen. In jeder Runde schlagen mehr ehrliche Knoten B vor: erst
         einer, dann zwei, vier und neun. Danach entscheiden sich alle für B.
 example-benor-cell = Ben-Or: Münzen werfen
-    .text = Da kein Wert genug Stimmen hat, sendet jeder Knoten einen leeren Vorschlag („?“) und
-        wirft eine Münze. Das wiederholt sich, bis genug Münzen denselben Wert zeigen.
+    .text = Kein Wert erhält genug Stimmen. Deshalb sendet jeder Knoten einen leeren Vorschlag („?“)
+        und wirft eine Münze. Das wiederholt sich, bis genug Münzen denselben Wert zeigen.
 example-push-waves = Gossip: Eine Zahlung verbreitet sich
     .text = Immer wenn ein Knoten die Zahlung erhält, leitet er sie an drei andere weiter. Nach vier
         Hops hat sie alle Knoten erreicht. Insgesamt erhält jeder Knoten etwa fünf Kopien.
@@ -85,15 +86,15 @@ example-crash-gossip = Gossip: Ein Client gibt doppelt aus
     .text = Ein Client gibt dasselbe Geld doppelt aus: Die Hälfte seiner Nachbarn erhält Version A
         einer Zahlung, der Rest Version B. Jeder Knoten behält die Version, die zuerst ankommt.
 example-two-places = Gossip zwischen zwei Kontinenten
-    .text = Die Knoten 0 bis 5 sind auf einem Kontinent, 6 bis 11 auf einem anderen. Eine Zahlung
-        erreicht alle Knoten des einen Kontinents, bevor sie auf dem anderen ankommt.
+    .text = Die Knoten 0 bis 5 liegen auf einem Kontinent, die Knoten 6 bis 11 auf einem anderen.
+        Eine Zahlung erreicht alle Knoten des einen Kontinents, bevor sie auf dem anderen ankommt.
 example-partition = Gossip: Das Netz ist geteilt
     .text = Fast zwei Sekunden lang gelangt keine Nachricht von einer Hälfte des Netzes in die
         andere. Jede Hälfte erhält eine andere Version einer Zahlung und behält sie auch, wenn das
         Netz wieder verbunden ist.
 example-tampering-relays = Gossip: gefälschte Zahlungen
-    .text = Sieben der 25 Knoten manipulieren die Zahlungen, die sie weiterleiten. Da die Zahlungen
-        nicht signiert sind, merkt es niemand.
+    .text = Sieben der 25 Knoten manipulieren die Zahlungen, die sie weiterleiten. Niemand merkt es,
+        denn die Zahlungen sind nicht signiert.
 example-own-program = Dein eigener Algorithmus
     .text = Jeder Knoten führt ein kurzes Python-Programm aus, das in einer einzigen Runde per
         Mehrheit entscheidet. Ändere eine Zeile und führe den Code erneut aus.

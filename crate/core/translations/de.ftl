@@ -35,7 +35,7 @@ core-notices =
     .E_CUT = Die Prüfsumme dieses Links stimmt nicht. Vermutlich wurde er abgeschnitten oder
         verändert.
     .REPAIRED = Ein anderes Programm hatte in diesem Link Zeichen eingefügt oder geändert. Bivouac
-        hat ihn repariert.
+        hat den Link repariert.
     .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } voneinander getrennte Gruppen und
         einigen sich deshalb vielleicht nicht.{ $key ->
             [edges] {""}
@@ -53,20 +53,20 @@ core-notices =
         [no_relay] kein Knoten eine Zahlung weitergibt.
        *[no_payment] es keine Zahlung gibt.
     }
-    .NO_PAYMENT = Da es keine Zahlung gibt, haben die Knoten nichts zu verbreiten. Prüfe die
+    .NO_PAYMENT = Es gibt keine Zahlung, die die Knoten verbreiten könnten. Prüfe die
         Einstellungen „client“ und „payments“.
     .ATTACK_OBSTACLE = { $obstacle ->
-        [no_power] Da der Angreifer keine Rechenleistung hat, kann sein Angriff nicht gelingen.
+        [no_power] Der Angreifer hat keine Rechenleistung, deshalb kann sein Angriff nicht gelingen.
             Prüfe die Einstellungen „power“ und „leader“.
         [no_honest_power] Kein ehrlicher Miner hat Rechenleistung. Deshalb wird die Zahlung nie
             bestätigt, und der Angreifer kann das Geld nicht doppelt ausgeben. Prüfe die
             Einstellungen „power“, „t“ und „faulty“.
-        [merchant] Da der Händler selbst der einzige Angreifer ist, kann er niemanden betrügen.
+        [merchant] Der einzige Angreifer ist der Händler selbst, er kann also niemanden betrügen.
             Mache einen anderen Miner zum Angreifer.
        *[late_fork] Der Angriff beginnt erst nach der letzten Zahlung, und die geheime Kette zweigt
             vom neuesten Block ab, den der Angreifer dann hat. Eine Zahlung, die schon in seiner
-            Kette steht, kann er auch mit viel Rechenleistung nicht ersetzen. Mit „t“ oder „faulty“
-            ist er von Anfang an ein Angreifer.
+            Kette steht, kann er auch mit noch so viel Rechenleistung nicht ersetzen. Verwende „t“
+            oder „faulty“, damit er von Anfang an angreift.
     }
 
 core-edge-list =
@@ -113,7 +113,8 @@ core-edge-list =
         schreibe sie in der Form a,b. Alle Zeilen müssen dasselbe Trennzeichen verwenden:
         Leerzeichen, Tabulator, Komma, Semikolon oder |.
     .missing_value = In Zeile { $line } („{ $got }“) scheint ein Knoten zu fehlen. Lösche die Zeile
-        oder setze beide Bezeichnungen in doppelte Anführungszeichen, wenn sie wirklich Knoten sind.
+        oder setze beide Bezeichnungen in doppelte Anführungszeichen, wenn sie wirklich für Knoten
+        stehen.
     .uneven = Zeile { $line } („{ $got }“) hat andere Spalten als die übrigen Zeilen. Schreibe eine
         Kante pro Zeile, etwa a,b, oder ergänze eine Kopfzeile, die jede Spalte benennt. Enthält
         eine Bezeichnung das Trennzeichen, setze sie in doppelte Anführungszeichen.
@@ -134,26 +135,26 @@ core-edge-list =
         muss eine Kante pro Zeile enthalten. Wenn die Zeilen Kanten sind, füge eine erste Zeile mit
         den Spaltennamen „source“ und „target“ ein.
     .bipartite = Zeile { $line } („{ $got }“) kennzeichnet den Graphen als bipartit. Dieselbe Zahl
-        steht also in jeder Spalte für einen anderen Knoten. Gib jedem Knoten eine eindeutige
+        steht also je nach Spalte für verschiedene Knoten. Gib jedem Knoten eine eindeutige
         Bezeichnung und lösche diese Zeile.
     .other_format = Zeile { $line } hat das Format { $format }, das nicht unterstützt wird. Verwende
         eine Datei mit einer Kante pro Zeile, wie sie write_edgelist in networkx erzeugt.
     .too_many_lines = Die Datei hat zu viele Zeilen. Erlaubt sind höchstens { $max }.
     .too_many_bytes = Die Datei ist zu groß. Erlaubt sind höchstens { $max } Byte.
     .too_many_nodes = Es gibt zu viele Knoten. Erlaubt sind höchstens { $max }.
-    .too_many_edges = Die { $edges } Kanten passen nicht in ein Szenario, da dieses höchstens
-        { $max } Byte groß sein darf.
+    .too_many_edges = Die { $edges } Kanten passen nicht in ein Szenario, denn es darf höchstens
+        { $max } Byte groß sein.
 
 # Why an intervention had no effect.
 core-missed =
     .unreached = { $text } hatte keine Wirkung, weil der Lauf vorher zu Ende war.
     .no_message = { $text } hatte keine Wirkung, weil keine solche Nachricht gesendet wurde.
-    .no_field = { $text } hatte keine Wirkung, weil die Nachricht dieses Feld nicht hat oder es sich
-        nicht ändern lässt.
+    .no_field = { $text } hatte keine Wirkung, weil das Feld in der Nachricht fehlt oder sich nicht
+        ändern lässt.
     .not_injectable = { $text } hatte keine Wirkung, weil sich eine solche Nachricht bei diesem
         Algorithmus nicht einschleusen lässt.
-    .no_timer = { $text } hatte keine Wirkung, weil der Knoten zu diesem Zeitpunkt keinen solchen
-        Timer hatte.
+    .no_timer = { $text } hatte keine Wirkung, weil auf dem Knoten zu diesem Zeitpunkt kein solcher
+        Timer lief.
     .no_requests = { $text } hatte keine Wirkung, weil der Knoten keine Anfragen annimmt.
     .no_miner = { $text } hatte keine Wirkung, weil der Knoten kein Miner ist.
     .no_secret = { $text } hatte keine Wirkung, weil der Miner keine geheime Kette für eine
@@ -161,7 +162,8 @@ core-missed =
     .pool_crashed = { $text } hatte keine Wirkung, weil der Miner des Pools ausgefallen war.
     .running = { $text } hatte keine Wirkung, weil der Knoten nicht ausgefallen war.
     .no_value = { $text } hatte keine Wirkung, weil diese Nachricht keinen Wert enthält.
-    .already = { $text } hatte keine Wirkung, weil dieser Zustand schon bestand.
+    .already = { $text } hatte keine Wirkung, weil der Knoten oder das Netz schon im gewünschten
+        Zustand war.
     .crashed = { $text } hatte keine Wirkung, weil der Knoten schon ausgefallen war.
 
 # What a value may be, and mistakes in programs.
@@ -233,7 +235,7 @@ core-allowed =
     .bytes = höchstens { $max } Byte
     .whole_link = die gesamten komprimierten Daten
     .unpacked_keys = die Schlüssel v und c außerhalb des komprimierten Teils des Links (z=…) und
-        alle anderen Schlüssel innerhalb davon
+        alle anderen Schlüssel in diesem Teil
     .messages = höchstens { $max } Nachrichten
     .messages_or = höchstens { $max } Nachrichten. Versuche es mit einer dieser Einstellungen:
         { $nearest }
@@ -335,7 +337,7 @@ core-allowed =
     .empty = ValueError: „{ $function }“ hat kein Element gefunden, das es zurückgeben könnte
     .too_large = Diese Zahl oder dieser String ist zu groß
     .too_many_steps = Dieser Aufruf hat die Grenze von { $most } Schritten erreicht. Verwende
-        weniger Knoten oder erledige pro Aufruf weniger Arbeit
+        weniger Knoten oder verringere den Rechenaufwand pro Aufruf
     .too_much_memory = Dieser Knoten belegt mehr als { $megabytes } MB Speicher
     .too_many_attributes = Ein Objekt darf höchstens { $most } Attribute haben. Verwende stattdessen
         ein Dictionary
@@ -358,10 +360,10 @@ core-allowed =
         zuzuweisen
     .handler_place = Dieser Name ist für einen Handler reserviert, den die Knoten aufrufen.
         Definiere ihn nur einmal und ohne Einrückung als „def { $wanted }:“
-    .handler_parameters = Diese Funktion hat die falsche Zahl von Parametern. Schreibe „def
+    .handler_parameters = Diese Funktion hat zu viele oder zu wenige Parameter. Schreibe „def
         { $wanted }:“
     .handler_yields = „{ $wanted }“ kann nicht mit yield pausieren. Beende die Funktion mit return.
-        Weitermachen kannst du in „receive“ oder nach einem Aufruf von me.wake_in in „wake“
+        Setze die Arbeit in „receive“ fort oder, nach einem Aufruf von me.wake_in, in „wake“
     .similar_handler = „{ $name }“ wird nie aufgerufen. Vielleicht meinst du „{ $nearest }“
     .unknown_handler = „{ $name }“ wird nie aufgerufen. Rufe die Funktion auf, benenne sie um oder
         entferne sie. Automatisch rufen die Knoten nur diese Funktionen auf: { $known }
@@ -372,16 +374,16 @@ core-allowed =
     .similar_property = „{ $name }“ ist kein gültiger Name für eine Eigenschaft und wird deshalb
         nicht geprüft. Vielleicht meinst du „{ $nearest }“
     .property_result = „{ $name }“ muss True oder False zurückgeben, gibt aber { $found } zurück
-    .not_copyable = Eine Eigenschaft liest „me.{ $name }“, das sich nicht kopieren lässt: Es ist zu
-        groß oder enthält sich selbst, eine Funktion, einen Iterator oder eine Klasse, die nicht auf
-        der obersten Ebene definiert ist
+    .not_copyable = Eine Eigenschaft liest „me.{ $name }“, doch dieser Wert lässt sich nicht
+        kopieren: Er ist zu groß oder enthält sich selbst, eine Funktion, einen Iterator oder eine
+        Klasse, die nicht auf der obersten Ebene definiert ist
     .changed_by_handler = Eine Eigenschaft kann „{ $name }“ nicht lesen, weil jeder Knoten eine
         eigene Kopie davon hat. Speichere den Wert stattdessen in einem Feld von „me“
     .copy_identity = Eine Eigenschaft sieht nur Kopien und kann deshalb nicht erkennen, ob zwei
         Werte vom Typ { $found } dasselbe Objekt sind. Vergleiche ihre Felder oder verwende einen
         String, ein Enum oder eine Dataclass
-    .not_storable = „me.{ $name }“ lässt sich nicht speichern: Es ist zu groß oder enthält eine
-        Funktion oder sich selbst
+    .not_storable = „me.{ $name }“ lässt sich nicht speichern: Der Wert ist zu groß oder enthält
+        eine Funktion oder sich selbst
     .no_timer_handler = „wake_in“ setzt eine Funktion „wake(me, name)“ voraus, aber das Programm
         definiert keine
     .run_steps = Der Lauf braucht mehr als { $millions } Millionen Schritte. Vielleicht hören die
@@ -399,9 +401,9 @@ core-allowed =
         aber { $found } zurück. Wähle eine ausreichend kleine Einheit und verwende round()
     .not_signed = Die Knoten { $signers } haben { $value } nicht signiert. Signaturen lassen sich
         weder fälschen noch ändern
-    .value_type = Ein Knoten kann { $found } weder als Wert annehmen noch signieren oder sich dafür
-        entscheiden. Ein Wert darf höchstens { $most } Zeichen lang sein und weder Nachrichten noch
-        Signaturen oder NaN enthalten. Verwende für lange Daten einen Hash
+    .value_type = Ein Knoten kann { $found } nicht als Wert annehmen, signieren oder als
+        Entscheidung verwenden. Ein Wert darf höchstens { $most } Zeichen lang sein und weder
+        Nachrichten noch Signaturen oder NaN enthalten. Verwende für lange Daten einen Hash
     .too_many_values = Die Knoten können in einem Lauf höchstens { $most } verschiedene Werte
         annehmen, signieren oder als Entscheidung verwenden. Speichere sonstige Daten nicht in
         me.value, sondern in einer anderen Variablen
@@ -409,7 +411,7 @@ core-allowed =
         „{ $now }“ entscheiden
     .range = „{ $name }“ erwartet eine Zahl von { $least } bis { $most }
     .no_path = eine Nachricht ohne „via“, denn die Nachrichten dieses Algorithmus haben keinen Pfad
-    .within_model = nur Fehler, die das Modell erlaubt. Eine Verbindung darf nur mit channels=lossy
+    .within_model = nur Fehler, die das Modell erlaubt. Eine Verbindung darf nur bei channels=lossy
         getrennt werden und muss später wiederhergestellt werden
 
 core-traceback =
@@ -454,16 +456,17 @@ core-help =
     .stop = Wann die Abstimmung endet. Mit „agreed“ endet sie, wenn ein Beobachter von außen sieht,
         dass sich alle Knoten einig sind. Mit „decided“ entscheidet jeder Knoten selbst, wann er
         aufhört.
-    .stable = Mit „stop=decided“ hört ein Knoten auf, sobald sein Wert so viele Runden gleich
-        geblieben ist. Mit „stop=agreed“ geht der Lauf noch so viele Runden weiter, nachdem sich
-        alle korrekten Knoten geeinigt haben.
+    .stable = Mit „stop=decided“ hört ein Knoten auf, sobald sich sein Wert so viele Runden lang
+        nicht geändert hat. Mit „stop=agreed“ geht der Lauf noch so viele Runden weiter, nachdem
+        sich alle korrekten Knoten geeinigt haben.
     .rounds = Die maximale Anzahl der Runden. Danach endet der Lauf, auch wenn sich die Knoten nicht
         entschieden haben.
     .strategy = Was fehlerhafte Knoten den anderen sagen.
     .graph = Die Topologie des Netzes. Sie legt fest, welche Knoten verbunden sind.
     .p = Die Wahrscheinlichkeit, dass zwei beliebige Knoten verbunden sind.
     .degree = Wie viele Nachbarn jeder Knoten hat.
-    .edges = Die Paare von Knoten, die verbunden sind, etwa „0-1,1-2“. Diese Angabe ersetzt „graph“.
+    .edges = Die Knotenpaare, die miteinander verbunden sind, etwa „0-1,1-2“. Diese Angabe ersetzt
+        „graph“.
     .graph_seed = Der Seed, mit dem ein zufälliger Graph erzeugt wird.
     .messengers = Ob jeder General für jede Nachricht einen neuen Boten losschickt oder nur einen
         einzigen hat, der vor der nächsten Nachricht zurückkehren muss. Mit „lockstep“ brechen alle
@@ -477,8 +480,8 @@ core-help =
         Nachbarn, mit „direct“ nur der ursprüngliche Absender. Mit „uniform_push“, „uniform_pull“
         und „uniform_push_pull“ kontaktiert jeder Knoten pro Runde einen zufälligen Knoten, um
         Informationen zu senden, abzufragen oder beides zu tun.
-    .fanout = Wie viele andere Knoten ein Knoten auf einmal kontaktiert, um eine Zahlung
-        weiterzuleiten oder abzufragen.
+    .fanout = Wie viele andere Knoten ein Knoten auf einmal kontaktiert, um ihnen eine Zahlung
+        weiterzuleiten oder sie danach zu fragen.
     .ttl = Wie oft eine Zahlung von Knoten zu Knoten weitergegeben werden darf. Das erste Senden
         zählt nicht mit.
     .interval = Wie oft ein Knoten andere nach Daten fragt, die ihm fehlen. Bei den
@@ -503,8 +506,8 @@ core-help =
         einem Absturz.
     .schedule = Der Fehlerplan. Mit „crash-2-at-5ms“ fällt zum Beispiel Knoten 2 nach 5 ms aus, und
         mit „drop-0-to-1-msg-3“ geht die dritte Nachricht von Knoten 0 an Knoten 1 verloren.
-    .at = Der Zeitpunkt des Laufs, der zuerst angezeigt wird. Ein Link kann ihn auch mit einem Namen
-        angeben, etwa „at=last-decision“.
+    .at = Welcher Zeitpunkt des Laufs zuerst angezeigt wird. In einem Link kannst du auch ein
+        Ereignis nennen, etwa „at=last-decision“.
     .title = Der Titel dieses Szenarios.
     .names = Die Namen der Knoten und Clients, nach IDs geordnet.
     .d = Der erwartete Digest (Fingerabdruck) des Laufs.
@@ -522,7 +525,7 @@ core-help =
         richtigen Reihenfolge an, auch in gewöhnlichen Läufen.
     .signatures = Ob das Programm „me.sign“ verwenden und Nachrichten in andere Nachrichten
         einbetten darf. Standardmäßig ist das in einem Lauf erlaubt, bei einer Prüfung aber nicht.
-    .problem = Das Problem, das das Programm lösen muss. Es bestimmt, welche Eigenschaften geprüft
+    .problem = Welches Problem das Programm lösen muss. Davon hängt ab, welche Eigenschaften geprüft
         werden. Standardmäßig gilt das Problem aus der ersten Zeile des Programms, andernfalls
         „consensus“.
     .requests = Ob ein Client Befehle sendet und sie so lange wiederholt, bis sie festgeschrieben
@@ -537,8 +540,8 @@ core-help =
     .constants = Neue Werte für die Konstanten des Programms, etwa „TIMEOUT:200“. Eine Konstante ist
         eine Zeile der Form „NAME = Zahl“ auf oberster Ebene.
     .deadline = Die Frist, bis zu der Lebendigkeitseigenschaften wie die Terminierung erfüllt sein
-        müssen. Ist das Netz anfangs unzuverlässig, verlängert sie sich um die vierfache Dauer
-        dieser Phase. Eine Prüfung wählt die Frist anhand der gemessenen Laufzeit des Programms.
+        müssen. Ist das Netz anfangs unzuverlässig, verlängert sich die Frist um die vierfache Dauer
+        dieser Phase. Bei einer Prüfung ergibt sie sich aus der gemessenen Laufzeit des Programms.
     .steps_max = Die maximale Anzahl der Schritte eines Laufs, in Millionen. Der Standardwert ist
         50.
     .properties = Python-Funktionen mit Namen der Form „invariant_NAME“ oder „eventually_NAME“. Sie
@@ -550,10 +553,10 @@ core-help =
 
 program-help =
     .values = Die möglichen Werte. Gib eine Liste wie „0,1“ oder „['ja', 'nein']“ an. Wenn du
-        stattdessen eine Zahl angibst, werden entsprechend viele Buchstaben verwendet. Zufällige
-        Eingaben, Münzwürfe und byzantinische Knoten verwenden diese Werte.
-    .stop = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn nichts mehr
-        zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben Wert in „me.value“
+        stattdessen eine Zahl angibst, werden entsprechend viele Buchstaben verwendet. Aus diesen
+        Werten stammen zufällige Eingaben, Münzwürfe und die Lügen byzantinischer Knoten.
+    .stop = Wann der Lauf endet: wenn sich alle ehrlichen Knoten entschieden haben, wenn nichts mehr
+        zu tun ist oder wenn nach einer Runde alle ehrlichen Knoten denselben Wert in „me.value“
         haben.
     .messengers = Ob Boten die Nachrichten überbringen. Zu entfernten Knoten brauchen sie länger.
         Hat ein Knoten nur einen Boten, kann er erst nach dessen Rückkehr wieder senden.
@@ -584,8 +587,8 @@ core-measures =
     .heard_attack = Die Gesamtzahl der Nachrichten mit „Angriff“, die die Generäle erhalten haben.
     .heard_retreat = Die Gesamtzahl der Nachrichten mit „Rückzug“, die die Generäle erhalten haben.
     .winner = Der häufigste Wert unter den korrekten Knoten am Ende des Laufs. Bei Gleichstand gibt
-        es keinen Gewinner, ebenso wenig, wenn die Abstimmung die Einstellung „sample“ verwendet und
-        noch nicht beendet ist.
+        es keinen Gewinner. Dasselbe gilt, wenn eine Abstimmung mit der Einstellung „sample“ noch
+        nicht beendet ist.
     .winner_pm = Der Anteil der korrekten Knoten, die am Ende des Laufs den häufigsten Wert haben.
     .lost_rounds = Die Anzahl der Runden, in denen keine Einigkeit mehr bestand, weil
         mindestens ein korrekter Knoten den zuerst vereinbarten Wert nicht mehr hatte.
@@ -600,22 +603,23 @@ core-measures =
     .bytes = Die Gesamtgröße der Nachrichten, die korrekte Knoten empfangen haben, in Byte.
     .payments = Die Anzahl der Zahlungen, die Clients gesendet haben.
     .overdraft = Der größte Betrag, um den ein Client sein Guthaben überzogen hat.
-    .true_pm = Der Anteil der korrekten Knoten, die von einer Zahlung die Version haben, die der
-        Client von seinem Guthaben abgezogen hat, gemittelt über alle Zahlungen.
-    .false_pm = Der Anteil der korrekten Knoten, die von einer Zahlung eine andere Version haben,
-        als der Client von seinem Guthaben abgezogen hat, gemittelt über alle Zahlungen.
-    .none_pm = Der Anteil der korrekten Knoten, die keine Kopie einer Zahlung haben, gemittelt über
+    .true_pm = Der Anteil der korrekten Knoten mit der wahren Version einer Zahlung, gemittelt über
+        alle Zahlungen. Wahr ist die Version, die der Client von seinem Guthaben abgezogen hat.
+    .false_pm = Der Anteil der korrekten Knoten mit einer falschen Version einer Zahlung, gemittelt
+        über alle Zahlungen. Falsch ist jede Version, die der Client nicht von seinem Guthaben
+        abgezogen hat.
+    .none_pm = Der Anteil der korrekten Knoten, denen eine Zahlung fehlt, gemittelt über
         alle Zahlungen.
-    .coverage_pm = Der Anteil der korrekten Knoten, bei denen eine Zahlung im Durchschnitt
-        angekommen ist. Zahlungen aus den letzten zwei Sekunden des Laufs zählen nicht.
+    .coverage_pm = Der durchschnittliche Anteil der korrekten Knoten, die eine Zahlung erhalten
+        haben. Zahlungen aus den letzten zwei Sekunden des Laufs zählen nicht.
     .full_pm = Der Anteil der Zahlungen, die jeden korrekten Knoten erreicht haben. Zahlungen aus
         den letzten zwei Sekunden des Laufs zählen nicht.
     .unanimous_pm = Der Anteil der Zahlungen, von denen es unter den korrekten Knoten keine
         widersprüchlichen Versionen gibt. Zahlungen aus den letzten zwei Sekunden des Laufs zählen
         nicht.
-    .holders_true_pm = Der Anteil der Zahlungskopien, die der Version entsprechen, die der Client
-        von seinem Guthaben abgezogen hat. Gezählt werden nur Kopien bei korrekten Knoten. Zahlungen
-        aus den letzten zwei Sekunden des Laufs zählen nicht.
+    .holders_true_pm = Der Anteil der Zahlungskopien in der Version, die der Client von seinem
+        Guthaben abgezogen hat. Gezählt werden nur Kopien bei korrekten Knoten. Zahlungen aus den
+        letzten zwei Sekunden des Laufs zählen nicht.
     .tampered_pm = Der Anteil der Zahlungskopien, die gefälscht sind. Gezählt werden nur Kopien bei
         korrekten Knoten.
     .seen_pm = Wie oft ein Knoten jede Zahlung im Durchschnitt empfängt.
@@ -631,8 +635,8 @@ core-measures =
     .height = Die Anzahl der Blöcke in der längsten Kette.
     .forks = Die Anzahl der Höhen, auf denen Blöcke miteinander konkurrieren. Ein Fork ganz an der
         Spitze der Kette zählt nicht.
-    .stale = Die Anzahl der verwaisten Blöcke, also der Blöcke außerhalb der längsten Kette. Blöcke
-        auf der Höhe der Spitze dieser Kette oder darüber zählen nicht.
+    .stale = Die Anzahl der verwaisten Blöcke, also der Blöcke außerhalb der längsten Kette. Es
+        zählen nur Blöcke, die niedriger liegen als die Spitze dieser Kette.
     .heads = Die Anzahl verschiedener Kettenspitzen unter den korrekten Knoten.
     .faulty_blocks = Die Anzahl der Blöcke in der längsten Kette, die von fehlerhaften Knoten
         stammen. Liegt ein eigennütziger Miner am Ende vorn, zählt seine Kette nur bis zur Höhe der
@@ -723,16 +727,16 @@ core-grade =
            *[other] {" "}{ $unjudged } davon konnten nicht beurteilt werden.
         }
     .violated = Die Eigenschaft „{ $property }“ wurde verletzt.
-    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler ausgelöst. Da die Ursache in
-        der Eigenschaft oder im Programm liegen kann, sollte sich die Lehrperson diesen Testfall
-        ansehen.
+    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler ausgelöst. Die Ursache kann
+        in der Eigenschaft oder im Programm liegen. Deshalb sollte sich die Lehrperson diesen
+        Testfall ansehen.
     .too_slow = Das Programm hat die { $budget } Millionen Schritte dieses Testfalls nach
         { core-check.runs } aufgebraucht.
     .properties_too_slow = Die Eigenschaften haben ihre { $budget } Millionen Schritte nach
-        { core-check.runs } aufgebraucht. Da die Ursache in den Eigenschaften oder im Programm
-        liegen kann, sollte sich die Lehrperson diesen Testfall ansehen.
+        { core-check.runs } aufgebraucht. Die Ursache kann in den Eigenschaften oder im Programm
+        liegen. Deshalb sollte sich die Lehrperson diesen Testfall ansehen.
     .refused = Das Programm konnte nicht geprüft werden.
-    .no_rounds = Da dieser Testfall die Zahl der Runden begrenzt, muss das Programm „end_round“
+    .no_rounds = Dieser Testfall begrenzt die Zahl der Runden. Deshalb muss das Programm „end_round“
         definieren.
     .unjudged = Die meisten Läufe erreichten eine Grenze, bevor sie beurteilt werden konnten. Das
         Programm braucht zu lange oder sendet zu viele Nachrichten.
@@ -757,7 +761,7 @@ core-story =
     .no_faults = Die Verletzung tritt ganz ohne Fehler auf.
     .byzantine = Knoten { $node } ist byzantinisch.
     .byzantines = Die Knoten { $value } sind byzantinisch.
-    .strategy = Die byzantinische Strategie ist { $value }.
+    .strategy = Die byzantinischen Knoten verfolgen die Strategie { $value }.
     .crash = Knoten { $node } stürzt ab.
     .crash_before = Knoten { $node } stürzt ab, kurz bevor er an { core-story.peer }
         sendet.{ core-story.crash_model }
@@ -811,8 +815,8 @@ core-story =
             [model] {" "}Stürzt ein Knoten in einem Handler ab, spielt die Reihenfolge der Zeilen
                 keine Rolle: Jede seiner Nachrichten kann verloren gehen, und Eigenschaften sehen
                 die
-                Variablen so, wie sie am Ende des Handlers sind. Was erst später geschehen darf,
-                sollte nach einem Timer oder einer Antwort geschehen.
+                Variablen so, wie sie am Ende des Handlers sind. Soll etwas erst später geschehen,
+                warte auf einen Timer oder eine Antwort.
            *[none] {""}
         }
     .early = Ein Timer von { core-story.sender } läuft zu früh ab.
@@ -844,8 +848,8 @@ core-violation =
         begonnen haben und nichts ausgefallen ist.
     .not_largest = Knoten { $first } hat sich für { $one } entschieden, aber der gewählte Wert muss
         eine der Eingaben und mindestens { $other } sein.
-    .not_most_common = Die korrekten Knoten haben den Wert { $one }, aber am Anfang war { $other }
-        unter ihnen häufiger.
+    .not_most_common = Die korrekten Knoten haben den Wert { $one }, aber am Anfang kam { $other }
+        bei ihnen häufiger vor.
     .not_an_input = Die korrekten Knoten haben den Wert { $one }, aber keiner von ihnen hat damit
         begonnen.
     .undecided = Diese korrekten Knoten haben sich nicht entschieden: { $nodes }.
@@ -882,11 +886,12 @@ core-end =
             [1] 1 Runde
            *[other] { $rounds } Runden
         }.{ $chance ->
-            [true] {" "}Da der Lauf vom Zufall abhängt, könnten weitere Runden das Ergebnis ändern.
+            [true] {" "}Der Lauf hängt vom Zufall ab, weitere Runden könnten das Ergebnis also
+                ändern.
            *[false] {""}
         }
     .deadline = Bei { $ms } ms läuft die Frist ab.{ $chance ->
-            [true] {" "}Da der Lauf vom Zufall abhängt, könnte eine spätere Frist das Ergebnis
+            [true] {" "}Der Lauf hängt vom Zufall ab, eine längere Frist könnte das Ergebnis also
                 ändern.
            *[false] {""}
         }
@@ -904,7 +909,7 @@ core-limit =
     .blocks = Der Lauf erreicht die maximale Anzahl von Blöcken.
     .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Der Angreifer hat noch eine eigene
         Kette.
-    .draws = Der Lauf endet, weil ein Miner die Höchstzahl an Lotterieteilnahmen erreicht hat.
+    .draws = Der Lauf endet, weil ein Miner an der maximalen Anzahl von Ziehungen teilgenommen hat.
 
 core-hint =
     .timeouts = Mit der Einstellung „Konstanten“ kannst du die Timeouts des Programms ändern:

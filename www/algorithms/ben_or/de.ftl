@@ -11,9 +11,9 @@ ben-or-event-send = { event-send }
 reason-proposals = In Runde { $round } zählt er die Vorschläge: { $proposals }.
     .value = { $count } für { $value }
     .empty = { $count } leer
-    .decides = Da das ausreicht, entscheidet er sich für { $value }.
+    .decides = Das reicht für eine Entscheidung: Er wählt { $value }.
     .adopts = Das reicht, um { $value } zu übernehmen, aber nicht für eine Entscheidung.
-    .tosses = Da das nicht reicht, um einen Wert zu übernehmen, wirft er eine Münze und erhält
+    .tosses = Das reicht nicht, um einen Wert zu übernehmen. Also wirft er eine Münze und erhält
         { $value }.
 
 ## The names of settings and of their values

@@ -8,7 +8,7 @@ runs-setting-traitors = Verräter
 runs-setting-m = m (m Verräter unter 3m + 1 Generälen)
 runs-fact-heard_attack = „Angriff“-Nachrichten
 runs-fact-heard_retreat = „Rückzug“-Nachrichten
-runs-bound-n-3t-1 = weniger als ein Drittel sind Verräter
+runs-bound-n-3t-1 = Verräteranteil unter einem Drittel
 runs-bound-n-2t-m-1 = mehr als 2t + m Generäle für t Verräter bei Tiefe m
 runs-bound-rule-recursive = der Satz gilt nur für die Entscheidungsregel von OM(m)
 runs-bound-m-traitors = höchstens m Verräter bei Tiefe m
@@ -35,8 +35,8 @@ control-rule = Regel
     .offer = { $name }({ $m }) mit { $n } Generälen verwenden
 generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit die Zahl der Verräter
     gleich bleibt.
-generals-check-others = Da sich mit den von dir gewählten Verrätern keine Verletzung finden ließ,
-    wurden bei der Suche andere Generäle zu Verrätern gemacht.
+generals-check-others = Mit den Verrätern, die du gewählt hast, ließ sich keine Verletzung finden.
+    Deshalb hat die Suche andere Generäle zu Verrätern gemacht.
 control-messengers = Boten
 
 ## The names of settings.
@@ -245,10 +245,10 @@ exam-oral =
        *[recursive] Loyale Leutnants bilden Mehrheiten wie in OM({ $m }). Ein Gleichstand oder eine
             fehlende Nachricht zählt als Rückzug.
     }
-exam-signed = Ergänze die fehlenden Entscheidungen. Hat ein loyaler Leutnant in SM({ $m }) genau
+exam-signed = Ergänze die fehlenden Entscheidungen. Kennt ein loyaler Leutnant in SM({ $m }) genau
     einen gültigen Befehl, befolgt er ihn. Andernfalls zieht er sich zurück. Die Zahlen hinter einem
-    Befehl geben an, wer ihn signiert hat. Verräter können füreinander signieren, aber nicht für
-    einen loyalen General.
+    Befehl zeigen, wer ihn signiert hat. Verräter können füreinander signieren, aber nicht für einen
+    loyalen General.
 worksheet-om = Dieses Arbeitsblatt gibt es nur für OM({ $m }) mit der rekursiven Regel und höchstens
     { $most } Generälen.
     .general = General { $node } ist kein loyaler Leutnant. Zur Wahl stehen: { $allowed }.
@@ -377,8 +377,8 @@ event-claim = { $node } sagte { $value }
 
 lesson-picture-generals = Posteingang
 
-generals-reason-faulty = Als Verräter muss er sich nicht daran halten und kann den übrigen Generälen
-    etwas anderes sagen.
+generals-reason-faulty = Als Verräter ist er an dieses Ergebnis nicht gebunden und kann den übrigen
+    Generälen etwas anderes sagen.
 reason-so = Also entscheidet er sich für { $value }.
 reason-branches =
     { $count ->
@@ -485,7 +485,7 @@ story-relay =
            *[other] Runde { $round }: Die Leutnants berichten einander und
                 { INFLECT($node, "dem") }, was sie in Runde { $previous } gehört haben.
         }
-    .overlap = Da die Leutnants alles so früh wie möglich weitergeben, können sich die Runden
+    .overlap = Die Leutnants geben alles so früh wie möglich weiter, daher können sich Runden
         überlappen.
 story-vote =
     { CAPITALIZE($node) } zählte { $a } × { $attack } und { $r } × { $retreat }{ $isTie ->
@@ -573,7 +573,7 @@ param-order = Befehl
 
 about-om = { core-algorithms.om }
     .summary = Der [commander:Befehlshaber] gibt einen Befehl, und die anderen Generäle, die
-        Leutnants, berichten einander, was sie gehört haben. Sind genug von ihnen loyal, überstimmen
+        Leutnants, berichten einander, was sie gehört haben. Sind genug Leutnants loyal, überstimmen
         sie die Verräter.
     .guarantee-1 = [agreement:Übereinstimmung]: Alle loyalen Leutnants treffen dieselbe Entscheidung.
     .guarantee-2 = [validity:Gültigkeit]: Ist der Befehlshaber loyal, befolgt jeder loyale Leutnant
@@ -584,9 +584,9 @@ about-om = { core-algorithms.om }
     .assumption-2 = Jede gesendete Nachricht kommt an, und der Empfänger weiß, von wem sie stammt.
         Außerdem kann ein General eine [silence:fehlende Nachricht] erkennen.
     .step-order = Schritt 1. Der Befehlshaber sendet seinen Befehl an jeden Leutnant.
-    .step-relay = Schritt 2. In jeder der nächsten m Runden gibt jeder Leutnant jede gerade
-        erhaltene Nachricht an alle weiter, über die sie noch nicht gelaufen ist. Fehlt eine
-        Nachricht, gibt er stattdessen „Rückzug“ weiter.
+    .step-relay = Schritt 2. In jeder der nächsten m Runden gibt jeder Leutnant die gerade
+        erhaltenen Nachrichten weiter, jeweils an alle Generäle, über die sie noch nicht gelaufen
+        sind. Fehlt eine Nachricht, gibt er stattdessen „Rückzug“ weiter.
     .step-fold = Schritt 3. Jeder Leutnant bildet Ebene für Ebene die [majority:Mehrheit], von den
         längsten [path:Pfaden] zurück bis zum Befehl. Die letzte Mehrheit bestimmt seine
         Entscheidung, wobei ein [tie:Gleichstand] als Rückzug zählt. So hat jeder General eine
@@ -612,9 +612,9 @@ about-sm = { core-algorithms.sm }
     .step-verify = Schritt 2. Jeder Leutnant prüft die Nachrichten, die er erhält: In Runde r muss
         eine Nachricht r gültige Signaturen tragen. Die Befehle aus gültigen Nachrichten sammelt er
         in einer Menge V.
-    .step-countersign = Ist ein Befehl für einen Leutnant neu und haben ihn weniger als m Leutnants
-        signiert, fügt er seine Signatur hinzu und sendet ihn an alle, die ihn noch nicht signiert
-        haben.
+    .step-countersign = Erhält ein Leutnant einen neuen Befehl, den weniger als m Leutnants signiert
+        haben, fügt er seine Signatur hinzu. Dann sendet er den Befehl an alle, die ihn noch nicht
+        signiert haben.
     .step-choose = Schritt 3. Nach Runde m + 1 entscheidet sich jeder Leutnant. Enthält V genau
         einen Befehl, befolgt er ihn. Enthält V beide Befehle oder keinen, zieht er sich zurück.
 

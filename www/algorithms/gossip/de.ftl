@@ -205,11 +205,11 @@ payments-word =
     .t = { stage-forged }
 
 payments-reason-faulty =
-    Da er fehlerhaft ist, kann er Nachrichten fälschen, schweigen oder Blöcke geheim halten.
+    Als fehlerhafter Knoten kann er Nachrichten fälschen, schweigen oder Blöcke geheim halten.
 reason-version = Version { $version } von Zahlung { $payment }
     .forged = eine gefälschte Version von Zahlung { $payment }
-reason-gossip = Er hat { $version } gespeichert, die zum Zeitpunkt { $time } von { $node } kam. Ein
-    Knoten behält die erste Version, die er erhält.
+reason-gossip = Er hat { $version } zum Zeitpunkt { $time } von { $node } erhalten und gespeichert.
+    Ein Knoten behält die erste Version, die er erhält.
     .missing = Er hat Zahlung { $payment } noch nicht erhalten.
     .none = Er hat noch keine Zahlung erhalten.
 story-gossip = Jeder Knoten behält von einer Zahlung die zuerst angenommene Version.
@@ -245,8 +245,8 @@ param-payments = Höchstzahl der Zahlungen
 
 about-gossip = { core-algorithms.gossip }
     .summary = Jeder Knoten gibt neue Zahlungen an einige andere weiter, und diese tun dasselbe.
-        Wenn ein Client sein Geld doppelt ausgibt, können die Knoten am Ende verschiedene Versionen
-        haben.
+        Wenn ein Client sein Geld doppelt ausgibt, speichern die Knoten womöglich verschiedene
+        Versionen der Zahlung.
     .guarantee-1 = Auf einem vollständigen Graphen ohne Fehler erreicht eine Zahlung bei den
         Lehrbuchvarianten von Push und Pull mit hoher Wahrscheinlichkeit in O(log n) Runden alle
         Knoten.
@@ -260,8 +260,8 @@ about-gossip = { core-algorithms.gossip }
     .step-make = Ein Client tätigt eine Zahlung. Um dasselbe Geld zweimal auszugeben, erzeugt er
         zwei Versionen davon.
     .step-pass = Bei Push leitet ein Knoten jede Kopie einer Zahlung weiter, auch wenn er die
-        Zahlung schon kennt, bis die Kopie die Höchstzahl der Hops erreicht. (In der
-        Lehrbuchvariante informiert jeder Knoten je Runde einen zufälligen Knoten.)
+        Zahlung schon kennt. Das endet erst, wenn die Kopie die Höchstzahl der Hops erreicht. (In
+        der Lehrbuchvariante informiert jeder Knoten je Runde einen zufälligen Knoten.)
     .step-ask = Bei Pull vergleicht ein Knoten seine Liste der Zahlungen regelmäßig mit den Listen
         einiger anderer Knoten, und jede Seite sendet, was der anderen fehlt. (In der
         Lehrbuchvariante fragt jeder Knoten je Runde einen zufälligen Knoten.)

@@ -88,8 +88,8 @@ exam-forks = Welche Blöcke sind verwaist?
         einen früheren Zeitpunkt.
     .open = Diese Aufgabe ist nicht lösbar, weil ein Fork noch offen ist und der Baum nicht zeigt,
         welchem Zweig jeder Miner folgt. Wähle einen anderen Zeitpunkt.
-lottery-check-others = Da sich mit den von dir gewählten Angreifern keine Verletzung finden ließ,
-    wurden bei der Suche andere Miner zu Angreifern gemacht.
+lottery-check-others = Mit den Angreifern, die du gewählt hast, ließ sich keine Verletzung finden.
+    Deshalb hat die Suche andere Miner zu Angreifern gemacht.
 blocks-hint =
     .dice = per Würfel Gewinner wählen
     .win = Einen Block gewinnen lassen
@@ -158,9 +158,9 @@ stage-merchant = Händler
 
 hashes-about = Der Hash eines Blocks ist der SHA-256-Wert seines Inhalts. Als Proof of Work muss er
     mit 000 beginnen. Um Zeit zu sparen, lost die Simulation die Gewinner aus (sofern du sie nicht
-    selbst gewählt hast) und sucht erst danach eine Nonce, also eine Zahl, die dem Block einen
-    solchen Hash gibt.
-    .copy = Da du eine Kopie bearbeitest, wirken sich deine Änderungen nicht auf den Lauf aus.
+    selbst gewählt hast) und sucht erst danach eine Nonce, also eine Zahl, mit der der Block einen
+    solchen Hash erhält.
+    .copy = Du bearbeitest nur eine Kopie. Deine Änderungen wirken sich nicht auf den Lauf aus.
 hashes-editing = Du bearbeitest eine Kopie der Blöcke dieses Laufs.
 hashes-none = Bisher wurde kein Block geschürft.
 hashes-limit = Hashes werden nur bis zur Höhe { $max } berechnet.
@@ -300,7 +300,8 @@ reason-chain = Er folgt der längsten gültigen Kette, die er kennt. Sie endet m
             [one] Block { $name }
            *[other] { $depth } Blöcke
         }.
-    .relay = Er leitet Blöcke nur weiter, weil er seine Rechenleistung dem Pool zur Verfügung stellt.
+    .relay = Er stellt seine Rechenleistung dem Pool zur Verfügung und leitet Blöcke deshalb nur
+        weiter.
     .own-branch = Allerdings schürft er einen eigenen Zweig, der auf Block { $name } aufbaut.
     .picked = Er schürft noch auf Block { $name }, den er zu Beginn seines aktuellen Versuchs
         gewählt hat.
@@ -317,7 +318,7 @@ reason-merchant = Als Händler lieferte er die Ware zum Zeitpunkt { $time }, als
             [one] 1 Bestätigung
            *[other] { $count } Bestätigungen
         } in seiner Kette steht.
-    .unpaid = Da diese Version nicht mehr in seiner Kette steht, ist die Ware nicht bezahlt.
+    .unpaid = Diese Version steht nicht mehr in seiner Kette, die Ware ist also nicht bezahlt.
 
 ## The Story
 
@@ -337,7 +338,7 @@ story-lottery = Eine Lotterie bestimmt, wer den nächsten Block schürft, und di
         schürft.
     .luck = Auch wenn alle Annahmen gelten, kann ein Angreifer mit weniger als der Hälfte der
         Rechenleistung Glück haben und gewinnen.
-    .threat = Wenn ein Angreifer seine längere Kette veröffentlichte, würde sie Blöcke der
+    .threat = Sollte ein Angreifer seine längere Kette veröffentlichen, würde sie Blöcke der
         öffentlichen Kette verdrängen.
     .never = Ein solcher Angreifer veröffentlicht seine Blöcke nie.
 story-status =
@@ -472,9 +473,9 @@ about-lottery = { core-algorithms.lottery }
         auf und prüfen sie mit Pings. Solange keine Antwort kommt, bleibt eine Verbindung getrennt.
 
 question-confirmations = Wie viele Bestätigungen reichen?
-    .answer = Das hängt vom Anteil des Angreifers an der Rechenleistung ab. Wenn er ein Zehntel hat,
-        bleibt nach sechs Bestätigungen ein Risiko von weniger als eins zu tausend. Wenn er die
-        Hälfte hat, reichen auch noch so viele nicht. Die Tabelle in Nakamotos Artikel ist eine
+    .answer = Das hängt vom Anteil des Angreifers an der Rechenleistung ab. Hat er ein Zehntel
+        davon, bleibt nach sechs Bestätigungen ein Risiko von weniger als eins zu tausend. Hat er
+        die Hälfte, reicht keine Zahl von Bestätigungen. Die Tabelle in Nakamotos Artikel ist eine
         Näherung und kann das Risiko unterschätzen: Bei 30 % der Rechenleistung und 10 Bestätigungen
         steht dort 4,2 %. Der exakte Wert ist 6,5 % (Rosenfeld). Wie in Bivouac hat der Angreifer
         bei Rosenfeld einen Block Vorsprung. Bei Nakamoto hat er keinen, gewinnt aber schon, wenn er

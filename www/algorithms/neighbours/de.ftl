@@ -43,7 +43,7 @@ worksheet-value = Welchen Wert hat { $node } nach der Runde?
                     [lowest] gewinnt der erste Buchstabe im Alphabet. Das Ergebnis ist also
                    *[first] gewinnt der Nachbar mit der kleinsten Nummer. Das Ergebnis ist also
                 }
-                [too-few] Da es keinen Wert mit { story-enough } gibt, behält er
+                [too-few] Es gibt keinen Wert mit { story-enough }. Also behält er
                *[winner] Der Wert mit { story-enough } ist
             }
         } { $is }.
@@ -116,8 +116,8 @@ control-graph = Graph
 
 votes-view-diagram = Stimmen
 details-no-messages =
-    Bei einem so großen Lauf werden nur die Werte der Knoten aufgezeichnet. Wähle höchstens 256
-    Knoten, um Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
+    Bei einem so großen Lauf werden nur die Werte der Knoten aufgezeichnet. Mit höchstens 256 Knoten
+    kannst du Nachrichten und Lügen sehen, Fehler hinzufügen und nach Fehlern suchen.
 
 neighbours-asked = fragte { $who }
 neighbours-flaw =
@@ -274,7 +274,7 @@ votes-story-wrong =
             [rounds] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
            *[other] Am Ende sind sich die Knoten noch immer nicht einig.
         }
-story-ring = Zwei Nachbarn sind sich einig, oder es gibt Gleichstand. Darum folgt jeder Knoten stets
+story-ring = Ob seine zwei Nachbarn einig sind oder Gleichstand herrscht: Jeder Knoten folgt stets
     dem mit der kleineren Nummer.
 story-observer =
     Der Beobachter beendete den Lauf, ohne zu prüfen, ob fehlerhafte Knoten die Einigkeit später
@@ -401,11 +401,12 @@ about-neighbours = { core-algorithms.neighbours }
     .guarantee-2 = Angenommen, es gibt zwei Werte, keine Fehler und keine Münzwürfe. Wenn alle
         Knoten gleichzeitig abstimmen und dabei die Stimmen aller Nachbarn zählen, ändern sich die
         Werte irgendwann nicht mehr oder wechseln zwischen zwei Zuständen hin und her.
-    .guarantee-3 = Angenommen, alle Knoten stimmen gleichzeitig auf einem zusammenhängenden Graphen
-        ohne Fehler ab. Im Voter-Modell entspricht die Gewinnwahrscheinlichkeit eines Werts dann dem
-        Anteil der Knoten, die mit ihm beginnen, wobei jeder Knoten mit seinem Grad gewichtet wird
-        (Hassin und Peleg). Die Ausnahme sind bipartite Graphen wie das Gitter, deren zwei Seiten
-        ihre Werte endlos tauschen können. Das kann auch bei 2-Choices und 3-Majority passieren.
+    .guarantee-3 = Angenommen, der Graph ist zusammenhängend, es gibt keine Fehler, und alle Knoten
+        stimmen gleichzeitig ab. Im Voter-Modell entspricht die Gewinnwahrscheinlichkeit eines Werts
+        dann dem Anteil der Knoten, die mit ihm beginnen. Dabei wird jeder Knoten mit seinem Grad
+        gewichtet (Hassin und Peleg). Die Ausnahme sind bipartite Graphen wie das Gitter, deren zwei
+        Seiten ihre Werte endlos tauschen können. Das kann auch bei 2-Choices und 3-Majority
+        passieren.
     .guarantee-4 = Auf einem großen vollständigen Graphen mit zwei Werten und ohne Fehler gewinnt
         eine klare Mehrheit fast immer in O(log n) Runden, sowohl mit 2-Choices (Cooper et al.) als
         auch mit 3-Majority (Becchetti et al.).
@@ -413,12 +414,12 @@ about-neighbours = { core-algorithms.neighbours }
     .step-tell = Jeder Knoten sendet seinen Wert an seine Nachbarn. Stimmen die Knoten nacheinander
         ab, sieht jeder schon die neuen Werte seiner Vorgänger. Stimmen alle gleichzeitig ab,
         sehen sie die Werte der vorigen Runde. { story-last-vote }
-    .step-choose = Jeder Knoten übernimmt den Wert, den genug seiner Nachbarn haben. Bei [tie:Gleichstand]
-        entscheidet eine eigene Regel. Alternativ fragt ein Knoten nur wenige Nachbarn, die er in
-        jeder Runde zufällig auswählt. Wer zweimal ausgewählt wird, zählt doppelt. Im Voter-Modell
-        übernimmt der Knoten den Wert eines Nachbarn. Bei 2-Choices fragt er zwei und übernimmt
-        ihren Wert, wenn sie übereinstimmen. Bei 3-Majority fragt er drei und übernimmt den
-        häufigsten Wert oder, wenn alle drei verschieden sind, einen zufälligen davon.
+    .step-choose = Jeder Knoten übernimmt den Wert, für den genügend Nachbarn stimmen.
+        Bei [tie:Gleichstand] entscheidet eine eigene Regel. Alternativ fragt ein Knoten nur wenige
+        Nachbarn, die er in jeder Runde zufällig auswählt. Wer zweimal ausgewählt wird, zählt
+        doppelt. Im Voter-Modell übernimmt der Knoten den Wert eines Nachbarn. Bei 2-Choices fragt
+        er zwei und übernimmt ihren Wert, wenn sie übereinstimmen. Bei 3-Majority fragt er drei und
+        übernimmt den häufigsten Wert oder, wenn alle drei verschieden sind, einen zufälligen davon.
     .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen
         Knoten denselben Wert haben. Die Knoten selbst können das nicht sehen, und Lügner
         (byzantinische Knoten) könnten die Einigkeit später wieder zerstören. Alternativ hört jeder

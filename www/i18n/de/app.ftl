@@ -68,8 +68,8 @@ notice-other-digest = Dieser Lauf weicht von dem ab, der geteilt wurde. Entweder
     Einstellungen geändert, oder er stammt aus einer anderen Version von Bivouac.
 notice-no-move = Du hast keine Züge mehr. Du kannst einen Zug zurücknehmen, indem du ihn
     wiederholst.
-notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, weil sie etwas betraf, das durch
-    die vorige Änderung entfernt worden war.
+notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, denn sie betraf etwas, das die
+    vorige Änderung entfernt hatte.
 notice-report-copied = Der Bericht wurde kopiert.
 notice-report = Fehlerbericht
 notice-copy-report = Bericht kopieren
@@ -109,7 +109,7 @@ file-unreadable = { $name } ist leer oder keine UTF-8-Textdatei. Bivouac öffnet
     (.bivouac), Programme (.py), Lektionen (.md), Aufgaben (.toml) und Kantenlisten.
 file-edges =
     .refused = Diese Datei lässt sich nicht als Kantenliste öffnen. { $reason }
-    .neighbours = Da der bisherige Algorithmus keine Kantenliste verwenden kann, hat Bivouac
+    .neighbours = Der bisherige Algorithmus kann keine Kantenliste verwenden. Deshalb hat Bivouac
         zur Abstimmung unter Nachbarn gewechselt.
     .removed = Diese Einstellungen gehörten zum bisherigen Netz und wurden entfernt: { $keys }.
 file-open = Datei öffnen

@@ -67,7 +67,7 @@ reason-altered = Was { $who } ihm scheinbar gesagt { $count ->
     }, wurde unterwegs verändert oder gefälscht.
 reason-input = Sein Startwert ist { $value }.
 reason-undecided = Er hat sich nicht entschieden.
-reason-faulty = Da dieser Knoten fehlerhaft ist, zählt sein Wert nicht. Den anderen Knoten sagt
+reason-faulty = Dieser Knoten ist fehlerhaft, deshalb zählt sein Wert nicht. Den anderen Knoten sagt
     er möglicherweise etwas anderes.
 reason-crashed = Er ist ausgefallen und arbeitet nicht mehr.
 reason-program =

@@ -60,13 +60,13 @@ term-tie = Gleichstand
         eine feste Regel das Ergebnis. Bei OM bedeutet Gleichstand zum Beispiel Rückzug.
 term-quorum = Quorum
     .text = Eine Gruppe von Knoten, die groß genug ist, um einen Schritt eines Algorithmus zu
-        beschließen. Die Größe ist so gewählt, dass sich je zwei Quoren überschneiden. Raft und
-        Paxos verwenden eine Mehrheit. PBFT verwendet 2f + 1 seiner 3f + 1 Knoten, damit je zwei
-        Quoren auch bei f byzantinischen Knoten einen ehrlichen Knoten gemeinsam haben.
+        beschließen. Die Größe ist so gewählt, dass sich je zwei Quoren überschneiden. Bei Raft und
+        Paxos ist das eine Mehrheit der Knoten. PBFT verwendet 2f + 1 seiner 3f + 1 Knoten, damit je
+        zwei Quoren auch bei f byzantinischen Knoten einen ehrlichen Knoten gemeinsam haben.
 term-leader = Leader
     .text = Der Knoten, der die Reihenfolge aller Befehle festlegt, sodass die anderen ihm nur folgen
-        müssen. In Raft wird er von einer Mehrheit gewählt und zeigt mit regelmäßigen Heartbeats,
-        dass er noch läuft. In PBFT heißt er Primary.
+        müssen. In Raft wird er von einer Mehrheit der Knoten gewählt und zeigt mit regelmäßigen
+        Heartbeats, dass er noch läuft. In PBFT heißt er Primary.
 term-term = Term
     .text = In Raft der nummerierte Zeitraum von einer Wahl bis zur nächsten. Ein Term hat höchstens
         einen Leader. Erfährt ein Knoten von einem höheren Term, weiß er, dass sein eigener veraltet
@@ -76,7 +76,7 @@ term-log = Log
         ist festgeschrieben (englisch: committed), wenn er endgültig ist. Erst dann wird sein Befehl
         ausgeführt.
 term-ballot = Ballot
-    .text = In Paxos die eindeutige Nummer eines Versuchs, die Wahl eines Werts herbeizuführen. Ein
+    .text = In Paxos die eindeutige Nummer eines Versuchs, einen Wert wählen zu lassen. Ein
         Proposer sammelt zuerst von einer Mehrheit der Knoten die Zusage, keinen niedrigeren Ballot
         mehr anzunehmen.
 term-view = View
@@ -96,8 +96,8 @@ term-sm = SM
         Pease (1982). Jeder General signiert die Befehle, die er sendet oder weitergibt. Alle können
         eine Signatur prüfen, aber niemand kann die eines loyalen Generals fälschen.
 term-reduction = Reduktion
-    .text = Ein Beweis, dass eine Lösung für ein Problem auch ein anderes lösen würde. Ist das zweite
-        Problem unlösbar, muss es auch das erste sein.
+    .text = Ein Beweis, dass eine Lösung für ein Problem auch ein anderes lösen würde. Ist das
+        zweite Problem unlösbar, gilt das also auch für das erste.
 term-flat = jede Nachricht zählen
     .text = Eine einfachere, aber fehlerhafte Alternative zur Entscheidungsregel von OM, bei der
         jede empfangene Nachricht als eine Stimme zählt. Eine Lüge, die einen Leutnant fünfmal
@@ -127,8 +127,8 @@ term-double_spend = Doppelausgabe (Double Spend)
         Angreifer einen Händler, wartet auf die Lieferung und bringt das Netz dann dazu, stattdessen
         eine widersprüchliche Zahlung anzuerkennen.
 term-version = Version
-    .text = Eine der beiden widersprüchlichen Zahlungen bei einer Doppelausgabe. Da beide dieselbe
-        Nummer tragen, nennt Bivouac sie Version A und Version B.
+    .text = Eine der beiden widersprüchlichen Zahlungen bei einer Doppelausgabe. Beide tragen
+        dieselbe Nummer, deshalb nennt Bivouac sie Version A und Version B.
 term-sybil = Sybil-Angriff
     .text = Ein Angriff, bei dem ein Teilnehmer viele falsche Identitäten anlegt, um die anderen zu
         überstimmen. Proof of Work schützt davor, weil der Einfluss von der Rechenleistung abhängt
@@ -140,11 +140,11 @@ term-proof_of_work = Proof of Work
     .text = Ein Verfahren, das bestimmt, wer den nächsten Block anhängen darf. Die Miner suchen um
         die Wette einen Block, dessen Hash (ein kurzer Fingerabdruck seines Inhalts) unter einem
         Zielwert liegt. Das erfordert viele Versuche, das Ergebnis lässt sich aber leicht prüfen.
-        Weil jeder Versuch gewinnen kann, simuliert Bivouac das als Lotterie.
+        Jeder Versuch kann gewinnen, deshalb simuliert Bivouac die Suche als Lotterie.
 term-nonce = Nonce
-    .text = Eine Zahl in einem Block, die der Miner frei wählen kann. Da jede Nonce einen anderen
-        Hash ergibt, probiert der Miner eine nach der anderen aus, bis der Hash unter dem Zielwert
-        liegt.
+    .text = Eine Zahl in einem Block, die der Miner frei wählen kann. Jede Nonce ergibt einen
+        anderen Hash. Der Miner probiert deshalb eine nach der anderen aus, bis der Hash unter dem
+        Zielwert liegt.
 term-hash_power = Rechenleistung
     .text = Die Zahl der Hashes, die ein Miner pro Sekunde berechnen kann. Ein Miner mit 10 % der
         gesamten Rechenleistung findet etwa 10 % der Blöcke.

@@ -96,6 +96,6 @@ runs-statistic =
     .greatest = { $fact }, höchstens
 runs-none =
     .pending = Noch nicht berechnet.
-    .impossible = Dieses Szenario ist nicht möglich oder zu groß
+    .impossible = Einstellungen ungültig oder Lauf zu groß
     .error = haben einen Fehler im Programm oder in einer Eigenschaft
 runs-formula = laut Formel

@@ -6,7 +6,7 @@ share-part =
     .embed = In die eigene Seite einbetten
     .homework = Als Hausaufgabe stellen
     .digest = Digest des Laufs
-share-digest = Läufe mit demselben Digest haben dieselben Ereignisse.
+share-digest = Läufe mit demselben Digest bestehen aus denselben Ereignissen.
 share-copy = Kopieren
     .done = Kopiert
 share-copied = Der Link wurde kopiert. Er öffnet diesen Lauf zu diesem Zeitpunkt.
@@ -14,8 +14,8 @@ share-not-copied = Kopiere diesen Link. Er öffnet diesen Lauf zu diesem Zeitpun
 share-link = Link
 share-local = Dieser Link funktioniert nur auf diesem Computer. Um den Lauf mit anderen zu teilen,
     veröffentliche Bivouac auf einem Webserver oder schicke ihnen den Lauf als Datei.
-share-long = Da dieser Link { $count } Zeichen lang ist, wird er von manchen Mail- und
-    Chatprogrammen womöglich abgeschnitten. Du kannst das Szenario stattdessen als Datei senden.
+share-long = Dieser Link ist { $count } Zeichen lang. Manche Mail- und Chatprogramme schneiden ihn
+    deshalb womöglich ab. Du kannst das Szenario stattdessen als Datei senden.
 share-code = Der Link als QR-Code
 share-no-code = Dieser Link ist zu lang für einen QR-Code. Teile stattdessen den Link selbst oder
     eine Datei.

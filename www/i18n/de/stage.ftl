@@ -88,8 +88,8 @@ stage-honest-nodes =
     }
 stage-tally =
     .honest =
-        Werte von { stage-honest-nodes }{ $hasCrash ->
-            [true] , ohne ausgefallene
-           *[false] { "" }
+        Werte von { $hasCrash ->
+            [true] { $count } noch laufenden ehrlichen Knoten
+           *[false] { stage-honest-nodes }
         }
     .none = keine { $count }

@@ -1,7 +1,7 @@
 narration-running = Der Lauf wird berechnet…
 narration-stopped = Du hast diesen Lauf angehalten. Du kannst ihn noch einmal starten.
-narration-failed = Der Lauf konnte nicht angezeigt werden. Dein Szenario bleibt erhalten, sodass du
-    es noch einmal versuchen kannst.
+narration-failed = Der Lauf konnte nicht angezeigt werden. Dein Szenario bleibt erhalten, du kannst
+    es also noch einmal versuchen.
 narration-invalid = Dieses Programm enthält einen Fehler. Behebe ihn im Tab „Code“ und führe es dann
     erneut aus.
 narration-unreadable = Dieser Link enthält kein Szenario, das Bivouac öffnen kann.

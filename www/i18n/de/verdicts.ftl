@@ -47,8 +47,8 @@ property-termination = Jeder korrekte Knoten, der sich entscheiden muss, tut das
 property-all-or-none = Alle korrekten Knoten entscheiden sich. Ist Knoten 0 fehlerhaft oder stürzt
     er irgendwann ab, ist es auch zulässig, dass sich keiner von ihnen entscheidet.
 property-convergence = Am Ende haben alle korrekten Knoten denselben Wert.
-property-majority = Wenn sich die korrekten Knoten einigen, dann auf einen Wert, der unter ihnen am
-    Anfang am häufigsten war.
+property-majority = Wenn sich die korrekten Knoten einigen, dann auf einen Wert, der anfangs bei
+    ihnen am häufigsten vorkam.
 property-some_input = Wenn sich die korrekten Knoten einigen, dann auf einen Wert, mit dem einer von
     ihnen begonnen hat.
 property-unanimous = Wenn alle ehrlichen Knoten mit demselben Wert beginnen, entscheidet sich keiner
@@ -65,7 +65,7 @@ property-election = Ein ehrlicher Knoten entscheidet sich nur für einen Wert, d
     irgendeines Knotens ist. Kein korrekter Knoten darf eine größere Eingabe haben.
 property-log-agreement = Zwei ehrliche Knoten schreiben am selben Index nie verschiedene Einträge
     fest. Festgeschriebene Einträge verliert ein ehrlicher Knoten höchstens bei einem Absturz.
-property-requested = Ehrliche Knoten schreiben nur None oder Befehle fest, die ein Client angefragt
+property-requested = Außer None schreiben ehrliche Knoten nur Befehle fest, die ein Client angefragt
     hat.
 property-log-termination = Alle korrekten Knoten schreiben jeden Befehl des Clients fest.
 property-linearizability = Jede Operation scheint zu einem einzigen Zeitpunkt zwischen Anfrage und
@@ -81,7 +81,7 @@ property-same-chain = Maßgeblich ist die längste Kette, die ein korrekter Mine
     darf fehlen. Nach diesem gemeinsamen Präfix dürfen sich die Ketten unterscheiden.
 property-finality = Kein ehrlicher Miner verwirft einen bestätigten Block, und zwei ehrliche Miner
     bestätigen nie verschiedene Blöcke auf derselben Höhe.
-property-no-double-spend = Sobald ein ehrlicher Händler die Ware geliefert hat, taucht die andere
+property-no-double-spend = Nachdem ein ehrlicher Händler die Ware geliefert hat, taucht die andere
     Version der Zahlung nie in seiner Kette auf.
 property-python =
     { $kind ->

@@ -3,8 +3,8 @@
 
 ben-or-help =
     .variant = Die Version des Algorithmus. „byzantine“ toleriert lügende Knoten, „crash“ toleriert
-        Ausfälle. „course“ entspricht „byzantine“ mit festen Schwellen: Ein Knoten übernimmt einen
-        Wert bei mehr als 5 Vorschlägen und entscheidet sich bei mehr als 15.
+        Ausfälle. „course“ entspricht „byzantine“ mit festen Schwellen: Erhält ein Knoten mehr als 5
+        Vorschläge für einen Wert, übernimmt er ihn. Bei mehr als 15 entscheidet er sich für ihn.
     .coin = Ob jeder Knoten seine eigene Münze wirft oder alle Knoten dieselbe Münze sehen.
-    .miss = Wie viele der n Nachrichten jeder Phase ein Knoten verpasst. Welche das sind, wird
-        zufällig bestimmt.
+    .miss = Wie viele der n an ihn gesendeten Nachrichten ein Knoten in jeder Phase verpasst. Welche
+        das sind, wird zufällig bestimmt.

@@ -9,15 +9,14 @@ om-help =
         Standardmäßig sind es die Generäle mit den höchsten IDs.
     .m = Die Rekursionstiefe, also wie oft ein Befehl weitergegeben wird. OM(m) toleriert m
         Verräter, wenn es mindestens 3m + 1 Generäle gibt.
-    .order = Der Befehl des Befehlshabers: Angriff, Rückzug oder eine zufällige Wahl zwischen
-        beiden.
+    .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder zufällig eines von beiden.
     .rule = Wie die Leutnants entscheiden: nach der rekursiven Mehrheit von OM(m) oder indem sie
         jede Nachricht als eine Stimme zählen.
     .tie = Was ein Leutnant bei Gleichstand tut, wenn jede Nachricht als eine Stimme zählt: Er zieht
         sich zurück oder folgt dem Befehl, den er vom Befehlshaber erhalten hat.
     .strategy = Was Verräter den anderen Generälen sagen.
     .delay = Wie lange ein Bote braucht, um den Kreis zu durchqueren, auf dem die Generäle lagern.
-        Zwischen näher gelegenen Lagern geht es schneller.
+        Liegen zwei Lager näher beieinander, braucht er weniger Zeit.
     .until = Der Zeitpunkt, ab dem die Generäle nicht länger warten. Nachrichten, die dann noch
         unterwegs sind, gehen verloren.
     .names = Die Namen der Generäle, nach IDs geordnet.

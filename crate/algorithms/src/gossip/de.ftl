@@ -6,4 +6,4 @@ gossip-help =
     .signatures = Ob Zahlungen signiert sind. An der Signatur erkennen die Knoten gefälschte
         Zahlungen.
     .until = Der Zeitpunkt, zu dem der Lauf endet. Standardmäßig endet er, wenn alle korrekten
-        Knoten alle Zahlungen haben oder nichts mehr zu tun ist.
+        Knoten alle Zahlungen erhalten haben oder nichts mehr zu tun ist.

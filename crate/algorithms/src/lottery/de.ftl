@@ -16,12 +16,12 @@ lottery-help =
         Blocks, der sie enthält. Danach liefert der Händler (der erste ehrliche Knoten) die Ware.
     .gamma = Der Anteil der ehrlichen Miner, die auf dem Block der fehlerhaften Knoten aufbauen,
         wenn zwei Ketten gleich lang sind.
-    .blocks = Die Kettenlänge, bei der der Lauf endet. Der Lauf wartet, bis jeder korrekte Knoten,
-        der Blöcke empfangen kann, eine so lange Kette hat. Nach dem letzten Fehler geht er außerdem
-        noch mindestens so viele Blöcke weiter, wie zur Bestätigung einer Zahlung nötig sind. Der
-        Standardwert ist confirmations + 34 bei strategy=private, 100 bei strategy=selfish und
-        60.000, wenn „until“ gesetzt ist.
-    .fanout = Wie viele andere Knoten ein Knoten auf einmal kontaktiert, um einen Block oder eine
-        Zahlung weiterzuleiten oder abzufragen.
+    .blocks = Die Kettenlänge, bei der der Lauf endet. Diese Länge muss die Kette bei jedem
+        korrekten Knoten erreichen, der Blöcke empfangen kann. Nach dem letzten Fehler geht der Lauf
+        außerdem noch mindestens so viele Blöcke weiter, wie zur Bestätigung einer Zahlung nötig
+        sind. Der Standardwert ist confirmations + 34 bei strategy=private, 100 bei strategy=selfish
+        und 60.000, wenn „until“ gesetzt ist.
+    .fanout = Wie viele andere Knoten ein Knoten auf einmal kontaktiert, um ihnen Blöcke und
+        Zahlungen weiterzuleiten oder sie danach zu fragen.
     .ttl = Wie oft ein Block oder eine Zahlung von Knoten zu Knoten weitergegeben werden darf. Das
         erste Senden zählt nicht mit.

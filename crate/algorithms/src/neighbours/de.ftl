@@ -2,9 +2,9 @@
 ### algorithms share are in `core-help`.
 
 neighbours-help =
-    .update = Ob die Knoten ihre Werte nacheinander in fester Reihenfolge, alle gleichzeitig oder
-        nacheinander nach dem Zufall aktualisieren. Im letzten Fall wird pro Runde n-mal einer der n
-        Knoten ausgelost, sodass ein Knoten mehrmals oder gar nicht abstimmen kann.
+    .update = Wie die Knoten ihre Werte aktualisieren: nacheinander in fester Reihenfolge, alle
+        gleichzeitig oder einzeln in zufälliger Folge. Im letzten Fall wird pro Runde n-mal einer
+        der n Knoten ausgelost, sodass ein Knoten mehrmals oder gar nicht abstimmen kann.
     .rounds = Die maximale Anzahl der Runden. Danach endet der Lauf auch ohne Einigung. Der
         Standardwert ist 1.000, bei mehr als 256 Knoten 10.000. Mit fehlerhaften Knoten gilt ein
         Zehntel davon.
@@ -13,5 +13,5 @@ neighbours-help =
     .own_vote = Ob ein Knoten neben den Werten seiner Nachbarn auch den eigenen als Stimme zählt.
         Viele Fachartikel definieren die Mehrheitsregel so.
     .sample = Wie viele Nachbarn ein Knoten in jedem Zug fragt. Sie werden zufällig und mit
-        Zurücklegen gezogen. Standardmäßig fragt er alle. Der Wert 1 entspricht dem Voter-Modell,
-        der Wert 3 der Regel 3-Majority.
+        Zurücklegen gezogen. Standardmäßig fragt er alle. Mit 1 erhältst du das Voter-Modell, mit 3
+        die Regel „3-Majority“.

@@ -14,8 +14,8 @@ about-consistency = Interaktive Konsistenz
 example-consistency-vectors = Der Austausch von Vektoren
     .text = Jeder General meldet eine Zahl. G3 nennt jedem eine andere, doch alle loyalen Generäle
         kommen auf dieselbe Liste: (1, 2, unknown, 4).
-    .end = Alle loyalen Generäle haben denselben Vektor: (1, 2, unknown, 4). Keine Zahl hat darin die
-        Mehrheit.
+    .end = Alle loyalen Generäle kommen auf denselben Vektor: (1, 2, unknown, 4). Keine Zahl hat
+        darin die Mehrheit.
 example-consistency-holds = Jeder General hat eine Meinung
     .text = Jeder General ist für Angriff (A) oder Rückzug (R). Einer lügt, doch alle loyalen
         Generäle planen den Angriff.

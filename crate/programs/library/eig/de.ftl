@@ -1,7 +1,7 @@
 about-eig = Exponential Information Gathering (EIG)
     .summary = Jeder Knoten gibt f + 1 Runden lang alles weiter, was er gehört hat, und nennt dabei
-        die Quelle. Er speichert die Werte in einem Baum. Dann bildet er Mehrheiten, von den
-        Blättern bis zur Wurzel.
+        die Quelle. Er speichert die Werte in einem Baum. Dann bestimmt er von den Blättern bis zur
+        Wurzel jeweils den Mehrheitswert.
     .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
         verschiedene Werte.
     .guarantee-2 = [validity:Gültigkeit]: Haben alle ehrlichen Knoten dieselbe Eingabe, entscheiden

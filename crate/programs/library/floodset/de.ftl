@@ -1,6 +1,6 @@
 about-floodset = FloodSet
-    .summary = In jeder Runde sendet jeder Knoten alle Werte, die er kennt, an die anderen. Nach f +
-        1 Runden entscheidet er sich für den kleinsten.
+    .summary = In jeder Runde sendet jeder Knoten den anderen alle Werte, die er kennt. Nach f +
+        1 Runden entscheidet er sich für den kleinsten dieser Werte.
     .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
         verschiedene Werte.
     .guarantee-2 = [validity:Gültigkeit]: Die Entscheidung ist die Eingabe eines Knotens.
@@ -15,4 +15,4 @@ example-floodset-late-value = FloodSet
 
 example-floodset-fails = FloodSet: eine Runde zu wenig
     .text = Um einen Ausfall zu tolerieren, sind zwei Runden nötig. Hier entscheiden sich die Knoten
-        schon nach einer, bevor alle von A erfahren haben.
+        schon nach der ersten, bevor alle von A erfahren haben.

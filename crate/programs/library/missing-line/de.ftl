@@ -10,5 +10,5 @@ about-missing-line = Übung: Eine Zeile fehlt
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-missing-line-fails = Übung: Eine Zeile fehlt
-    .text = Weil Knoten 0 widersprüchliche Befehle sendet, sind sich die anderen nicht einig.
+    .text = Knoten 0 sendet widersprüchliche Befehle, deshalb werden sich die anderen nicht einig.
         Ergänze die fehlende Zeile, um das zu beheben.

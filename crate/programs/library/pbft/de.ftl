@@ -1,6 +1,6 @@
 about-pbft = PBFT
-    .summary = Der Primary schlägt einen Wert vor. Ein Knoten entscheidet sich, sobald er je ein
-        Quorum von Prepare- und Commit-Nachrichten erhalten hat. Dauert das zu lange, wird der
+    .summary = Der Primary schlägt einen Wert vor. Ein Knoten entscheidet sich, sobald er von je
+        einem Quorum Prepare- und Commit-Nachrichten erhalten hat. Dauert das zu lange, wird der
         Primary durch einen View-Wechsel abgelöst.
     .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
         verschiedene Werte.

@@ -1,7 +1,8 @@
 about-phase-king = Phase King
-    .summary = In jeder Phase tauschen alle Knoten ihre Werte aus. Sieht ein Knoten keine große
-        Mehrheit, übernimmt er den Wert des Königs, also des Knotens, der diese Phase leitet. Jede
-        der f + 1 Phasen hat einen anderen König, sodass mindestens einer korrekt ist.
+    .summary = In jeder Phase tauschen alle Knoten ihre Werte aus. Sieht ein Knoten für keinen Wert
+        eine große Mehrheit, übernimmt er den Wert des Königs, also des Knotens, der diese Phase
+        leitet. Jede der f + 1 Phasen hat einen anderen König, sodass mindestens ein König korrekt
+        ist.
     .guarantee-1 = [agreement:Übereinstimmung]: Zwei ehrliche Knoten entscheiden sich nie für
         verschiedene Werte.
     .guarantee-2 = [validity:Gültigkeit]: Haben alle ehrlichen Knoten dieselbe Eingabe, entscheiden

@@ -1,14 +1,14 @@
 about-raft = Raft
-    .summary = Die Knoten wählen einen Leader, der die Befehle der Clients an ein Log anhängt und es
-        repliziert. Ein Eintrag aus seinem aktuellen Term ist festgeschrieben, sobald eine Mehrheit
-        ihn gespeichert hat.
+    .summary = Die Knoten wählen einen Leader, der die Befehle der Clients an ein Log anhängt und
+        dieses Log repliziert. Ein Eintrag aus seinem aktuellen Term ist festgeschrieben, sobald
+        eine Mehrheit der Knoten ihn gespeichert hat.
     .guarantee-1 = Election Safety: In jedem Term gibt es höchstens einen Leader.
     .guarantee-2 = Leader Completeness: Das Log eines Leaders enthält alle Einträge, die in früheren
         Terms festgeschrieben wurden.
     .guarantee-3 = State Machine Safety: Zwei Knoten schreiben nie verschiedene Einträge am selben
         Index fest.
     .guarantee-4 = [termination:Terminierung]: Ein Befehl wird festgeschrieben, wenn ein Leader ihn
-        erhält und lange genug mit einer Mehrheit in Kontakt bleibt.
+        erhält und lange genug mit einer Mehrheit der Knoten in Kontakt bleibt.
     .assumption-1 = Knoten dürfen ausfallen und neu starten, aber keiner ist byzantinisch. Term,
         Stimme und Log liegen auf der Festplatte.
     .assumption-2 = Nachrichten dürfen sich verspäten, verloren gehen oder doppelt ankommen.

@@ -12,5 +12,5 @@ about-signed-messages = Signierte Nachrichten SM(m)
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-signed-messages-holds = Signierte Nachrichten
-    .text = Zwei der vier Knoten sind byzantinisch. Da sie keine Signatur fälschen können, einigen
-        sich die ehrlichen Knoten trotzdem.
+    .text = Zwei der vier Knoten sind byzantinisch. Die ehrlichen Knoten einigen sich trotzdem, denn
+        niemand kann ihre Signaturen fälschen.

@@ -5,7 +5,7 @@ about-two-generals = Zwei Generäle
     .guarantee-1 = [agreement:Übereinstimmung]: Beide Generäle treffen dieselbe Entscheidung.
     .assumption-1 = Beide Generäle sind loyal, und jede Nachricht kommt innerhalb ihrer Runde an.
         Geht die letzte Nachricht verloren, greift ein General womöglich allein an, egal wie viele
-        Quittungen sie austauschen.
+        Quittungen die beiden austauschen.
 
 example-two-generals-fails = Zwei Generäle
     .text = Beide Generäle sind loyal, aber die letzte Quittung geht verloren. Ihr Absender kann das

@@ -11,4 +11,5 @@ about-two-phase-commit = Zwei-Phasen-Commit
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
 
 example-two-phase-commit-fails = Zwei-Phasen-Commit blockiert
-    .text = Der Koordinator, Knoten 0, fällt aus, sodass die anderen Knoten für immer warten.
+    .text = Der Koordinator, Knoten 0, fällt aus. Die anderen Knoten warten deshalb endlos auf das
+        Ergebnis.
