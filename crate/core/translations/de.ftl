@@ -142,8 +142,8 @@ core-edge-list =
     .too_many_lines = Die Datei hat zu viele Zeilen. Erlaubt sind höchstens { $max }.
     .too_many_bytes = Die Datei ist zu groß. Erlaubt sind höchstens { $max } Byte.
     .too_many_nodes = Es gibt zu viele Knoten. Erlaubt sind höchstens { $max }.
-    .too_many_edges = Die { $edges } Kanten passen nicht in ein Szenario, denn es darf höchstens
-        { $max } Byte groß sein.
+    .too_many_edges = { $edges } Kanten sind zu viele. Ein Szenario darf höchstens { $max } Byte
+        groß sein.
 
 # Why an intervention had no effect.
 core-missed =
@@ -721,7 +721,7 @@ core-check =
         }
 
 core-grade =
-    .passed = Nach { core-check.runs } bestanden.{ $unjudged ->
+    .passed = Bestanden (in { core-check.runs } geprüft).{ $unjudged ->
             [0] {""}
             [one] {" "}Einer davon konnte nicht beurteilt werden.
            *[other] {" "}{ $unjudged } davon konnten nicht beurteilt werden.

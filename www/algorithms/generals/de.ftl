@@ -309,7 +309,7 @@ stage-bricks = 1 Block = { $count } Stimmen
 follow-switch = Wessen Nachrichten zu sehen sind
     .all = Alle
 follow-each = Jeder Leutnant führt eine solche Tabelle.
-    .short = Jeder Leutnant hat seine Tabelle.
+    .short = Eine Tabelle pro Leutnant.
 follow-title = welchen Befehl jeder angeblich erhalten hat
     .short = Befehl laut General
     .rows = berichtet von

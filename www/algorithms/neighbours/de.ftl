@@ -162,7 +162,7 @@ neighbours-tie =
     .random = Bei Gleichstand entscheidet der Zufall.
     .lowest = Bei Gleichstand gewinnt der erste Buchstabe.
 neighbours-too-few = Es gibt keinen Wert mit { story-enough }.
-votes-said = was ein Lügner zuletzt sagte (≠: verschiedene Werte)
+votes-said = was ein Lügner zuletzt sagte (≠: nicht allen dasselbe)
     .short = sendete Verschiedenes
 neighbours-node = Knoten
 neighbours-start = Anfang
@@ -274,8 +274,8 @@ votes-story-wrong =
             [rounds] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
            *[other] Am Ende sind sich die Knoten noch immer nicht einig.
         }
-story-ring = Ob seine zwei Nachbarn einig sind oder Gleichstand herrscht: Jeder Knoten folgt stets
-    dem mit der kleineren Nummer.
+story-ring = Bei zwei Nachbarn und dieser Gleichstandsregel folgt jeder Knoten dem Nachbarn mit der
+    kleineren Nummer.
 story-observer =
     Der Beobachter beendete den Lauf, ohne zu prüfen, ob fehlerhafte Knoten die Einigkeit später
     zerstören könnten.

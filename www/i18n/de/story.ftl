@@ -41,9 +41,9 @@ story-lie = { CAPITALIZE($node) } log: Er meldete { $value } statt { $held } an
 story-arrival =
     { $outcome ->
         [delivered] {"."}
-        [late] {"."} Das kam zu spät an.
+        [late] {"."} Die Nachricht kam zu spät an.
         [rejected] {"."}
-       *[other] {"."} Das kam nie an.
+       *[other] {"."} Die Nachricht kam nie an.
     }
 story-more = Dasselbe geschieht mit demselben Absender und Empfänger noch { $count }-mal.
     .omitted =
