@@ -183,7 +183,7 @@ test('a fault of a message that an earlier edit has removed is refused with a no
   await Promise.all([stepControl(page, 'n', -1), applyFault(menu, { kind: 'drop', message: 3 })]);
   const { scenario, notices } = page.store.state();
   assert.doesNotMatch(scenario, /drop/);
-  assert.match(notices[0].message, /was not applied/);
+  assert.match(notices[0].message, /could not be made/);
 });
 
 test('nodes that were picked while a run was computed stay picked', async () => {

@@ -176,11 +176,11 @@ core-allowed =
     .ids_up_to = ids from 0 to { $max }
     .two_ids = two different ids from 0 to { $max }
     .not_all_ids = ids from 0 to { $max }, but not all of them
-    .paths_up_to = a path of at most { $hops } distinct ids from 0 to { $max } that begins with 0,
-        ends with the sender and does not include the receiver
+    .paths_up_to = a path that begins with 0, ends with the sender and does not include the
+        receiver. It may contain up to { $hops } distinct ids, each between 0 and { $max }
     .schedule = a comma-separated list of entries, such as crash-2-at-5ms,drop-0-to-1-msg-3
-    .form = entries such as { $form }. Times need a unit and are given in steps of 1us, messages and
-        rounds are counted from 1, and parentheses may only contain Python literals
+    .form = entries such as { $form }. Times need a unit and must be multiples of 1us. Messages and
+        rounds are numbered from 1. Parentheses may only contain Python literals
     .disks = a dictionary that maps ids from 0 to { $max } to Python literals
     .constants = a comma-separated list of NAME:number pairs, such as TIMEOUT:200. The program has
         these constants: { $names }

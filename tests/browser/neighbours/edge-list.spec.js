@@ -60,5 +60,5 @@ test('the stage says when a network is too large for dragging edges', async ({ p
   await page.goto('./#v=2&alg=neighbours&n=60&graph=ring');
   await expect(page.locator('.drag-hint')).toContainText('Drag between nodes');
   await page.goto('./#v=2&alg=neighbours&n=61&graph=ring');
-  await expect(page.locator('.drag-hint')).toContainText('60 nodes or fewer');
+  await expect(page.locator('.drag-hint')).toContainText('up to 60 nodes');
 });

@@ -2,8 +2,8 @@
 
 runs-question-gossip = How long does it take for a payment to reach the last node?
 runs-fact-last_heard_ms = ms to reach the last node
-runs-fact-coverage_pm = payments received, per mille
-runs-fact-tampered_pm = forged versions, per mille
+runs-fact-coverage_pm = payments received (per 1,000)
+runs-fact-tampered_pm = forged versions (per 1,000)
 ## These replace sentences of the same id without “payments-”.
 
 payments-event-send = { CAPITALIZE($node) } sent { $message } to { $peer }.
@@ -255,7 +255,8 @@ param-payments = Maximum payments
 about-gossip = { core-algorithms.gossip }
     .summary = Each node passes new payments on to a few other nodes, which do the same. If a client
         attempts a double spend, the nodes can end up with different versions of a payment.
-    .guarantee-1 = On a complete graph without faults, textbook push or pull delivers a payment to
+    .guarantee-1 = On a complete graph without faults, the standard push and pull algorithms deliver
+        a payment to
         all nodes within O(log n) rounds with high probability.
     .guarantee-2 = Gossip does not guarantee [agreement]. If a payment has two [version:versions],
         each node keeps the one that arrived first.

@@ -14,7 +14,7 @@ runs-fact-winner = the most common value at the end
     .is = { $value } is the most common value at the end
     .is-vacuous = several values are equally common at the end
     .is-open = unfinished
-runs-fact-winner_pm = nodes with the most common value, per mille
+runs-fact-winner_pm = nodes with the most common value (per 1,000)
 ## The table of nodes by rounds.
 
 votes-diagram = The value of each node after each round
@@ -172,7 +172,7 @@ neighbours-move =
     .inputs = Change its initial value
     .faulty = Switch between liar and honest node
 neighbours-drag = Drag between nodes to add or remove an edge
-neighbours-no-drag = Editing edges requires { $max } nodes or fewer
+neighbours-no-drag = You can edit edges with up to { $max } nodes
 neighbours-remove-edge = Remove the edge { $from }–{ $to }
 pick-edges = Edges…
     .hint = Select nodes (arrow keys, Enter): { $nodes }.
@@ -345,7 +345,7 @@ reason-vote =
     .own = Its own value, { $value }, also counts as a vote.
     .keeps = So it keeps { $is }.
     .changes = So it changes from { $was } to { $is }.
-    .unchanged = No vote has changed its initial value, { $input }.
+    .unchanged = It has kept its initial value, { $input }.
     .last-change =
         It last changed its value in round { $round }{ $isSampled ->
             [true] , when it asked { $asked }

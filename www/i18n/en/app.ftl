@@ -71,8 +71,8 @@ notice-edited-link = This link was edited or cut off, so it may not show the run
 notice-other-digest = This run differs from the one that was shared. Either its settings were
     edited, or it was created with a different version of Bivouac.
 notice-no-move = You have no moves left. To take back a move, make the same move again.
-notice-outdated-edit = Your last action was not applied, because it referred to something that the
-    previous change had removed.
+notice-outdated-edit = Your last change could not be made, because an earlier change had already
+    removed that part of the run.
 notice-report-copied = The report has been copied.
 notice-report = Error report
 notice-copy-report = Copy the report

@@ -4,8 +4,9 @@ homework-about = The SCORM package contains everything needed to run this lesson
 homework-save = Save the package
 homework-guide = How to set it up in Moodle
 homework-saved = Saved as { $file } ({ $size } MiB).
-homework-needs-site = This copy of Bivouac cannot create a package. Open the lesson on a published
-    site that includes embed.html, or use the command “bivouac open”.
+homework-needs-site = This copy of Bivouac cannot create a package. Start Bivouac with the command
+    “bivouac open”, or open the lesson on a website that hosts all of its files, including
+    embed.html.
 
 ## The status line above the lesson. It says which steps are missing, and then what has happened to the progress.
 

@@ -1,7 +1,8 @@
 about-abd = ABD quorum store
     .summary = Every node stores a copy of each key’s value, with a version tag. To handle a
-        command, a node first asks a majority for their copies. For a put, it then writes the new
-        value to a majority with a higher tag. For a get, it writes the newest copy back to a
+        command, a node first asks a majority for their copies. For a put, it then gives the new
+        value a higher tag than any it has seen, and writes it to a majority. For a get, it writes
+        the newest copy back to a
         majority before answering.
     .guarantee-1 = Linearizability: Each operation appears to take effect at a single moment between
         its request and its response.

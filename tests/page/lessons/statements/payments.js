@@ -440,7 +440,7 @@ export const PAYMENTS = [
   {
     says: about(
       'about-gossip',
-      'On a complete graph without faults, textbook push or pull delivers a payment to all nodes within O(log n) rounds with high probability',
+      'On a complete graph without faults, the standard push and pull algorithms deliver a payment to all nodes within O(log n) rounds with high probability',
       'The network is connected, and the nodes are online often enough',
     ),
     source: 'Pittel (1987); Karp and others (2000)',
@@ -540,9 +540,7 @@ export const PAYMENTS = [
     ]),
   },
   {
-    says: [
-      'This choice could be undone only if the chain forks into two branches and the other branch grows longer',
-    ],
+    says: ['This choice can be undone only if the chain forks and a branch without A grows longer'],
     always(pick) {
       const network = `n=${pick(4, 7)}&graph=${pick('ring', 'complete')}&delay=${pick(10, 200)}ms`;
       const scenario = seeded(

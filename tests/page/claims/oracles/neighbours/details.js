@@ -73,12 +73,9 @@ const aboutTurn = (pattern, isTrue) =>
 const isInRound = (turn, { run }, round) => Math.max(1, roundAt(run, turn.tick)) === round;
 
 const reasons = [
-  sentence(
-    'No vote has changed its initial value, {value}[.|,|]',
-    ({ run, tick, node = -1 }, value) => {
-      return run.inputs[node] === value && !lastChange(run, tick, node);
-    },
-  ),
+  sentence('It has kept its initial value, {value}[.|,|]', ({ run, tick, node = -1 }, value) => {
+    return run.inputs[node] === value && !lastChange(run, tick, node);
+  }),
   sentence('It last changed its value in round {number}[.|,]', (context, round) => {
     context.turn = lastChange(context.run, context.tick, nodeOf(context));
     return context.turn && isInRound(context.turn, context, round);
