@@ -23,7 +23,7 @@ const ANSWER_BY_TASK = {
   'Let the class count the votes of General 2': /twice|two|2 : 1|attacks/,
   'ask what has changed': /expose|proof|prove/,
   'Ask for its chance to win': /half|50|degree/,
-  'Ask who will win most blocks, and who will win the next one': /miner \d/i,
+  'Ask who will win most blocks in the long run, and who will win the next one': /miner \d/i,
   'Ask why Bitcoin aims at ten minutes': /waste|stale|fork/,
   'Let the class guess what share of them stays in the chain': /\d|half|third|quarter/,
   'ask what it could have known': /nothing|cannot/,

@@ -236,7 +236,7 @@ for (const [keys, caveat] of Object.entries({
   'lottery&n=4&blocks=6&t=1&power=0.6&seed=56': /^If an attacker published its longer chain/,
   'neighbours&n=12&sample=1': /^A won, although more nodes started with B/,
   'neighbours&n=12&t=1&faulty=random&strategy=split&sample=1': /without checking whether faulty/,
-  'neighbours&n=12&graph=ring': /simply copies its first/,
+  'neighbours&n=12&graph=ring': /always copies the lower-numbered/,
 }))
   test(`the ending corrects what the verdicts of ${keys} suggest`, () => {
     assert.match(endingOf(load(`v=2&alg=${keys}`)), caveat);

@@ -76,7 +76,7 @@ class Figures(InAFolder):
             page.get_by_label("Without answers").set_checked(not answers)
             if not answers and view != "tree":
                 # Only the tree shows each report of OM(2).
-                with self.assertRaisesRegex(bivouac.BivouacError, "not suitable") as refusal:
+                with self.assertRaisesRegex(bivouac.BivouacError, "question") as refusal:
                     GENERALS.figure(view, answers=False)
                 page.get_by_role("alert").get_by_text(str(refusal.exception)).wait_for()
                 self.assertEqual(page.get_by_role("button", name="Figure (").count(), 0)

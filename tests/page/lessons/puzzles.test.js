@@ -279,9 +279,9 @@ test('on a phone, the first five steps show every vote and number, whichever edg
 });
 
 for (const [right, wrong, problem] of /** @type {const} */ ([
-  ['"inputs" moves="3"', '"inputs" moves="2"', /within moves="2"/],
-  ['"edges" moves="3"', '"edges" moves="2"', /within moves="2"/],
-  ['"faulty=4"', '"faulty=4,5"', /within moves="1"/],
+  ['"inputs" moves="3"', '"inputs" moves="2"', /allowed by moves="2"/],
+  ['"edges" moves="3"', '"edges" moves="2"', /allowed by moves="2"/],
+  ['"faulty=4"', '"faulty=4,5"', /allowed by moves="1"/],
   ['"faulty=4"', '"faulty=4&tie=first"', /only faulty/],
   ['change="faulty"', 'change="liars"', /"inputs", "edges" or "faulty"/],
   ['change="faulty" moves', ' moves', /requires change=/],

@@ -312,7 +312,7 @@ test('mistakes in what a step shows are named', async () => {
     ['::remark[A]{with="rule=dice"}', /dice/],
     ['::remark[A]{from="5"}', /“5”. It accepts only 0ms/],
     ['::remark[A]{rows="2"}', /“rows”. It accepts only node, with, from, until/],
-    ['::world[A]{groups-of="2"}', /Groups of 2/],
+    ['::world[A]{groups-of="2"}', /groups of 2/],
     ['::world[A]\n'.repeat(4), /at most 3 worlds/],
     [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],
     ['::world[A]\n\n:::try\nTry.\n\n- `rule=dice` No\n:::', /dice/],
