@@ -97,7 +97,7 @@ fn a_number_with_too_many_decimals_is_refused_for_them() {
     for param in REGISTRY.params.all() {
         let (value, explanation) = match param.kind {
             ParamType::Time { .. } | ParamType::Times => ("0.0495ms", "in steps of 1us"),
-            ParamType::Schedule => ("crash-1-at-0.0495ms", "in steps of 1us"),
+            ParamType::Schedule => ("crash-1-at-0.0495ms", "multiples of 1us"),
             ParamType::Share { .. } | ParamType::Count { .. } => ("0.1000001", "in steps of 0.00"),
             ParamType::Weights => ("0.1000001", "up to six decimal places"),
             _ => continue,
