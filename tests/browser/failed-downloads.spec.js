@@ -87,7 +87,7 @@ async function visitTexts(page, see) {
   await see('[data-action=to-end]');
   await goToEnd(page);
   await see('#lesson .outcome');
-  await expect(page.locator('.lesson-guess')).toContainText('It retreats');
+  await expect(page.locator('.lesson-guess')).toContainText(/It retreats|zieht sich zurück/);
   await expect(page.locator('.lesson-head')).toHaveCSS('display', 'flex');
   await page.keyboard.press('s');
   await see('[data-action=homework]');

@@ -84,8 +84,8 @@ test('with less motion, a step waits at its start, and does not tell its end', a
   await expect(page.locator('#narration')).toContainText('entry reaches only node 1');
   await expect(page.getByRole('button', { name: 'Play' })).toHaveCount(1);
   await page.locator('#timeline [role=slider]').press('End');
-  await expect(page.locator('#narration')).toContainText('does not commit it');
-  await expect(lessonOf(page)).not.toContainText('does not commit it');
+  await expect(page.locator('#narration')).toContainText('Three nodes now have the entry');
+  await expect(lessonOf(page)).not.toContainText('Three nodes now have the entry');
 });
 
 test('a presenter has the keys M, B, F and Page Up', async ({ page }) => {

@@ -119,9 +119,18 @@ for (const screen of [PHONES[0], { width: 360, height: 560 }]) {
     const lesson = page.locator('#lesson');
     const hasArrow = () =>
       lesson
-        .locator('footer')
-        .evaluate((el) => getComputedStyle(el, '::before').content !== 'none');
-    const isCut = () => page.evaluate(() => document.body.offsetHeight > innerHeight + 24);
+        .locator('[data-prompt]')
+        .evaluateAll((all) =>
+          all.some((el) => getComputedStyle(el, '::before').content !== 'none'),
+        );
+    /** Whether the step's text goes on below the task or the footer that stays in view. */
+    const isCut = () =>
+      lesson.evaluate((el) => {
+        const [text, cover] = ['.lesson-text', '[data-prompt]'].map((part) =>
+          /** @type {Element} */ (el.querySelector(part)).getBoundingClientRect(),
+        );
+        return text.bottom > cover.top + 1;
+      });
     for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SCROLL_SAMPLE) {
       await page.goto('about:blank');
       await page.goto(`./?lang=de#lesson=${step}`);
