@@ -54,11 +54,18 @@ export function createLessons(el, store, services) {
     return (lessons ??= startLessons(el, store, services));
   }
 
+  /** Like `load`, but returns null if the user has opened a run during the download. */
+  async function loadUnlessLeft() {
+    const { opened } = store.state();
+    const player = await load();
+    return store.state().opened === opened ? player : null;
+  }
+
   syncLessonPhase(store);
   return {
     openAddress: async (/** @type {Partial<LessonAddress>} */ address) =>
-      (await load()).openAddress(address),
-    openFile: async (/** @type {string} */ text) => (await load()).openFile(text),
+      (await loadUnlessLeft())?.openAddress(address),
+    openFile: async (/** @type {string} */ text) => (await loadUnlessLeft())?.openFile(text),
     /** @param {(name: string) => void} openAssignment */
     list: async (openAssignment) => (await load()).list(openAssignment),
     advance: (/** @type {1 | -1} */ by) => lessons?.advance(by) ?? false,

@@ -5,6 +5,7 @@ import { t } from '../i18n/index.js';
 import { typesetFormulas } from '../markdown/parse.js';
 import { isEditable, splitNamedMoment, parseParams, withParams } from '../trace/scenario.js';
 import { errorText, requestErrorText } from '../i18n/core-texts.js';
+import { drawExercise, isExercise, withExercise } from './exercise.js';
 import { LessonError, parseLesson } from './parse.js';
 import { worldScenario } from './show.js';
 import { fatalNoticeTexts } from './settings.js';
@@ -18,6 +19,7 @@ import { fatalNoticeTexts } from './settings.js';
  * @typedef {object} Core
  * @property {(text: string) => Preview | Promise<Preview>} preview
  * @property {(question: string, text: string) => QuestionAnswer | Promise<QuestionAnswer>} ask
+ * @property {import('../store/commands/index.js').Commands['findExercise']} findExercise
  * @property {(texts: string[]) => Promise<import('../trace/run.js').Run[]>} computeRuns
  */
 
@@ -49,20 +51,42 @@ const unknownNode = (name, node, n) =>
   t('lesson-problem-value', { name, got: String(node), allowed: `0 … ${n - 1}` });
 
 /**
+ * Returns the steps of a lesson as they are shown with the seed 1, up to the first for which no
+ * exercise is found.
+ * @param {Lesson} lesson
+ * @param {Core} core
+ * @param {ReportLine} [report]
+ * @returns {Promise<Step[]>}
+ */
+async function drawSteps(lesson, core, report) {
+  const steps = [];
+  for (const step of lesson.steps) {
+    const exercise = isExercise(step) ? await drawExercise(lesson, step, '1', core) : null;
+    if (exercise && 'problem' in exercise) {
+      report?.(exercise.line, exercise.problem);
+      break;
+    }
+    steps.push(exercise ? withExercise(step, exercise, report) : step);
+  }
+  return steps;
+}
+
+/**
  * Checks that each scenario of a lesson is valid and small enough, and that the nodes and settings
  * that its steps name exist.
  * @param {Lesson} lesson
  * @param {Core} core
  * @returns {Promise<Problem[]>}
  */
-export async function checkRuns({ steps }, core) {
+export async function checkRuns(lesson, core) {
   const { preview } = core;
-  /** @type {Map<number, string>} */
-  const runs = new Map(steps.map(({ runLine, scenario }) => [runLine, scenario]));
   /** @type {Problem[]} */
   const problems = [];
   /** @type {ReportLine} */
   const report = (line, ...texts) => problems.push(...texts.map((problem) => ({ line, problem })));
+  const steps = await drawSteps(lesson, core, report);
+  /** @type {Map<number, string>} */
+  const runs = new Map(steps.map(({ runLine, scenario }) => [runLine, scenario]));
   for (const [line, scenario] of runs) {
     const result = await preview(splitNamedMoment(scenario).plain);
     const { errors, parsed } = result;
@@ -172,10 +196,10 @@ export async function readLesson(text, core) {
  * @param {Core} core
  * @returns {Promise<Problem[]>}
  */
-export async function checkAnswers({ steps }, core) {
+export async function checkAnswers(lesson, core) {
   /** @type {Problem[]} */
   const problems = [];
-  for (const { task, scenario } of steps) {
+  for (const { task, scenario } of await drawSteps(lesson, core)) {
     const checking = task?.kind.checkAnswer?.(task, splitNamedMoment(scenario).plain, core);
     const problem = await checking?.catch(requestErrorText);
     if (task && problem) problems.push({ line: task.line, problem });

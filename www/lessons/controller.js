@@ -5,6 +5,7 @@
 // chooses among the page's ordinary views (`Show` in store/lesson-state.js).
 
 import { maxIndex } from 'd3-array';
+import { memoizeLast } from '../trace/memoize.js';
 import { isSameRunScenario, splitNamedMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { withRetry } from '../platform/loading.js';
@@ -15,6 +16,7 @@ import { fnv1a } from '../store/share-link.js';
 import { noticeAction } from '../store/state.js';
 import { loadSpacetimeRenderer } from '../views/stage/frame.js';
 import { checkAnswers, readLesson } from './check.js';
+import { drawExercise, isExercise, withExercise } from './exercise.js';
 import { taskFingerprint } from './progress.js';
 import { worldScenario } from './show.js';
 import { startTick, withSettings } from './settings.js';
@@ -24,7 +26,7 @@ import { requestErrorText } from '../i18n/core-texts.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { LessonState, Rules } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { ParseResult } from './check.js' */
+/** @import { Core, ParseResult } from './check.js' */
 /** @import { Lesson, Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
@@ -33,6 +35,41 @@ import { requestErrorText } from '../i18n/core-texts.js';
  *   loadLesson: (name: string) => Promise<Lesson> }} Services
  */
 /** @typedef {Services & { store: Store, update: (change: Partial<LessonState> | null) => void }} Page */
+
+/** A fresh seed has only this many digits, so that a link is easy to pass on. */
+const SEED_DIGITS = 6;
+
+/** @param {Commands} commands */
+const freshSeed = async (commands) => String(+(await commands.randomSeed()).slice(-SEED_DIGITS));
+
+/**
+ * Returns a function that says whether the user has since gone to another step, changed a setting or
+ * left the lesson, so that a pending result is stale. Every such change creates a new `settings` object.
+ * @param {Store} store
+ */
+function watchForMovingOn(store) {
+  const settings = store.state().lesson?.settings;
+  return () => store.state().lesson?.settings !== settings;
+}
+
+/**
+ * Returns the functions of the core for the current step. Their work stops when the user moves on.
+ * @param {Page} page
+ * @returns {Omit<Core, 'ask'> & Pick<Commands, 'ask'>}
+ */
+function coreForStep({ store, commands }) {
+  const hasMovedOn = watchForMovingOn(store);
+  const controller = new AbortController();
+  const { signal } = controller;
+  const unsubscribe = store.subscribe(() => hasMovedOn() && controller.abort());
+  signal.addEventListener('abort', unsubscribe);
+  return {
+    preview: commands.preview,
+    ask: (question, text) => commands.ask(question, text, signal),
+    findExercise: (request) => commands.findExercise(request, signal),
+    computeRuns: (scenarios) => commands.computeRuns(scenarios, signal),
+  };
+}
 
 /**
  * Returns the comments of a lesson step (its remarks) that apply to the displayed runs. Each
@@ -55,7 +92,8 @@ const remarksFor = ({ scenario, remarks }, shownScenarios) =>
  * @param {string} scenario
  * @param {boolean} shouldPlay ignored if the step does not show its run
  */
-async function openStepRun({ store, commands, update }, step, scenario, shouldPlay) {
+async function openStepRun(page, step, scenario, shouldPlay) {
+  const { store, commands, update } = page;
   const play = shouldPlay && !store.state().lesson?.rules.isStill;
   const { worlds } = step.show;
   if (worlds.length === 0) {
@@ -64,7 +102,7 @@ async function openStepRun({ store, commands, update }, step, scenario, shouldPl
   }
   const settings = store.state().lesson?.settings;
   const scenarios = worlds.map((world) => worldScenario(step.scenario, world, settings));
-  const runs = await commands.computeRuns(scenarios).catch(requestErrorText);
+  const runs = await coreForStep(page).computeRuns(scenarios).catch(requestErrorText);
   if (store.state().lesson?.settings !== settings) return false;
   if (typeof runs === 'string') {
     store.dispatch(noticeAction('E_LESSON', runs));
@@ -123,41 +161,77 @@ async function resumeStep(page, step, lastState) {
   if (playing) store.dispatch({ type: 'play', on: true });
 }
 
+/** @param {string} text the Markdown of a lesson that is not built in */
+const customSource = (text) => ({ name: `text-${fnv1a(text).toString(36)}`, packed: pack(text) });
+
+/**
+ * Returns a step as it is shown. Until its exercise is drawn, it has only its heading.
+ * @type {(step: Step, exercise: LessonState['exercise']) => Step}
+ */
+const shownStep = memoizeLast((step, exercise) => {
+  if (exercise) return withExercise(step, exercise);
+  return isExercise(step) ? { ...step, text: [], task: null } : step;
+});
+
+/**
+ * Draws the exercise of the current step, or shows why there is none.
+ * @param {Page} page
+ * @param {Lesson} lesson
+ * @returns {Promise<boolean>} whether the step can now be shown
+ */
+async function prepareExercise(page, lesson) {
+  const { step: index, seed } = /** @type {LessonState} */ (page.store.state().lesson);
+  const step = lesson.steps[index];
+  const hasMovedOn = watchForMovingOn(page.store);
+  const exercise = await drawExercise(lesson, step, seed, coreForStep(page));
+  if (hasMovedOn()) return false;
+  if ('problem' in exercise) page.update({ problem: exercise.problem });
+  else page.update({ exercise, phase: firstPhase(step), show: shownStep(step, exercise).show });
+  return !('problem' in exercise);
+}
+
 /**
  * Creates the functions that open a lesson and go to one of its steps.
  * @param {Page} page
- * @param {(name: 'openRun' | 'onOpen') => unknown} tellTask
+ * @param {(name: 'openRun' | 'onOpen' | 'onRestart') => unknown} tellTask
  */
 function createLessonOpener(page, tellTask) {
   const { store, commands, update, loadLesson, progress, mayAutoplay } = page;
-  /** @type {Lesson | null} the open lesson; null if its text has errors */
+  /** @type {Lesson | null} the open lesson; null while it is being read, or if its text has errors */
   let lesson = null;
   /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
   const lastStates = new Map();
+  /** @type {Map<number, string | null>} the seed of each visited run of the lesson, by its line */
+  const seeds = new Map();
   /** The tick at which the current step opened. */
   let firstTick = 0;
-  store.subscribe((state) => {
-    if (!state.lesson) lastStates.clear();
-    else if (isStepRunReady(state))
-      lastStates.set(`${state.lesson.name} ${state.lesson.step}`, state);
+  const state = () => /** @type {LessonState} */ (store.state().lesson);
+  const step = () =>
+    /** @type {Step} */ (lesson && shownStep(lesson.steps[state().step], state().exercise));
+  store.subscribe((next) => {
+    if (!next.lesson) lastStates.clear();
+    else if (isStepRunReady(next)) lastStates.set(`${next.lesson.name} ${next.lesson.step}`, next);
   });
 
   /**
    * Goes to a step of the open lesson, and opens its run at the start. A step without a task starts
-   * playing. A step that the user has worked on is resumed, unless it is the current one, or
-   * `change` has a seed.
+   * playing. A step that the user has worked on is resumed, unless it is the current one, or its run
+   * has got another seed.
    * @param {number} at
-   * @param {Partial<LessonState>} [change]
+   * @param {Partial<LessonState>} [change] has a `fingerprint` if the lesson has only just opened
    */
   async function go(at, change = {}) {
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
-    const step = lesson.steps[index];
-    const { task, scenario, show } = step;
-    const current = store.state().lesson;
-    const key = `${change.name ?? current?.name} ${index}`;
-    const seed = change.seed ?? lastStates.get(key)?.lesson?.seed ?? null;
-    if (key === `${current?.name} ${current?.step}` || change.seed) lastStates.delete(key);
+    const { task, show, runLine } = lesson.steps[index];
+    const needsExercise = isExercise(lesson.steps[index]);
+    const key = `${state().name} ${index}`;
+    const seed = change.seed ?? seeds.get(runLine) ?? state().seed;
+    seeds.set(runLine, seed);
+    if (index === state().step && !change.fingerprint) {
+      lastStates.delete(key);
+      tellTask('onRestart');
+    }
     // Close the previous run first, because the new step may name nodes that it does not have.
     commands.closeRun();
     update({
@@ -165,6 +239,7 @@ function createLessonOpener(page, tellTask) {
       title: lesson.title,
       step: index,
       seed,
+      exercise: null,
       guess: null,
       answer: null,
       isRevealed: false,
@@ -173,19 +248,20 @@ function createLessonOpener(page, tellTask) {
       settings: {},
       problem: '',
       show,
-      rules: { ...rulesFor(show), ...task?.kind.rules?.(task, step) },
+      rules: { ...rulesFor(show), ...task?.kind.rules?.(task, lesson.steps[index]) },
       runs: [],
       taskState: task?.kind.initialState ?? null,
-      phase: firstPhase(step),
+      phase: needsExercise ? 'checking' : firstPhase(lesson.steps[index]),
     });
-    progress.save(/** @type {LessonState} */ (store.state().lesson), lesson);
+    progress.save(state(), lesson);
     store.dispatch({ type: 'stage', options: {} });
-    const lastState = lastStates.get(key);
+    const last = lastStates.get(key);
     // A task that was only revealed is asked again.
-    if (lastState && hasUserResponded(lastState) && !lastState.lesson?.isRevealed)
-      return resumeStep(page, step, lastState);
+    if (last?.lesson?.seed === seed && hasUserResponded(last) && !last.lesson.isRevealed)
+      return resumeStep(page, shownStep(lesson.steps[index], last.lesson.exercise), last);
+    if (needsExercise && !(await prepareExercise(page, lesson))) return;
     const isOpen = await (tellTask('openRun') ??
-      openStepRun(page, step, scenario, !task && mayAutoplay()));
+      openStepRun(page, step(), step().scenario, !task && mayAutoplay()));
     if (!isOpen) return;
     const opening = tellTask('onOpen');
     firstTick = store.state().now;
@@ -193,43 +269,48 @@ function createLessonOpener(page, tellTask) {
   }
 
   /**
-   * Makes a lesson the open one, once the page can draw all of its steps.
-   * @param {Lesson | null} next
+   * Opens a lesson once `read` has supplied it, or shows its errors. Meanwhile the panel shows that it
+   * is waiting, and the user can close it or open something else, which drops the result.
+   * @param {Pick<LessonState, 'name' | 'packed'>} source
+   * @param {(core: Core) => Promise<ParseResult>} read
+   * @param {number} [at] by default where the user left the lesson, unless it is finished
+   * @param {string | null} [givenSeed] by default a fresh one
    */
-  async function select(next) {
+  async function openWith(source, read, at, givenSeed) {
+    lesson = null;
+    seeds.clear();
+    update(null);
+    update({ ...source, step: at ?? 0, seed: givenSeed ?? null, phase: 'checking', settings: {} });
+    const hasMovedOn = watchForMovingOn(store);
+    const { lesson: next, problems } = await read(coreForStep(page)).catch((error) => {
+      if (hasMovedOn()) return { lesson: null, problems: [] };
+      throw error;
+    });
     if (next?.steps.some(({ show }) => show.view === 'spacetime'))
       await withRetry(loadSpacetimeRenderer);
+    const hasDraws = next?.steps.some(({ draw }) => draw);
+    const seed = hasDraws ? (givenSeed ?? (await freshSeed(commands))) : null;
+    if (hasMovedOn()) return;
+    if (!next || problems.length > 0) return update({ problems, step: 0, phase: 'done' });
     lesson = next;
+    const fingerprint = taskFingerprint(next, source.packed !== '');
+    const { step: lastStep, finished } = progress.read({ ...source, fingerprint });
+    update({ seed });
+    await go(at ?? (finished ? 0 : lastStep), { fingerprint });
   }
 
   /**
-   * Opens a built-in lesson at step `at`.
+   * Opens a built-in lesson. The arguments are those of `openWith`.
    * @param {string} name
-   * @param {number} [at] by default where the user left the lesson, unless it is finished
+   * @param {number} [at]
    * @param {string | null} [seed]
    */
-  async function open(name, at, seed) {
-    const loadedLesson = await loadLesson(name);
-    await typesetFormulas(loadedLesson);
-    await select(loadedLesson);
-    const key = { name, fingerprint: taskFingerprint(loadedLesson) };
-    const { step, finished } = progress.read(key);
-    await go(at ?? (finished ? 0 : step), { ...key, seed, packed: '', problems: [] });
-  }
-
-  /**
-   * Opens a lesson that is not built in, after it has been parsed and validated. If it has errors,
-   * shows those instead.
-   * @param {string} text
-   * @param {number} at
-   * @param {ParseResult} parseResult
-   * @param {string | null} [seed]
-   */
-  async function openParsed(text, at, { lesson: parsedLesson, problems }, seed) {
-    await select(problems.length === 0 ? parsedLesson : null);
-    const lessonFields = { name: `text-${fnv1a(text).toString(36)}`, packed: pack(text), problems };
-    if (lesson) await go(at, { ...lessonFields, seed, fingerprint: taskFingerprint(lesson, true) });
-    else update({ ...lessonFields, step: 0, phase: 'done' });
+  function open(name, at, seed) {
+    async function read() {
+      const loadedLesson = await loadLesson(name);
+      return { lesson: loadedLesson, problems: await typesetFormulas(loadedLesson) };
+    }
+    return openWith({ name, packed: '' }, read, at, seed);
   }
 
   /**
@@ -238,30 +319,35 @@ function createLessonOpener(page, tellTask) {
    * @param {number} at
    * @param {string | null} [seed]
    */
-  const openText = async (text, at, seed) =>
-    openParsed(text, at, await readLesson(text, commands), seed);
+  const openText = (text, at, seed) =>
+    openWith(customSource(text), (core) => readLesson(text, core), at, seed);
 
   /**
    * Opens a lesson from a file. Files are usually opened by their author, so the answers and
    * solutions are checked too.
    * @param {string} text
    */
-  async function openFile(text) {
-    const parseResult = await readLesson(text, commands);
-    if (parseResult.lesson) parseResult.problems = await checkAnswers(parseResult.lesson, commands);
-    await openParsed(text, 0, parseResult);
+  function openFile(text) {
+    /** @param {Core} core */
+    async function read(core) {
+      const result = await readLesson(text, core);
+      return result.lesson
+        ? { ...result, problems: await checkAnswers(result.lesson, core) }
+        : result;
+    }
+    return openWith(customSource(text), read, 0);
   }
 
   /** Whether the current step has been answered, tried or played since it opened. */
   function hasStepBegun() {
-    const state = store.state();
-    if (!lesson || !state.lesson) return false;
-    const hasPlayed = state.phase === 'ready' && (state.playing || state.now > firstTick);
-    const isInFirstPhase = state.lesson.phase === firstPhase(lesson.steps[state.lesson.step]);
-    return hasPlayed || !isInFirstPhase || state.lesson.isRevealed || hasUserResponded(state);
+    const { phase, playing, now } = store.state();
+    if (!lesson || !state()) return false;
+    const hasPlayed = phase === 'ready' && (playing || now > firstTick);
+    const isInFirstPhase = state().phase === firstPhase(lesson.steps[state().step]);
+    return hasPlayed || !isInFirstPhase || state().isRevealed || hasUserResponded(store.state());
   }
 
-  return { open, openText, openFile, go, hasStepBegun, lesson: () => lesson };
+  return { open, openText, openFile, go, hasStepBegun, state, step, lesson: () => lesson };
 }
 
 /** @typedef {ReturnType<typeof createLessonController>} LessonController */
@@ -286,12 +372,11 @@ export function createLessonController(store, services) {
   const update = (change) => store.dispatch({ type: 'lesson', change });
   const page = { ...services, store, update };
   const opener = createLessonOpener(page, tellTask);
-  const state = () => /** @type {LessonState} */ (store.state().lesson);
-  const step = () => /** @type {Step} */ (opener.lesson()?.steps[state().step]);
+  const { state, step } = opener;
 
   /**
    * Calls a function of the current task's kind, if there is a task and the kind has that function.
-   * @param {'openRun' | 'onOpen' | 'onMove' | 'onChange' | 'reveal'} name
+   * @param {'openRun' | 'onOpen' | 'onRestart' | 'onMove' | 'onChange' | 'reveal'} name
    * @returns {unknown}
    */
   function tellTask(name) {
@@ -299,33 +384,17 @@ export function createLessonController(store, services) {
     return task?.kind[name]?.(task, control);
   }
 
-  /**
-   * Returns a function that says whether the user has since gone to another step or changed a
-   * setting, so that a pending result is stale. Every such change creates a new `settings` object.
-   */
-  function watchForMovingOn() {
-    const { settings } = state();
-    return () => store.state().lesson?.settings !== settings;
-  }
-
   const control = {
     ...opener,
     ...page,
-    state,
-    step,
-    watchForMovingOn,
+    watchForMovingOn: () => watchForMovingOn(store),
     /** @param {Partial<Rules>} change */
     allow: (change) => update({ rules: { ...state().rules, ...change } }),
     /**
      * Asks the core a question, and cancels the request if the user moves on.
      * @type {Commands['ask']}
      */
-    ask(question, text) {
-      const hasMovedOn = watchForMovingOn();
-      const controller = new AbortController();
-      const unsubscribe = store.subscribe(() => hasMovedOn() && controller.abort());
-      return commands.ask(question, text, controller.signal).finally(unsubscribe);
-    },
+    ask: (question, text) => coreForStep(page).ask(question, text),
     /** @type {(scenario: string, play: boolean) => Promise<boolean>} */
     showRun: (scenario, play) => openStepRun(page, step(), scenario, play),
     /** Plays from the tick at which the step begins. If the run is not shown, jumps to its end. */
@@ -349,6 +418,12 @@ export function createLessonController(store, services) {
       if (!isEarned) update({ isRevealed: true });
       await tellTask('reveal');
     },
+    /** Begins the current step again, with newly drawn settings. */
+    async drawAnother() {
+      const hasMovedOn = watchForMovingOn(store);
+      const seed = await freshSeed(commands);
+      if (!hasMovedOn()) await opener.go(state().step, { seed });
+    },
     finish: () => update({ phase: 'done' }),
     /** The name of the lesson after the open one, or null. */
     next() {
@@ -357,9 +432,10 @@ export function createLessonController(store, services) {
     },
     /** Closes the lesson. Its run stays on the page. */
     close() {
-      const { scenario, lesson } = store.state();
+      const { scenario, phase, isOpening } = store.state();
       update(null);
-      if (!scenario && lesson?.problems.length) commands.openRun(firstRun);
+      // A lesson that has errors, or is closed early, may not have opened any run.
+      if (phase === 'starting' && !isOpening) commands.openRun(scenario || firstRun);
     },
   };
 

@@ -22,9 +22,10 @@ lesson-no-credit = Dieser Schritt zählt noch nicht, weil dir die Lösung gezeig
 lesson-finished = Abgeschlossen
 lesson-close = Lektion schließen
 lesson-scroll = Mehr Text ↓
-lesson-number = Zahl eingeben
-    .hint = Eine Zahl wie 1200 oder 0,25, ohne Einheit
-    .send = Antworten
+lesson-number = Gib eine Zahl ohne Einheit ein, etwa 1200 oder 0,25.
+lesson-answer = Antworten
+    .delete = Letzten Buchstaben löschen
+lesson-unreadable = Diese Antwort lässt sich nicht prüfen. { $hint }
 lesson-your-guess = Deine Antwort
 lesson-wrong = Nicht ganz. Richtig ist
 lesson-watch = Schau, was passiert.
@@ -58,6 +59,7 @@ lesson-back = Zurück
 lesson-next = Weiter
 lesson-skip = Überspringen
 lesson-next-lesson = Nächste Lektion
+lesson-opening = Die Lektion wird geöffnet …
 lesson-own-lesson = Deine eigene Lektion
 lesson-cannot-open = Diese Lektion enthält Fehler. Behebe sie und öffne die Lektion erneut.
 lesson-answer-is = Antwort
@@ -65,9 +67,52 @@ lesson-answer-is = Antwort
 lesson-lies-list = Deine Nachrichten als Liste zeigen
 lesson-lies-count = Lügen bisher: { $lies }
 
-## Worksheets. The algorithms have the texts of their blanks.
+## Exercises and worksheets
 
 lesson-practise = Üben
+lesson-another = Neue Aufgabe
+lesson-drawing = Die Aufgabe wird vorbereitet …
+worksheet-hint =
+    .letters =
+        { $count ->
+            [one] Gib einen Buchstaben ein.
+           *[other] Gib { $count } Buchstaben ein.
+        } Erlaubt sind { $letters }.
+    .count = Gib eine ganze Zahl ein.
+    .probability = Gib einen Bruch wie 2/3 ein oder drei gültige Ziffern, etwa 0,667 oder 66,7 %.
+    .seconds = Gib die Zeit in Sekunden ein.
+worksheet-wrong-letter = (falsch)
+worksheet-score = { $right } von { $count } richtig
+worksheet-done = Ende der Aufgabe
+worksheet-no-blanks = Ein Arbeitsblatt braucht eine Liste von Lücken, zum Beispiel: - `messages` Wie
+    viele Nachrichten werden gesendet?
+worksheet-unknown = Eine Lücke namens „{ $name }“ gibt es nicht. Zur Wahl stehen die folgenden,
+    wobei N für die ID eines Knotens steht: { $allowed }.
+worksheet-unfit = Die Lücke „{ $name }“ passt nicht zu diesem Szenario. Sie braucht { $needs }
+worksheet-needs =
+    .votes = einen loyalen Leutnant in OM(1) oder OM(2), mit der rekursiven Regel und höchstens 10
+        Generälen. Jede Nachricht muss ankommen, und keine Lüge darf zufällig sein. Zweige gibt es
+        nur in OM(2), und zwar einen für jeden anderen Leutnant.
+    .cost = einen Lauf von OM(m), in dem jede Nachricht gesendet wird und ankommt.
+    .round = alg=neighbours mit update=sync und höchstens 12 Knoten, ohne Fehler, Stichproben,
+        Münzwurf bei Gleichstand oder Zeitlimit.
+    .voter = alg=neighbours mit sample=1 und update=random auf einem zusammenhängenden Graphen mit
+        höchstens 12 Knoten, ohne Fehler und ohne Zeitlimit. A und B müssen beide vorkommen, andere
+        Werte nicht. Für die Frage nach Änderungen muss die Chance von A unter 50 % liegen.
+    .attack = alg=lottery mit strategy=private, weniger als der Hälfte der Rechenleistung und
+        höchstens 6 Bestätigungen. Das Netz muss der Voreinstellung entsprechen, block_time muss
+        mindestens das Hundertfache von delay sein, und der Lauf braucht genug Blöcke, etwa
+        blocks=200.
+    .forks = einen Miner mit Rechenleistung in alg=lottery, mit ehrlichen Minern und dem
+        voreingestellten Netz. Für die Wahrscheinlichkeit eines Forks ist außerdem jitter=0 nötig.
+worksheet-same-letter = Alle Antworten bestehen aus demselben Buchstaben.
+lesson-problem-no-draw = Keine der Einstellungen, die aus diesen Bereichen gezogen wurden, ergibt
+    eine brauchbare Aufgabe. { $problem }
+lesson-problem-placeholder = Den Platzhalter { $got } gibt es nicht. Dieser Lauf hat folgende
+    Einstellungen: { $allowed }.
+
+## The tree of OM(2) as a worksheet with buttons. The generals have the texts of its blanks.
+
 lesson-worksheet = Abbildung zur Übung
 worksheet-values = Die bisherigen Werte
 worksheet-solution = Abbildung der Lösung. Die Werte stehen im Text der Lektion.
@@ -75,17 +120,12 @@ worksheet-wrong = Nicht ganz.
 worksheet-your-answer = deine Antwort
 worksheet-go-on = richtig: zum Fortfahren drücken
 worksheet-right = Richtig. Hier ist die nächste Frage.
-worksheet-score = { $right } von { $count } richtig
-worksheet-another = Noch eine
-worksheet-own-picture = Ein Arbeitsblatt bringt seine eigene Abbildung mit. Deshalb darf der
-    zugehörige Schritt kein ::show, ::world oder ::remark enthalten.
-worksheet-unfit = Die Abfrage „{ $query }“ passt nicht zu diesem Algorithmus. „decisions“ und „votes of 2“
-    brauchen alg=om, „values after round 1“ braucht alg=neighbours, und „stale blocks“ braucht alg=lottery.
-worksheet-blanks = Dieser Lauf ergibt { $count } Lücken, ein Arbeitsblatt muss aber 1 bis { $most }
-    haben.
-worksheet-no-seed = Keiner der { $tries } ausprobierten Seeds ergibt eine brauchbare Übung. Der
-    letzte scheiterte aus diesem Grund: { $reason }
-    .same = Alle Lücken haben dieselbe Antwort.
+worksheet-own-picture = Ein Arbeitsblatt mit ask="…" zeigt seine eigene Abbildung eines festen
+    Laufs. Deshalb darf sein Schritt weder ::show, ::world oder ::remark noch draw="…" enthalten.
+worksheet-ask = Ein Arbeitsblatt kann nicht nach „{ $got }“ fragen. Schreibe ask="votes of 2" für
+    den Baum von General 2, oder lass ask weg und liste die Lücken zum Ausfüllen auf.
+worksheet-no-tree = Dieses Arbeitsblatt gibt es nur für OM(2) mit der rekursiven Regel und höchstens
+    { $most } Generälen.
 
 ## The views of a step
 

@@ -1,29 +1,28 @@
 // Reads the attributes and the content of a lesson's directives.
 
 import { t } from '../i18n/index.js';
+import { sourceLine } from '../markdown/parse.js';
 import { parseTime } from '../trace/time.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
 /** @import { ReportProblem } from '../markdown/parse.js' */
 
-/** @typedef {{ value: string, label: PhrasingContent[], explanation: RootContent[] }} Choice */
-
 /**
- * The pattern for a number with a decimal point or comma. It also serves as the `pattern` of the
- * input field.
+ * @typedef {{ value: string, label: PhrasingContent[], explanation: RootContent[],
+ *   line?: number }} Choice
  */
-export const NUMBER_PATTERN = String.raw`\s*[\-−]?(?:\d{1,15}(?:[.,]\d{1,15})?|[.,]\d{1,15})\s*`;
+
+/** A number with a decimal point or comma, and perhaps an exponent. */
+const NUMBER_PATTERN = /^\s*[-−]?(\d{1,15}([.,]\d{1,20})?|[.,]\d{1,20})(e-?\d\d?)?\s*$/i;
 
 /**
- * Parses a typed number with a decimal point or comma; null if it is not a number.
+ * Parses a number with a decimal point or comma; null if it is not a number.
  * @param {string} text
  * @returns {number | null}
  */
 export const parseNumber = (text) =>
-  new RegExp(`^${NUMBER_PATTERN}$`).test(text)
-    ? Number(text.replace(',', '.').replace('−', '-'))
-    : null;
+  NUMBER_PATTERN.test(text) ? Number(text.replace(',', '.').replace('−', '-')) : null;
 
 /**
  * The attributes of a directive, and functions that check their values.
@@ -150,5 +149,5 @@ function parseChoice(item, report) {
     report(item, t('lesson-problem-backticks'));
     return [];
   }
-  return [{ value: code.value, label, explanation }];
+  return [{ value: code.value, label, explanation, line: sourceLine(item) }];
 }

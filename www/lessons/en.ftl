@@ -22,9 +22,10 @@ lesson-no-credit = This step does not count yet, because the answer was shown to
 lesson-finished = Finished
 lesson-close = Close the lesson
 lesson-scroll = More text ↓
-lesson-number = Enter a number
-    .hint = A number such as 1200 or 0.25, without a unit
-    .send = Answer
+lesson-number = Enter a number without a unit, such as 1200 or 0.25.
+lesson-answer = Answer
+    .delete = Delete the last letter
+lesson-unreadable = That answer cannot be checked. { $hint }
 lesson-your-guess = Your answer
 lesson-wrong = Not quite. The answer is
 lesson-watch = Watch what happens.
@@ -58,6 +59,7 @@ lesson-back = Back
 lesson-next = Next
 lesson-skip = Skip
 lesson-next-lesson = Next lesson
+lesson-opening = Opening the lesson …
 lesson-own-lesson = Your own lesson
 lesson-cannot-open = This lesson contains errors. Correct them and open it again.
 lesson-answer-is = Answer
@@ -65,9 +67,52 @@ lesson-answer-is = Answer
 lesson-lies-list = Show your messages as a list
 lesson-lies-count = Lies so far: { $lies }
 
-## Worksheets. The algorithms have the texts of their blanks.
+## Exercises and worksheets
 
 lesson-practise = Practise
+lesson-another = Another one
+lesson-drawing = Preparing the exercise …
+worksheet-hint =
+    .letters =
+        { $count ->
+            [one] Enter one letter.
+           *[other] Enter { $count } letters.
+        } Use only { $letters }.
+    .count = Enter a whole number.
+    .probability = Enter a fraction such as 2/3, or give three significant digits, as in 0.667 or
+        66.7 %.
+    .seconds = Enter the number of seconds.
+worksheet-wrong-letter = (wrong)
+worksheet-score = { $right } of { $count } correct
+worksheet-done = End of the exercise
+worksheet-no-blanks = A worksheet needs a list of blanks, such as: - `messages` How many messages
+    are sent?
+worksheet-unknown = There is no blank called “{ $name }”. These blanks exist, where N is the ID of a
+    node: { $allowed }.
+worksheet-unfit = The blank “{ $name }” does not fit this scenario. It requires { $needs }
+worksheet-needs =
+    .votes = a loyal lieutenant in OM(1) or OM(2), with the recursive rule and at most 10 generals.
+        Every message must arrive, and no lie may be random. A branch exists only in OM(2), for each
+        of the other lieutenants.
+    .cost = a run of OM(m) in which every message is sent and arrives.
+    .round = alg=neighbours with update=sync and at most 12 nodes, without faults, samples, random
+        ties or a time limit.
+    .voter = alg=neighbours with sample=1 and update=random, on a connected graph of at most 12
+        nodes, without faults or a time limit. Both A and B must occur, and no other value. To ask
+        for changes, A’s chance must be below 50 %.
+    .attack = alg=lottery with strategy=private, less than half of the hash power, and at most 6
+        confirmations. The network must be the default one, block_time must be at least 100 times
+        the delay, and the run needs enough blocks, such as blocks=200.
+    .forks = a miner with some hash power in alg=lottery, with honest miners and the default
+        network. The chance of a fork also requires jitter=0.
+worksheet-same-letter = All answers consist of the same letter.
+lesson-problem-no-draw = None of the settings drawn from these ranges gives a usable exercise.
+    { $problem }
+lesson-problem-placeholder = The placeholder { $got } is unknown. This run has these settings:
+    { $allowed }.
+
+## The tree of OM(2) as a worksheet with buttons. The generals have the texts of its blanks.
+
 lesson-worksheet = Diagram for the exercise
 worksheet-values = The values so far
 worksheet-solution = Diagram of the solution. The values are listed in the lesson text.
@@ -75,18 +120,12 @@ worksheet-wrong = Not quite.
 worksheet-your-answer = your answer
 worksheet-go-on = correct: press it to continue
 worksheet-right = Correct. Here is the next question.
-worksheet-score = { $right } of { $count } correct
-worksheet-another = Another one
-worksheet-own-picture = A worksheet has its own diagram, so its step cannot contain ::show, ::world
-    or ::remark.
-worksheet-unfit = The query “{ $query }” does not work with this algorithm. “decisions” and “votes
-    of 2” require alg=om, “values after round 1” requires alg=neighbours, and “stale blocks”
-    requires alg=lottery.
-worksheet-blanks = This run produces { $count } blanks, but a worksheet must have between 1 and
-    { $most }.
-worksheet-no-seed = None of the { $tries } seeds tried produces a usable exercise. The last one
-    failed for this reason: { $reason }
-    .same = All blanks have the same answer.
+worksheet-own-picture = A worksheet with ask="…" has its own diagram of one fixed run, so its step
+    cannot contain ::show, ::world, ::remark or draw="…".
+worksheet-ask = A worksheet cannot ask for “{ $got }”. Write ask="votes of 2" for the tree of
+    General 2, or leave out ask and list the blanks that the student should type.
+worksheet-no-tree = This worksheet is available only for OM(2) with the recursive rule and at most
+    { $most } generals.
 
 ## The views of a step
 

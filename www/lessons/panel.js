@@ -15,7 +15,7 @@ import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
 import { PRACTICE, PRACTICE_STEPS } from './practice.js';
 import { requiredSteps } from './progress.js';
-import { hasEnded, hasEndedMove } from './tasks/templates.js';
+import { checkingProgress, hasEnded, hasEndedMove } from './tasks/templates.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
@@ -100,14 +100,15 @@ function lessonFooter({ name, step, phase, rules }, steps, control) {
   const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
   const style = `${isDone ? 'primary' : 'ghost'} ${isLastStep ? 'next-lesson' : ''}`;
   const forward = button('lesson-next', text, go, style);
-  const { task } = control.step();
+  const { task, draw } = control.step();
+  const another = button('another', t('lesson-another'), control.drawAnother, 'ghost');
   const restart =
     task?.kind.restartButton?.(task, control) ??
     ((rules.limit || hasEndedMove(control.store.state())) && again);
   const exercise = isLastStep && isDone ? PRACTICE_STEPS.get(name) : undefined;
   const practise = () => control.open(PRACTICE, exercise ?? 0);
   return html`<footer class="lesson-foot" data-prompt=${t('lesson-scroll')}
-    >${step > 0 ? back : nothing}${restart || nothing}
+    >${step > 0 ? back : nothing}${restart || nothing}${draw ? another : nothing}
     ${exercise === undefined ? nothing : button('practise', t('lesson-practise'), practise, 'ghost')}
     ${isLastStep && !next ? nothing : forward}</footer>`;
 }
@@ -163,6 +164,31 @@ function scrollToFeedback(el) {
   for (const part of el.querySelectorAll(parts)) part.scrollIntoView({ block: 'nearest' });
 }
 
+/**
+ * Scrolls the solution of a worksheet's blank to the top, and gives it the focus, so that a screen
+ * reader reads it and a phone closes its keyboard. `scrollIntoView` would also scroll a page that
+ * embeds the lesson.
+ * @param {HTMLElement} el
+ * @param {HTMLElement} solution
+ */
+function showSolution(el, solution) {
+  solution.focus({ preventScroll: true });
+  const { top } = solution.getBoundingClientRect();
+  if (el.scrollHeight > el.clientHeight) el.scrollBy(0, top - el.getBoundingClientRect().top);
+  else scrollBy(0, top);
+}
+
+/**
+ * Whether the step still waits for its exercise, or has got an error instead.
+ * @param {LessonState} lesson
+ * @param {LessonController} control
+ */
+const isDrawing = ({ phase }, { step }) => phase === 'checking' && !step().task;
+
+/** @param {LessonState} lesson */
+const drawingStatus = ({ problem }) =>
+  problem ? html`<p role="alert">${problem}</p>` : checkingProgress(t('lesson-drawing'));
+
 /** @type {Mount<LessonController>} */
 export const mount = defineView(({ el, store, query }, control) => {
   let shownStep = '';
@@ -183,7 +209,11 @@ export const mount = defineView(({ el, store, query }, control) => {
         <p class="lesson-text" role="alert">${t('lesson-cannot-open')}</p>
         ${problemList(lesson.problems)}</div>`;
     }
-    if (!lesson || !text) return nothing;
+    if (!lesson) return nothing;
+    if (!text) {
+      return html`<div class="lesson-inner">${lessonHeader('', nothing, control)}
+        ${checkingProgress(t('lesson-opening'))}</div>`;
+    }
     const { heading, text: body, scenario, task } = control.step();
     const hasButtons = stepShowsPart(state, 'timeouts') || stepShowsPart(state, 'winners');
     const tools = hasButtons ? actions : nothing;
@@ -191,7 +221,7 @@ export const mount = defineView(({ el, store, query }, control) => {
       <h2 id="lesson-heading" tabindex="-1" dir="auto">${heading}</h2>
       <div class="lesson-text">${renderMarkdown(body)}</div>
       ${stepShowsPart(state, 'program') ? programListing(programIn(scenario)) : nothing}
-      ${task ? taskPart(task, control, tools) : tools}
+      ${isDrawing(lesson, control) ? drawingStatus(lesson) : task ? taskPart(task, control, tools) : tools}
       ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
       ${endMark}${lessonFooter(lesson, text.steps.length, control)}
       ${lessonHeader(text.title, stepLinks(lesson, text, control), control)}</div>`;
@@ -201,7 +231,8 @@ export const mount = defineView(({ el, store, query }, control) => {
     render: template,
     dispose: unmountActions,
     updated: ({ lesson, playing }, before) => {
-      const step = lesson ? `${lesson.name} ${lesson.step}` : '';
+      if (lesson && (!control.lesson() || isDrawing(lesson, control))) return;
+      const step = lesson ? `${lesson.name} ${lesson.step} ${lesson.seed}` : '';
       const previousStep = shownStep;
       shownStep = step;
       if (!lesson) return;
@@ -215,6 +246,8 @@ export const mount = defineView(({ el, store, query }, control) => {
       if (playing && !before?.playing) scrollToPicture();
       const { phase, taskState } = before?.lesson ?? {};
       if (lesson.phase === phase && lesson.taskState === taskState) return;
+      const newest = query('[data-newest]');
+      if (newest) return showSolution(el, newest);
       scrollToFeedback(el);
       // The button that was pressed may be gone, or may have lost its use.
       const lostFocus = lesson.phase === 'done' ? 'body, #actions, #actions *' : 'body';

@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { sourceLine, parseMarkdown } from '../markdown/parse.js';
 import { preprocessSource } from '../markdown/source.js';
 import { DEFAULT_SHOW } from '../store/lesson-state.js';
-import { requiredAttribute, splitAtRule } from './directives.js';
+import { readAttributes, requiredAttribute, splitAtRule } from './directives.js';
 import { parseRemark, withDirective } from './show.js';
 import { TASK_KINDS } from './tasks/index.js';
 
@@ -28,6 +28,7 @@ import { TASK_KINDS } from './tasks/index.js';
  * @property {number} line the source line of the heading
  * @property {RootContent[]} text
  * @property {string} scenario the scenario of the run that the step shows
+ * @property {string} draw the ranges from which that scenario's settings are drawn, or empty
  * @property {number} runLine the source line of the `::run` directive
  * @property {Show} show
  * @property {Remark[]} remarks
@@ -96,6 +97,7 @@ const emptyStep = (node, previousStep) => ({
   line: sourceLine(node),
   text: [],
   scenario: previousStep?.scenario ?? '',
+  draw: previousStep?.draw ?? '',
   runLine: previousStep?.runLine ?? 1,
   show: previousStep?.show ?? DEFAULT_SHOW,
   remarks: [],
@@ -133,6 +135,7 @@ function addToStep(step, node, report) {
     step.text.push(node);
   } else if (node.name === 'run') {
     step.scenario = requiredAttribute(node, 'scenario', report);
+    step.draw = readAttributes(node, ['scenario', 'draw'], report).attributes.draw ?? '';
     step.runLine = sourceLine(node);
     if (step.show.line < step.line) step.show = DEFAULT_SHOW;
   } else if (node.name === 'show' || node.name === 'world') {

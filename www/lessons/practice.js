@@ -1,4 +1,4 @@
-// The lesson "Practice", which has a worksheet for each of the main algorithms.
+// The lesson "Practice", which has drawn exercises on the main algorithms.
 
 /** The lesson's file name. It is in no course. */
 export const PRACTICE = 'practice';
@@ -7,6 +7,7 @@ export const PRACTICE = 'practice';
 export const PRACTICE_STEPS = new Map([
   ['three-generals', 0],
   ['oral-messages', 1],
-  ['neighbours', 2],
-  ['lottery', 3],
+  ['neighbours', 3],
+  ['attacks', 5],
+  ['lottery', 6],
 ]);

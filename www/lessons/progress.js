@@ -9,8 +9,10 @@ import { fnv1a } from '../store/share-link.js';
 /** @import { Lesson } from './parse.js' */
 
 /**
- * @typedef {{ step: number, counted: number[], finished: boolean, lines: Record<number, string> }}
- *   LessonProgress `counted`: the steps, from 1, that count towards finishing. `lines`: what the user has typed as the missing line of a program, by step
+ * @typedef {{ step: number, counted: number[], finished: boolean, lines: Record<number, string>,
+ *   sheets: Record<number, Partial<LessonState> | null> }} LessonProgress `counted` has the steps, from
+ *   1, that count towards finishing. By the index of the step, `lines` has what the user has typed as
+ *   the missing line of a program, and `sheets` the answers in a worksheet
  */
 /** @typedef {Pick<LessonState, 'name' | 'fingerprint'>} LessonKey */
 /** @typedef {ReturnType<typeof createProgress>} Progress */
@@ -24,7 +26,8 @@ import { fnv1a } from '../store/share-link.js';
  */
 export function taskFingerprint({ steps }, isCustom = false) {
   const tasks = steps.map(
-    ({ task, scenario }) => task && { ...task, kind: task.kind.directive, scenario },
+    ({ task, scenario, draw }) =>
+      task && { ...task, kind: task.kind.directive, scenario: scenario + draw },
   );
   const json = JSON.stringify(tasks, (key, value) => {
     if (key === 'line' || key === 'explanation') return undefined;
@@ -71,6 +74,7 @@ export function createProgress(documents, tellHost, countedByHost = []) {
     counted: [],
     finished: false,
     lines: {},
+    sheets: {},
     ...documents.read('answers', documentId(key)),
   });
   /**
@@ -84,12 +88,14 @@ export function createProgress(documents, tellHost, countedByHost = []) {
   return {
     read,
     /**
-     * Saves what the user has typed as the missing line of the current step.
+     * Saves what the user has typed in the current step.
+     * @template {'lines' | 'sheets'} K
      * @param {LessonState} state
-     * @param {string} line
+     * @param {K} key
+     * @param {LessonProgress[K][number]} value
      */
-    saveLine: (state, line) =>
-      update(state, { lines: { ...read(state).lines, [state.step]: line } }),
+    saveForStep: (state, key, value) =>
+      update(state, { [key]: { ...read(state)[key], [state.step]: value } }),
     /**
      * Records that a step has opened, or that it now counts.
      * @param {LessonState} state

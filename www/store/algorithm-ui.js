@@ -131,8 +131,8 @@
  *   the stage, if any. Its title has the key `lesson-picture-<family>`
  * @property {(menu: Menu) => unknown} [winnerButtons] renders the buttons of the step's part
  *   `winners`
- * @property {Record<string, import('../lessons/tasks/worksheet.js').MakeExercise>} [worksheets] by
- *   query
+ * @property {(scene: Scene, node: number) => import('../lessons/tasks/tree.js').TreeExercise |
+ *   string} [treeExercise] the blanks in a lieutenant's tree, or why they are not a fair question
  * @property {WorldParts} [world] how a lesson shows runs side by side
  * @property {number} [extraPlayTime] how long a lesson keeps playing after the run ends, as a
  *   fraction of the run's duration

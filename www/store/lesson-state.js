@@ -110,6 +110,7 @@ export const DEFAULT_SHOW = {
  *   fault, for the second, and so on
  * @property {string[]} unusedKeys settings of which the page does not say that they change nothing
  * @property {boolean} isViolationWanted true if a run that solves the task shows no failure in red
+ * @property {boolean} hidesMessages true if the stage shows no messages until the task is done
  * @property {boolean} isStill true if the step does not show its run, so that there is no timeline
  */
 
@@ -129,8 +130,17 @@ export const rulesFor = ({ view, parts }) => ({
   pauses: [],
   unusedKeys: [],
   isViolationWanted: false,
+  hidesMessages: false,
   isStill: view === 'none' || parts.includes('chart'),
 });
+
+/**
+ * What the core has drawn and solved for a step (lessons/exercise.js).
+ * @typedef {object} Exercise
+ * @property {string} scenario
+ * @property {import('../pkg/types.js').Header} header that of the scenario's trace
+ * @property {Record<string, import('../pkg/types.js').Solution>} solutions by the name of the blank
+ */
 
 /**
  * @typedef {object} LessonState
@@ -142,10 +152,12 @@ export const rulesFor = ({ view, parts }) => ({
  * @property {readonly Problem[]} problems errors in the lesson's source. A lesson with errors has
  *   no steps
  * @property {number} step the index of the current step, from 0
- * @property {string | null} seed that of the step's run, if the step draws new ones
+ * @property {string | null} seed determines the settings that the step draws; null if no step of the
+ *   lesson draws any
+ * @property {Exercise | null} exercise null until it is drawn, and in a step that needs none
  * @property {'asking' | 'checking' | 'playing' | 'trying' | 'done'} phase `asking`: waiting for the
- *   user's first choice; `checking`: the core is checking whether new settings reach the goal;
- *   `playing`: the run that decides the answer is playing; `trying`: the goal is not reached yet; `done`: the
+ *   user's first choice; `checking`: the core is checking the lesson, drawing an exercise, or
+ *   finding out whether new settings reach the goal; `playing`: the run that decides the answer is playing; `trying`: the goal is not reached yet; `done`: the
  *   task is finished, or the step has none
  * @property {string | null} guess
  * @property {string | null} answer the correct answer, computed by the core
@@ -155,8 +167,8 @@ export const rulesFor = ({ view, parts }) => ({
  *   the question is about many runs
  * @property {Record<string, string>} settings the settings that the user has changed to solve the
  *   step's task
- * @property {string} problem the error to show if the core could not answer the step's question;
- *   otherwise empty
+ * @property {string} problem the error to show if the core could not answer the step's question, or
+ *   if a typed answer cannot be read; otherwise empty
  * @property {Show} show what the current step displays
  * @property {readonly Remark[]} remarks the lesson's comments that apply to the displayed run
  * @property {Rules} rules
@@ -173,6 +185,7 @@ const INITIAL_LESSON = Object.freeze({
   problems: [],
   step: 0,
   seed: null,
+  exercise: null,
   phase: 'asking',
   guess: null,
   answer: null,

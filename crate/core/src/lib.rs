@@ -1,6 +1,6 @@
 //! The Bivouac library: deterministic simulation of consensus algorithms. This crate holds the list
-//! of all protocols, answers the [`questions`] of lessons, and re-exports what the CLI and the page
-//! need from the other crates.
+//! of all protocols, answers the [`questions`] of lessons, draws their [`exercises`], and
+//! re-exports what the CLI and the page need from the other crates.
 //!
 //! A scenario, its seed included, determines the trace byte for byte, on every machine. Nothing
 //! here reads a clock, a file or the order of a hash map.
@@ -21,6 +21,7 @@
 
 mod describe;
 pub mod edge_list;
+pub mod exercises;
 pub mod questions;
 mod registry;
 mod request;

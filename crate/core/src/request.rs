@@ -59,6 +59,9 @@ pub enum Request {
     RunSet { text: String, fact: String, marked: Option<String>, runs: Vec<(String, String)> },
     /// Computes the answer to a lesson's question about a scenario.
     Question { question: String, text: String },
+    /// Draws the settings of a scenario from `ranges`, and solves a worksheet's `blanks` for it.
+    /// Without a `seed`, the scenario stays as it is.
+    Exercise { text: String, ranges: String, seed: Option<String>, blanks: Vec<String> },
     /// Draws a fresh random seed from the system's random source.
     RandomSeed {},
 }

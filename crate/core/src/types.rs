@@ -33,6 +33,7 @@ type Roots = (
     (bivouac_interpreter::TracebackEntry, protocol::theorem::Assumption),
     (preview::ParsedScenario, lottery::proof_of_work::Hashing),
     (crate::edge_list::EdgeList, crate::edge_list::EdgeListError),
+    (crate::exercises::Exercise, crate::exercises::NoExercise),
     Extensions,
 );
 

@@ -49,6 +49,7 @@ pub mod rounding;
 pub mod run;
 pub mod run_result;
 pub mod scenario;
+pub mod solution;
 pub mod theorem;
 pub mod violation;
 

@@ -34,7 +34,7 @@ pub struct Grid {
 /// One dimension of a sweep: one or more keys that vary together, and the list of values that they
 /// take.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Axis {
+pub struct Axis {
     keys: Vec<String>,
     values: Vec<Vec<String>>,
 }
@@ -93,7 +93,7 @@ impl Grid {
         seeds: u64,
     ) -> Result<Self, InputError> {
         let axes =
-            axes.iter().map(|axis| read_axis(registry, axis)).collect::<Result<Vec<_>, _>>()?;
+            axes.iter().map(|axis| Axis::read(registry, axis)).collect::<Result<Vec<_>, _>>()?;
         let scenario = plain_text(registry, scenario);
         Self { registry, scenario, axes, seeds, needs_duration: false, cells: Vec::new() }
             .with_cells()
@@ -116,11 +116,8 @@ impl Grid {
         let mut cells = vec![Vec::new()];
         for axis in &self.axes {
             let extend = |cell: &Vec<(String, String)>| -> Vec<Vec<(String, String)>> {
-                let with = |values: &Vec<String>| {
-                    let pairs = axis.keys.iter().cloned().zip(values.iter().cloned());
-                    cell.iter().cloned().chain(pairs).collect()
-                };
-                axis.values.iter().map(with).collect()
+                let with = |index| cell.iter().cloned().chain(axis.settings(index)).collect();
+                (0..axis.value_count()).map(with).collect()
             };
             cells = cells.iter().flat_map(extend).collect();
         }
@@ -268,35 +265,55 @@ impl Cell {
     }
 }
 
-/// Parses an axis such as `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.
-fn read_axis(registry: &Registry, text: &str) -> Result<Axis, InputError> {
-    let invalid = || InputError::bad_value("vary", text, Allowed::Axis);
-    let (keys, values) = text.split_once('=').ok_or_else(invalid)?;
-    let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
-    // Validate the keys before the values, so that a long range is not expanded for a key that
-    // cannot exist.
-    let is_lower_case =
-        |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
-    if !keys.iter().all(|key| is_constant(registry, key) || (!key.is_empty() && is_lower_case(key)))
-        || values.contains('&')
-    {
-        return Err(invalid());
+impl Axis {
+    /// Parses an axis such as `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.
+    ///
+    /// # Errors
+    ///
+    /// If the text is malformed, or its range is too long.
+    pub fn read(registry: &Registry, text: &str) -> Result<Self, InputError> {
+        let invalid = || InputError::bad_value("vary", text, Allowed::Axis);
+        let (keys, values) = text.split_once('=').ok_or_else(invalid)?;
+        let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
+        // Validate the keys before the values, so that a long range is not expanded for a key that
+        // cannot exist.
+        let is_lower_case =
+            |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
+        if !keys
+            .iter()
+            .all(|key| is_constant(registry, key) || (!key.is_empty() && is_lower_case(key)))
+            || values.contains('&')
+        {
+            return Err(invalid());
+        }
+        let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
+            Some((low, high)) => expand_range(low, high)
+                .map_err(|allowed| InputError::bad_value("vary", text, allowed))?,
+            None => split_outside_brackets(values, ',').ok_or_else(invalid)?,
+        };
+        let value = |text: &String| {
+            let list = text.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+            (!text.trim().is_empty()).then(|| list.unwrap_or(text.trim()).to_owned())
+        };
+        let split_values = |cell: String| {
+            let texts =
+                if keys.len() == 1 { vec![cell] } else { split_outside_brackets(&cell, '-')? };
+            (texts.len() == keys.len()).then(|| texts.iter().map(value).collect())?
+        };
+        let values =
+            cells.into_iter().map(split_values).collect::<Option<_>>().ok_or_else(invalid)?;
+        Ok(Self { keys, values })
     }
-    let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
-        Some((low, high)) => expand_range(low, high)
-            .map_err(|allowed| InputError::bad_value("vary", text, allowed))?,
-        None => split_outside_brackets(values, ',').ok_or_else(invalid)?,
-    };
-    let value = |text: &String| {
-        let list = text.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']'));
-        (!text.trim().is_empty()).then(|| list.unwrap_or(text.trim()).to_owned())
-    };
-    let split_values = |cell: String| {
-        let texts = if keys.len() == 1 { vec![cell] } else { split_outside_brackets(&cell, '-')? };
-        (texts.len() == keys.len()).then(|| texts.iter().map(value).collect())?
-    };
-    let values = cells.into_iter().map(split_values).collect::<Option<_>>().ok_or_else(invalid)?;
-    Ok(Axis { keys, values })
+
+    /// The number of values that the keys take.
+    pub fn value_count(&self) -> usize {
+        self.values.len()
+    }
+
+    /// Each key with its value number `index`.
+    pub fn settings(&self, index: usize) -> impl Iterator<Item = (String, String)> {
+        self.keys.iter().cloned().zip(self.values[index].iter().cloned())
+    }
 }
 
 /// Splits `text` at each `separator` outside brackets and parentheses. Returns `None` if they are

@@ -13,7 +13,7 @@ mod table;
 
 pub use bivouac_protocol::run_result::RunResult;
 pub use columns::{Columns, DISTRIBUTION_SUFFIXES, SHARE_SUFFIXES};
-pub use grid::{Cell, Grid, SeedBlock};
+pub use grid::{Axis, Cell, Grid, SeedBlock};
 pub use sample::{
     ERROR_PLACEHOLDER, RunSet, look_up_result, missing_result, result_with, sample, sample_by,
 };

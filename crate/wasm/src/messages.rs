@@ -23,7 +23,7 @@ import type { Description, InputError, Preview, ProgramCall, Progress, QuestionA
   RunReport, ReportTree, Request, Series, CheckReport } from './types.js';
 
 import type { Assignment, AssignmentError, Grade, HashedBlock, Hashing, RunSet } from './types.js';
-import type { EdgeList, EdgeListError } from './types.js';
+import type { EdgeList, EdgeListError, Exercise, NoExercise } from './types.js';
 
 export type { Request };
 
@@ -47,6 +47,7 @@ export interface Answers {
   sample: [seed: string, value: string][];
   run_set: RunSet;
   question: QuestionAnswer;
+  exercise: { Ok: Exercise } | { Err: NoExercise };
   /** 64 random bits, as text. */
   random_seed: string;
 }

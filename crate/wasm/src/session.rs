@@ -1,6 +1,6 @@
 //! The state of one WebAssembly instance: its last run, and the job in progress. Short requests are
-//! answered at once. A run, a check, a grading or a question becomes a job, of which each call of
-//! `Session::advance` does a limited amount.
+//! answered at once. Longer work, such as a run, a check or a question, becomes a job, of which each
+//! call of `Session::advance` does a limited amount.
 
 use crate::messages::{Failure, RunAnswer, to_js};
 use crate::trace_buffer::TraceBuffer;
@@ -8,6 +8,7 @@ use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::{self, Checker, Job, Series};
 use bivouac::edge_list::EdgeList;
+use bivouac::exercises::ExerciseJob;
 use bivouac::generals;
 use bivouac::lottery::proof_of_work::BlockHashes;
 use bivouac::programs;
@@ -48,6 +49,7 @@ enum Work {
     Series { checker: Box<Checker>, series: Series },
     Check(Box<Job>),
     Question(Box<QuestionJob>),
+    Exercise(Box<ExerciseJob>),
 }
 
 /// The result of doing a limited amount of work on the job in progress.
@@ -125,6 +127,11 @@ impl Session {
                 self.work = Some(Work::Question(Box::new(job)));
                 return Ok(None);
             }
+            Request::Exercise { text, ranges, seed, blanks } => {
+                let job = ExerciseJob::new(&REGISTRY, &text, &ranges, seed.as_deref(), &blanks)?;
+                self.work = Some(Work::Exercise(Box::new(job)));
+                return Ok(None);
+            }
         }))
     }
 
@@ -185,6 +192,9 @@ impl Session {
             }
             Some(Work::Question(job)) => {
                 (JsValue::NULL, job.advance(slices).map(|answer| answer.map(|it| to_js(&it))))
+            }
+            Some(Work::Exercise(job)) => {
+                (JsValue::NULL, job.advance(slices).map(|result| Ok(to_js(&result))))
             }
             Some(Work::Grade(grader)) => {
                 let answer = grader.advance(slices).then(|| Ok(to_js(&grader.grade())));

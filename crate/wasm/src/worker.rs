@@ -111,6 +111,7 @@ impl Worker {
                 | Request::CheckSeries { .. }
                 | Request::Check { .. }
                 | Request::Question { .. }
+                | Request::Exercise { .. }
         ) {
             self.stop();
         }

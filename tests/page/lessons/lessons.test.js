@@ -355,7 +355,7 @@ test('progress is kept for the next visit if the browser can store it', () => {
 test('closing a lesson in an older tab keeps the line that was typed in another tab', () => {
   const storage = createStorage();
   const [older, newer] = [1, 2].map(() => createProgress(createDocuments(tabWith(storage))));
-  newer.saveLine(lessonAt('own-rule', 2), 'me.send(');
+  newer.saveForStep(lessonAt('own-rule', 2), 'lines', 'me.send(');
   older.save(lessonAt('own-rule', 0), lessonOf('own-rule'));
   older.leave();
   assert.deepEqual(newer.read(lessonAt('own-rule', 0)).lines, { 2: 'me.send(' });

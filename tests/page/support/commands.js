@@ -21,6 +21,7 @@ export const quickClient = /** @type {any} */ ({
   describe: async () => describe(),
   parse: async (/** @type {string} */ text, file = false) => call({ parse: { text, file } }),
   run: async (/** @type {string} */ text) => run(text),
+  randomSeed: async () => '1',
 });
 
 /** With this in place of a timer, no run counts as slow, however busy the machine is. */
@@ -42,7 +43,7 @@ export function emptyPage(parts = {}) {
     store,
     client: quickClient,
     sideBySideClient: quickClient,
-    pool: /** @type {any} */ (null),
+    pool: quickClient,
     openLesson() {},
     loadPrograms: async (base) => createProgramServices(base, draftsIn(null)),
     loadUi,

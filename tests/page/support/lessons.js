@@ -9,7 +9,7 @@ import { ask, parse } from './core.js';
 /** @import { Lesson } from '../../../www/lessons/parse.js' */
 
 /** What the page needs to validate a lesson. */
-export const LESSON_CORE = { preview: parse, ask, computeRuns: emptyPage().computeRuns };
+export const LESSON_CORE = { ...emptyPage(), preview: parse, ask };
 
 const CONTENT = new URL('../../../www/lessons/content/', import.meta.url);
 

@@ -249,15 +249,11 @@ exam-signed = Ergänze die fehlenden Entscheidungen. Kennt ein loyaler Leutnant 
     einen gültigen Befehl, befolgt er ihn. Andernfalls zieht er sich zurück. Die Zahlen hinter einem
     Befehl zeigen, wer ihn signiert hat. Verräter können füreinander signieren, aber nicht für einen
     loyalen General.
-worksheet-om = Dieses Arbeitsblatt gibt es nur für OM({ $m }) mit der rekursiven Regel und höchstens
-    { $most } Generälen.
-    .general = General { $node } ist kein loyaler Leutnant. Zur Wahl stehen: { $allowed }.
+worksheet-not-loyal = General { $node } ist kein loyaler Leutnant. Zur Wahl stehen: { $allowed }.
 worksheet-question =
-    .decision = Wie entscheidet sich { $node }?
     .branch = Welche Stimme ergibt sich aus dem Zweig für { $node }?
     .result = Wie entscheidet sich { $node } also?
 worksheet-facts =
-    .decision = Hier siehst du die Nachrichten an { $node }, nach Absender geordnet ({ $votes }).
     .branch = Hier siehst du die Berichte im Zweig für { $node }, nach Absender geordnet
         ({ $votes }).
     .result = Hier siehst du den Befehl des Befehlshabers und die Stimmen aus den Zweigen

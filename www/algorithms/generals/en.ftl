@@ -241,15 +241,11 @@ exam-oral =
 exam-signed = Fill in the missing decisions. In SM({ $m }), a loyal lieutenant that has exactly one
     valid order obeys it. Otherwise it retreats. The numbers after an order show who signed it.
     Traitors can sign for each other, but not for a loyal general.
-worksheet-om = This worksheet is available only for OM({ $m }) with the recursive rule and at most
-    { $most } generals.
-    .general = General { $node } is not a loyal lieutenant. Choose one of these: { $allowed }.
+worksheet-not-loyal = General { $node } is not a loyal lieutenant. Choose one of these: { $allowed }.
 worksheet-question =
-    .decision = What does { $node } decide?
     .branch = Which vote results from the branch for { $node }?
     .result = So what does { $node } decide?
 worksheet-facts =
-    .decision = These are the messages to { $node }, listed by sender. { $votes }.
     .branch = These are the reports in the branch for { $node }, listed by sender. { $votes }.
     .result = The commander’s order and the votes from the branches are as follows. { $votes }.
 worksheet-majority =

@@ -19,7 +19,7 @@ import * as inboxView from './inbox-view.js';
 import { forgeriesAt, ordersAt, orderSetText } from './signatures.js';
 import { event, roundOf, status, story, timeText } from './story.js';
 import { world } from './worlds/parts.js';
-import { worksheets } from './worksheet.js';
+import { treeExercise } from './tree-exercise.js';
 import './pen-styles.js';
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
@@ -80,7 +80,7 @@ export default {
       return hasRows || parsed.algorithm === 'sm' ? inboxView.mount : null;
     },
     world,
-    worksheets,
+    treeExercise,
     // A lesson plays on a little after the last event, so that its remark on the decisions can be read.
     extraPlayTime: 0.25,
   },

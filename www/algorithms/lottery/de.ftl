@@ -71,18 +71,6 @@ blocks-builds = baut auf
     .share = { $percent } bauen darauf
 blocks-payment = Zahlung { $name }:
 payments-view-tree = Blockbaum
-worksheet-stale = Ist Block { $block } verwaist?
-    .link = Block { $block } folgt auf Block { $parent }.
-    .reason =
-        Die längste Kette ist { $chain }, und Block { $block } gehört { $answer ->
-            [stale] nicht dazu
-           *[kept] dazu
-        }.
-    .large = Der Blockbaum ist zu groß. Er darf höchstens die Höhe { $height } und höchstens
-        { $lanes } Zweige nebeneinander haben.
-worksheet-stale-choice =
-    .stale = verwaist
-    .kept = nicht verwaist
 exam-forks = Welche Blöcke sind verwaist?
     .long = Diese Aufgabe ist nicht lösbar, weil nicht alle Blöcke in die Abbildung passen. Wähle
         einen früheren Zeitpunkt.

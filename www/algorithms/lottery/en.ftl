@@ -69,18 +69,6 @@ blocks-builds = builds on
     .share = { $percent } build on it
 blocks-payment = Payment { $name }:
 payments-view-tree = Block tree
-worksheet-stale = Is block { $block } stale?
-    .link = Block { $block } follows block { $parent }.
-    .reason =
-        The longest chain is { $chain }, and block { $block } is { $answer ->
-            [stale] not in it
-           *[kept] in it
-        }.
-    .large = The block tree is too large. It may have a height of at most { $height }, and at most
-        { $lanes } branches side by side.
-worksheet-stale-choice =
-    .stale = stale
-    .kept = not stale
 exam-forks = Which blocks are stale?
     .long = This question cannot be answered, because not all blocks fit in the figure. Choose an
         earlier moment.

@@ -17,7 +17,6 @@ import { describeMiner } from './stage/miners.js';
 import { lotteryRenderer, summaryRenderer } from './stage/renderer.js';
 import { speedAt, status, story } from './story.js';
 import { exam, treeFigure } from './tree-figure.js';
-import { worksheets } from './worksheet.js';
 import './pen-styles.js';
 
 const table = paymentTable(true);
@@ -66,5 +65,5 @@ export default {
   exam,
   blockName,
   toolbar: toolbar.mount,
-  lesson: { winnerButtons, worksheets },
+  lesson: { winnerButtons },
 };

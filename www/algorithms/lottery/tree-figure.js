@@ -29,15 +29,14 @@ function treeFrame(scene) {
   });
 }
 
-/** @param {LotteryFrame} frame */
-export const treePicture = (frame) =>
-  withLegend(
+/** @param {Scene} scene */
+export function treeFigure(scene) {
+  const frame = treeFrame(scene);
+  return withLegend(
     { size: frame.layout.size, draw: (pen) => lotteryRenderer.drawBackground?.(pen, frame) },
     lotteryRenderer.legend(frame).entries,
   );
-
-/** @param {Scene} scene */
-export const treeFigure = (scene) => treePicture(treeFrame(scene));
+}
 
 /** @param {Scene} scene */
 function unsuitabilityText(scene) {

@@ -25,30 +25,12 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
     .skipped = Ein schmales Feld bedeutet, dass der Knoten in dieser Runde nicht am Zug war.
     .some = Nur { $count } der { $n } Knoten passen in die Tabelle.
-worksheet-value = Welchen Wert hat { $node } nach der Runde?
-    .facts =
-        { $node } hat den Wert { $was }. { $count ->
-            [0] Er hat keine Nachbarn
-           *[other] Seine Nachbarn: { $votes }
-        }.
-    .reason =
-        { $outcome ->
-            [no-votes] Er hat keine Nachbarn und behält
-           *[other] { $own ->
-                [on] Mit seiner eigenen Stimme zählt er
-               *[off] Seine Nachbarn sagen
-            } { $votes }. { $outcome ->
-                [tie] Bei Gleichstand { $tie ->
-                    [own] behält er seinen Wert
-                    [lowest] gewinnt der erste Buchstabe im Alphabet. Das Ergebnis ist also
-                   *[first] gewinnt der Nachbar mit der kleinsten Nummer. Das Ergebnis ist also
-                }
-                [too-few] Es gibt keinen Wert mit { story-enough }. Also behält er
-               *[winner] Der Wert mit { story-enough } ist
-            }
-        } { $is }.
-    .unfit = Diese Abfrage erfordert alg=neighbours mit update=sync.
-    .no-round = Der Lauf endet, bevor alle ehrlichen Knoten abgestimmt haben.
+neighbours-graph-node =
+    { $node } hat den Wert { $value }. { $count ->
+        [0] Er hat keine Nachbarn
+        [one] Sein einziger Nachbar ist { $neighbours }
+       *[other] Seine Nachbarn sind { $neighbours }
+    }.
 exam-chance = Diese Aufgabe lässt sich nicht von Hand lösen, weil der Lauf vom Zufall abhängt: Die
     Knoten werfen Münzen, fragen zufällige Nachbarn oder kommen zufällig an die Reihe.
 exam-vote =

@@ -26,30 +26,12 @@ votes-diagram = The value of each node after each round
     .liars = A cell without a colour shows what a liar last said, not its value.
     .skipped = A narrow cell means that the node did not get a turn to vote in that round.
     .some = Only { $count } of the { $n } nodes fit in the table.
-worksheet-value = Which value does { $node } hold after the round?
-    .facts =
-        { $node } holds { $was }. { $count ->
-            [0] It has no neighbours
-           *[other] Of its neighbours, { $votes }
-        }.
-    .reason =
-        { $outcome ->
-            [no-votes] It has no neighbours, so it keeps
-           *[other] { $own ->
-                [on] Including its own vote, it counts
-               *[off] Its neighbours say
-            } { $votes }. { $outcome ->
-                [tie] In a tie, { $tie ->
-                    [own] it keeps its own value,
-                    [lowest] the first letter in the alphabet wins, so the result is
-                   *[first] the lowest-numbered neighbour wins, so the result is
-                }
-                [too-few] No value has { story-enough }, so it keeps
-               *[winner] The value with { story-enough } is
-            }
-        } { $is }.
-    .unfit = This query requires alg=neighbours with update=sync.
-    .no-round = The run ends before all honest nodes have voted.
+neighbours-graph-node =
+    { $node } holds { $value }. { $count ->
+        [0] It has no neighbours
+        [one] Its only neighbour is { $neighbours }
+       *[other] Its neighbours are { $neighbours }
+    }.
 exam-chance = This question cannot be solved by hand, because the run is randomised: the nodes toss
     coins, ask random neighbours or take turns at random.
 exam-vote =

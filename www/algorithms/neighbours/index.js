@@ -24,7 +24,6 @@ import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
 import { turnText } from './turns.js';
 import * as toolbar from './toolbar.js';
-import { worksheets } from './worksheet.js';
 import './pen-styles.js';
 
 /**
@@ -97,5 +96,4 @@ export default {
   exam,
   toolbar: toolbar.mount,
   actions,
-  lesson: { worksheets },
 };

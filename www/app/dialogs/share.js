@@ -147,7 +147,7 @@ export function createShareDialog(store, { href, commands }, redraw) {
       return html`${link ? linkSection(link) : tooLongNotice}
         ${lesson ? nothing : section('export', exportSection(link ?? fragmentToShare(store)), isLong)}
         ${link && section('embed', embedSection.render(href(), fragmentToShare(store)))}
-        ${lesson?.problems.length === 0 ? section('homework', homeworkSection?.(lesson, saveStatus), false, loadHomework) : nothing}
+        ${lesson?.fingerprint ? section('homework', homeworkSection?.(lesson, saveStatus), false, loadHomework) : nothing}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;
     },
   };

@@ -60,7 +60,7 @@ const frame = /** @type {HTMLIFrameElement} */ (document.querySelector('iframe')
 const statusLine = /** @type {HTMLElement} */ (document.querySelector('p'));
 /** The texts of that line, in the package's language. */
 const texts = statusLine.dataset;
-const { fingerprint } = frame.dataset;
+const { fingerprint, address, seed } = frame.dataset;
 
 const found = findApi(window);
 const api = String(found?.LMSInitialize('')) === 'true' ? found : undefined;
@@ -223,4 +223,4 @@ addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 fitIntoWindow();
 // The server has only just sent this page, and must learn the attempt before it can go down.
 if (isRecording) send('LMSCommit');
-frame.src = `${frame.dataset.address}.${currentStep}&counted=${[...countedSteps]}`;
+frame.src = `${address}.${currentStep}${seed ? `&seed=${seed}` : ''}&counted=${[...countedSteps]}`;

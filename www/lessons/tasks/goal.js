@@ -250,7 +250,7 @@ function missingLineForm(task, control) {
   const lesson = control.state();
   const { name, step, settings } = lesson;
   const line = settings[MISSING_LINE] ?? control.progress.read(lesson).lines[step] ?? '';
-  const onTyped = withInputValue((text) => control.progress.saveLine(lesson, text));
+  const onTyped = withInputValue((text) => control.progress.saveForStep(lesson, 'lines', text));
   const submit = withSubmittedValue(MISSING_LINE, (text) =>
     changeSettings(task, control, { [MISSING_LINE]: text }),
   );

@@ -5,6 +5,7 @@ import { goal } from './goal.js';
 import { lies } from './lies.js';
 import { puzzle } from './puzzle.js';
 import { question } from './question.js';
+import { tree } from './tree.js';
 import { trial } from './trial.js';
 import { winners } from './winners.js';
 import { worksheet } from './worksheet.js';
@@ -15,4 +16,4 @@ import { worksheet } from './worksheet.js';
  * A directive is read by the first kind that accepts it.
  * @type {TaskKind<any>[]}
  */
-export const TASK_KINDS = [question, worksheet, trial, lies, puzzle, winners, goal];
+export const TASK_KINDS = [question, tree, worksheet, trial, lies, puzzle, winners, goal];

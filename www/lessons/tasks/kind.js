@@ -35,14 +35,18 @@
  *   step's side-by-side runs must be valid too
  * @property {(task: Task & T, scenario: string, core: Core) => Promise<string | null>} [checkAnswer]
  *   finds a mistake in the author's answer, when a lesson is opened from a file
+ * @property {(task: Task & T) => import('../directives.js').Choice[]} [blanks] what the core must
+ *   solve before the task is shown. The solutions are then in the state's `exercise`
  * @property {LessonState['phase']} firstPhase `asking` hides everything that tells the answer
  * @property {unknown} [initialState] the value of `taskState` when the step opens
  * @property {import('../../ui/view.js').Mount<{ control: LessonController }>} [view] the task's own
  *   picture, which replaces the stage
  * @property {(task: Task & T, step: Step) => Partial<Rules>} [rules] what the step allows, where that
  *   differs from what its `::show` implies
- * @property {(task: Task & T, control: LessonController) => Promise<boolean>} [openRun] chooses and
- *   shows the step's run, if that is not simply its scenario; false if none is shown
+ * @property {(task: Task & T, control: LessonController) => Promise<boolean>} [openRun] shows the
+ *   step's run, if the task must prepare something first; false if none is shown
+ * @property {(task: Task & T, control: LessonController) => unknown} [onRestart] runs before the
+ *   current step begins again
  * @property {(task: Task & T, control: LessonController) => unknown} [onOpen] runs when the step's
  *   run has first been shown
  * @property {(task: Task & T, control: LessonController) => unknown} [onMove] runs when the user has

@@ -2,17 +2,14 @@
 
 import { least } from 'd3-array';
 import { html, nothing } from 'lit';
-import { keyed } from 'lit/directives/keyed.js';
 import { toString } from 'mdast-util-to-string';
 import { formatNumber, t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
 import { truncateForQuote } from '../../markdown/source.js';
 import { requestErrorText } from '../../i18n/core-texts.js';
 import { splitNamedMoment } from '../../trace/scenario.js';
-import { withInputValue, withSubmittedValue } from '../../ui/view.js';
 import {
   choiceList,
-  NUMBER_PATTERN,
   numberAttribute,
   parseChoices,
   parseNumber,
@@ -21,6 +18,7 @@ import {
   textBeforeList,
 } from '../directives.js';
 import { answerButton, taskFeedback, taskText, watchPart } from './templates.js';
+import { answerField, readNumbers } from './typed-answer.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { ReportProblem } from '../../markdown/parse.js' */
@@ -123,10 +121,11 @@ function parseMarkedChoices(node, report) {
  * @returns {boolean} whether both are numbers, and differ by at most `tolerance`
  */
 function isWithinTolerance(text, answer, tolerance) {
-  const number = parseNumber(text);
   // Allow for floating-point error: 0.4 - 0.3 is slightly more than 0.1.
   const rounding = tolerance && 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
-  return number !== null && Math.abs(number - Number(answer)) <= tolerance + rounding;
+  const isNear = (/** @type {number} */ number) =>
+    Math.abs(number - Number(answer)) <= tolerance + rounding;
+  return readNumbers(text, 'number').some(isNear);
 }
 
 /**
@@ -211,19 +210,14 @@ export async function giveAnswer(task, control, guess) {
  * @param {LessonController} control
  * @param {(guess: string) => unknown} choose
  */
-function numberField({ state, update }, choose) {
-  const { name, step, guess } = state();
-  const submit = withSubmittedValue('number', (text) => choose(text.trim()));
-  return keyed(
-    `${name} ${step}`,
-    html`<form class="number-answer" @submit=${submit}>
-    <input class="field" name="number" required pattern=${NUMBER_PATTERN} autocomplete="off"
-      aria-labelledby="lesson-question" placeholder=${t('lesson-number')}
-      title=${t('lesson-number.hint')} .value=${guess ?? ''}
-      @input=${withInputValue((text) => update({ guess: text }))}>
-    <button class="primary" data-action="answer-number">${t('lesson-number.send')}</button></form>`,
-  );
-}
+const numberField = (control, choose) =>
+  answerField(control, {
+    name: 'number',
+    hint: t('lesson-number'),
+    isReadable: (text) => readNumbers(text, 'number').length > 0,
+    type: (guess) => control.update({ guess }),
+    submit: choose,
+  });
 
 /**
  * @param {Question} question

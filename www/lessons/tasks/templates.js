@@ -18,7 +18,7 @@ export const taskText = ({ text }) =>
  * @param {unknown} label
  * @param {{ value: string | number, isChosen?: boolean, isRight?: boolean, note?: unknown }}
  *   state `note` is a small line below the label
- * @param {() => void} choose
+ * @param {(event: MouseEvent) => unknown} choose
  */
 export const answerButton = (label, { value, isChosen, isRight, note }, choose) =>
   html`<li><button class="answer" data-answer=${value}
@@ -40,8 +40,8 @@ export const taskFeedback = (isRight, heading, body) =>
 /** @param {State} state */
 export const hasEnded = ({ phase, now, ticks }) => phase === 'ready' && now >= ticks;
 
-export const checkingProgress = () =>
-  html`<label class="working">${t('lesson-checking')}<progress></progress></label>`;
+export const checkingProgress = (text = t('lesson-checking')) =>
+  html`<label class="working">${text}<progress></progress></label>`;
 
 /**
  * Renders the prompt to watch the run, and after its end a progress bar if the answer is still

@@ -89,6 +89,12 @@ export function createCommands(dependencies) {
     ask: (question, text, signal) =>
       pool.request({ question: { question, text } }, { signal, first: true }),
     /**
+     * Asks the core to draw the settings of a lesson's exercise, and to solve its blanks.
+     * @param {Extract<import('../../pkg/types.js').Request, { exercise: {} }>['exercise']} exercise
+     * @param {AbortSignal} [signal]
+     */
+    findExercise: (exercise, signal) => pool.request({ exercise }, { signal, first: true }),
+    /**
      * Parses and validates a scenario without running it.
      * @param {string} text
      * @param {boolean} [isTyped] true for typed text, which, unlike a link, need not begin with

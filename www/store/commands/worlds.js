@@ -27,8 +27,7 @@ export function createComputeRuns(client, loadUi) {
    */
   let queue = Promise.resolve();
   /** @param {string[]} scenarios must be valid and cheap to compute */
-  return function computeRuns(scenarios) {
-    const { signal } = new AbortController();
+  return function computeRuns(scenarios, signal = new AbortController().signal) {
     const runs = scenarios.map((scenario) => {
       const run = queue.then(() => computeRun(client, scenario, { signal }));
       queue = run.catch(() => {});

@@ -152,9 +152,7 @@ export function buildScene(run, state) {
     focus: state.lesson && { node: remarkedNode(state), phases: state.lesson.show.phases },
     /** False only in a figure for an exam, and in an open worksheet. */
     hasAnswers: true,
-    /** A worksheet's picture has no tables to fill in, because its blanks are in the lesson. */
-    isWorksheet: false,
-    /** False in worksheets and printable figures, which keep discs and tiles. */
+    /** False in printable figures, which keep discs and tiles. */
     hasPeople: true,
     /** False while a lesson's question or puzzle is open, because a face could give away the answer. */
     hasExpressions: !isTaskOpen(state),

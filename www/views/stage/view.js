@@ -5,12 +5,12 @@ import { range } from 'd3-array';
 import { html, nothing, render } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
-import { stepShowsPart } from '../../store/lesson-state.js';
+import { isTaskOpen, stepShowsPart } from '../../store/lesson-state.js';
 import { defineView, paintCanvas, measurePictureArea, switchView } from '../../ui/view.js';
 import { describeNode, drawFrame, buildFrame, layOut, createLayoutCache } from './frame.js';
 import { drawLegend, LEGEND_HEIGHT, stageLegend, withLegend } from './legend.js';
 import { chooseOnStage, trackGestures, trackHint, trackTargetButtons } from './pointer.js';
-import { buildScene, sceneInputs } from './scene.js';
+import { buildScene, sceneInputs, withoutAnswers } from './scene.js';
 import { allowedGestures, drawHint, targetsOf } from './targets.js';
 
 /** @import { Size } from '../../draw/pen.js' */
@@ -96,7 +96,10 @@ export const mount = defineView((host, { commands }) => {
 /** @param {Pick<Store, 'run' | 'state'>} store */
 function currentScene(store) {
   const run = store.run();
-  return run && buildScene(run, store.state());
+  const state = store.state();
+  const scene = run && buildScene(run, state);
+  const isHidden = state.lesson?.rules.hidesMessages && isTaskOpen(state);
+  return scene && isHidden ? withoutAnswers(scene) : scene;
 }
 
 /**

@@ -14,6 +14,7 @@
 //! The folder `signed` has the paper's second algorithm, SM(m).
 
 mod eig_tree;
+pub mod exercises;
 pub mod fast_evaluation;
 mod forecast;
 mod general;

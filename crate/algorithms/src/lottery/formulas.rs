@@ -45,20 +45,12 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     if scenario.faulty.is_empty() {
         return None;
     }
-    let n = scenario.n as usize;
-    let neighbours = scenario.neighbours();
-    let is_complete_graph = neighbours[..n]
-        .iter()
-        .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
     let q = attacker_share(scenario, lottery);
     let blocks = f64::from(lottery.blocks);
     // Require that the honest miners alone would reach the last block in half of the time limit.
     let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
     let is_fast = lottery.block_time >= IDEAL_DELAYS_PER_BLOCK * scenario.network.delay;
-    let is_ideal =
-        scenario.is_reliable() && !gossip.is_p2psimpy && gossip.service == GossipVariant::Flood;
-    let is_fair = (lottery.mining, lottery.leader) == (DrawMode::Exponential, Leader::Any);
-    if !(is_ideal && is_fair && is_complete_graph && is_fast && has_time) {
+    if !(is_fast && has_time && is_ideal_lottery(scenario, lottery)) {
         return None;
     }
     let pays_once = (gossip.client.kind, gossip.client.count) == (Client::Honest, 1);
@@ -81,6 +73,18 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     Some(Formula { name, mean_pm: libm::round(1e3 * mean) as u32 })
 }
 
+/// Whether each miner wins in proportion to its power, and sends its blocks directly to all others
+/// over a network without faults.
+pub(super) fn is_ideal_lottery(scenario: &Scenario, lottery: &LotteryConfig) -> bool {
+    let n = scenario.n as usize;
+    let is_complete_graph = scenario.neighbours()[..n]
+        .iter()
+        .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
+    let floods = !lottery.gossip.is_p2psimpy && lottery.gossip.service == GossipVariant::Flood;
+    let is_fair = (lottery.mining, lottery.leader) == (DrawMode::Exponential, Leader::Any);
+    scenario.is_reliable() && floods && is_fair && is_complete_graph
+}
+
 /// The fewest confirmations for which Rosenfeld's formula puts the chance of a double spend below 1
 /// %, given the faulty miners' share of the power. The formula assumes an ideal network, whatever
 /// the scenario has. Returns `None` if `CONFIRMATIONS_MAX` are not enough.
@@ -91,7 +95,7 @@ pub(super) fn safe_confirmations(scenario: &Scenario) -> Option<u32> {
 }
 
 /// The share of the computing power that the faulty miners have together, from 0 to 1.
-fn attacker_share(scenario: &Scenario, lottery: &LotteryConfig) -> f64 {
+pub(super) fn attacker_share(scenario: &Scenario, lottery: &LotteryConfig) -> f64 {
     let attacker: u64 = scenario.faulty.iter().map(|&node| lottery.power[node as usize]).sum();
     attacker as f64 / lottery.power.iter().sum::<u64>() as f64
 }
@@ -109,7 +113,7 @@ fn late_win_probability(q: f64, lottery: &LotteryConfig) -> f64 {
 /// The chance that an attacker with share `q` and one block mined in advance reverses a
 /// payment with `n` confirmations (Rosenfeld, "Analysis of hashrate-based double spending", 2014,
 /// equation 1). With half of the power or more, the attacker always catches up.
-fn double_spend_probability(q: f64, n: u32) -> f64 {
+pub(super) fn double_spend_probability(q: f64, n: u32) -> f64 {
     let p = 1.0 - q;
     if q >= p {
         return 1.0;

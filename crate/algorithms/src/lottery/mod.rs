@@ -13,6 +13,7 @@ mod attacks;
 mod chain;
 mod cost;
 mod ending;
+pub mod exercises;
 pub mod formulas;
 mod merchant;
 mod miner;

@@ -13,6 +13,7 @@
 //! and large runs use `fast_evaluation.rs` in place of the engine.
 
 mod adjacency;
+pub mod exercises;
 mod fast_evaluation;
 mod full_majority;
 mod large_run;

@@ -359,7 +359,7 @@ function legendEntries(graph) {
     ? symbol(lieText, (pen) => traceCorner(pen, square, square.width).paint('lie-corner'))
     : legendEntry(lieText, lineSymbol('lie-strong', 10));
   const fates = messageFailureKinds(run);
-  const showsVotes = hasVotes(run) && !graph.isWorksheet;
+  const showsVotes = hasVotes(run);
   const columns = showsVotes ? traitorColumns(graph) : [];
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },

@@ -91,11 +91,10 @@ export function roundSubtitle(run, { number, bundles }) {
  * @param {Run} run
  * @param {number} width
  * @param {number} side the side of a matrix square or of a ring panel, in px
- * @param {boolean} isWorksheet
  */
-function wrapPanels(run, width, side, isWorksheet) {
+function wrapPanels(run, width, side) {
   const { rounds, receivers } = executionGraph(run);
-  const isMatrix = isWorksheet || run.trace.header.n > RING_GENERALS_MAX;
+  const isMatrix = run.trace.header.n > RING_GENERALS_MAX;
   const row = isMatrix ? side : TABLE_ROW_HEIGHT;
   /**
    * If the matrix's columns are narrow, the names of the senders above them alternate between two
@@ -104,7 +103,7 @@ function wrapPanels(run, width, side, isWorksheet) {
   const isStaggered = isMatrix && side < SQUARE_SIDE.usual;
   const headingHeight = LINE_HEIGHT * (2 + Number(isMatrix) + Number(isStaggered)) + 6;
   const votesWidth = hasVotes(run) ? row * receivers.length : 2 * COLUMN_WIDTHS.heard;
-  const tableWidth = (isWorksheet ? 0 : votesWidth) + COLUMN_WIDTHS.decision;
+  const tableWidth = votesWidth + COLUMN_WIDTHS.decision;
   /** @param {Round | null} round */
   function panelSize(round) {
     if (!round) return { width: tableWidth, height: row * receivers.length + LINE_HEIGHT + 4 };
@@ -123,9 +122,7 @@ function wrapPanels(run, width, side, isWorksheet) {
     const next = last ? last.x + last.width + GAP + (needsNames ? ROW_NAMES_WIDTH : 0) : Infinity;
     // When rounds are drawn as matrices, round 2 is always placed beside round 1, whose matrix has
     // only the commander's column.
-    const fits =
-      last &&
-      (next + size.width <= width - MARGIN || isWorksheet || (isMatrix && round?.number === 2));
+    const fits = last && (next + size.width <= width - MARGIN || (isMatrix && round?.number === 2));
     const hasNames = needsNames || (isMatrix && !fits);
     const x = fits ? next : MARGIN + (hasNames ? ROW_NAMES_WIDTH : 0);
     const y = fits ? last.y : bottom + MARGIN + headingHeight;
@@ -134,7 +131,7 @@ function wrapPanels(run, width, side, isWorksheet) {
   }
   const right = Math.max(...panels.map((panel) => panel.x + panel.width));
   const size = {
-    width: Math.max(isWorksheet ? 0 : width, right + MARGIN),
+    width: Math.max(width, right + MARGIN),
     height: bottom + LEGEND_HEIGHT + 4,
   };
   return { size, panels, isMatrix, isStaggered, side, row, headingHeight };
@@ -165,22 +162,21 @@ function layOutRing(n, side, lane) {
  * Lays out the execution graph at the largest size that fits.
  * @param {Run} run
  * @param {Size} room the available size. The graph exceeds it if it would otherwise be illegible
- * @param {boolean} [isWorksheet] true for one row of matrices, whose table has only the decisions
  */
-export function layOutGraph(run, room, isWorksheet = false) {
+export function layOutGraph(run, room) {
   const { n } = run.trace.header;
   const ringSide =
     RING_SIDE_MIN[n] +
     (isSigned(run) && executionGraph(run).rounds.length > 2 ? SIGNED_SIZES.side : 0);
   const { most, usual, least } =
-    isWorksheet || n > RING_GENERALS_MAX
+    n > RING_GENERALS_MAX
       ? SQUARE_SIDE
       : { most: Math.max(ringSide, RING_SIDE_MAX), usual: ringSide, least: ringSide };
   for (let side = most; ; side--) {
-    const layout = wrapPanels(run, room.width, side, isWorksheet);
+    const layout = wrapPanels(run, room.width, side);
     const { width, height } = layout.size;
     const fits = width <= room.width && (height <= room.height || side <= usual);
-    if (fits || side === (isWorksheet ? usual : least))
+    if (fits || side === least)
       return {
         ...layout,
         ...layOutRing(n, side, isSigned(run) ? SIGNED_SIZES.lane : ARROW_OFFSET),

@@ -24,9 +24,9 @@ import { executionGraph } from './rounds.js';
  * @param {number} width of the table, in px
  */
 export function drawTable(pen, graph, width) {
-  const { run, isWorksheet, hasAnswers } = graph;
-  if (!isWorksheet) (hasVotes(run) ? drawVotes : isSigned(run) ? drawSets : drawCounts)(pen, graph);
-  if (!isWorksheet || hasAnswers) drawDecisions(pen, graph, width - COLUMN_WIDTHS.decision / 2);
+  const { run } = graph;
+  (hasVotes(run) ? drawVotes : isSigned(run) ? drawSets : drawCounts)(pen, graph);
+  drawDecisions(pen, graph, width - COLUMN_WIDTHS.decision / 2);
 }
 
 /**

@@ -4,6 +4,7 @@
 // result, in a speech bubble.
 
 import { greatest, sort } from 'd3-array';
+import { nothing } from 'lit';
 import { addPath } from '../../../draw/arrow.js';
 import { drawPart } from '../../../draw/cast.js';
 import { addRect, addRoundedRect, drawCenteredText } from '../../../draw/glyphs.js';
@@ -33,6 +34,7 @@ import { hasLocalRounds, isSmallVote } from '../stage-choice.js';
 import { drawTable, layOutTable, marksSkippedNodes, nodeInTable } from '../table.js';
 import { edgeTargets, inputTargets, moveTargets } from '../targets.js';
 import { borderStyle, hasBorders } from './borders.js';
+import { describeGraph } from './description.js';
 import { drawEnvelope, layOutEnvelopes } from './envelopes.js';
 import { drawVote } from './glyphs.js';
 import {
@@ -78,6 +80,7 @@ export const discRenderer = {
     dotsRenderer.drawForeground?.(pen, frame);
   },
   legend,
+  describe: (frame) => (frame.hasAnswers ? nothing : describeGraph(frame)),
   targets: inputTargets,
 };
 
@@ -185,7 +188,9 @@ function legend(frame, details = []) {
   // The edges of a complete graph are not drawn, because they would hide the votes.
   const omission = algorithm === 'neighbours' && complete && t('field-caption.complete');
   const asked =
-    Boolean(settings.sample) && legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
+    Boolean(settings.sample) &&
+    frame.hasAnswers &&
+    legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
   const { showsAll } = frame.layout.votes;
   const resting =
     hasRestingVotes(frame) &&
@@ -293,8 +298,9 @@ function layOut(scene, size) {
   const heightMin = hasEdges ? NETWORK_HEIGHT_MIN.withEdges : NETWORK_HEIGHT_MIN.withoutEdges;
   const fits = n <= TABLE_NODES_MAX && fullTable.networkArea.height >= heightMin;
   const isSmall = isSmallVote(scene);
-  // An exam question asks the student to fill in the table.
-  const table = !scene.isWorksheet && (fits || (isSmall && !scene.hasAnswers)) ? fullTable : null;
+  // An exam question on paper asks the student to fill in the table. A worksheet has its own blanks.
+  const hasTable = scene.hasAnswers ? fits : !scene.focus && (fits || isSmall);
+  const table = hasTable ? fullTable : null;
   // Without readable edges or the table, only the bar with the counts shows which value leads.
   const hasTally = !(hasEdges && isSmall) && !table;
   const hasEnvelopes = isSmall && !hasLocalRounds(scene);

@@ -30,8 +30,8 @@ const FULL_TURN = 2 * Math.PI;
  * Whether votes rest. In a sampled vote most are never counted, and an exam asks for them.
  * @param {Scene} scene
  */
-export const hasRestingVotes = ({ trace: { header }, hasAnswers, isWorksheet }) =>
-  header.algorithm === 'neighbours' && !header.settings.sample && hasAnswers && !isWorksheet;
+export const hasRestingVotes = ({ trace: { header }, hasAnswers }) =>
+  header.algorithm === 'neighbours' && !header.settings.sample && hasAnswers;
 
 /** @param {Scene} scene */
 export const isSparse = ({ trace: { header } }) =>

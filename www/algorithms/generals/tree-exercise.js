@@ -1,29 +1,24 @@
-// The worksheets of OM(m) (lessons/tasks/worksheet.js). The answers are the votes and decisions that
-// the core has recorded.
+// The blanks and the picture of the tree that a lesson lets the user work out (lessons/tasks/tree.js).
+// The answers are the votes and the decision that the core has recorded.
 
 import { range } from 'd3-array';
-import { addRoundedRect } from '../../draw/glyphs.js';
 import { capitalize, t } from '../../i18n/index.js';
 import { nodePhrase } from '../../ui/names.js';
 import { valueMarkup } from '../../ui/values.js';
 import { withLegend } from '../../views/stage/legend.js';
 import { branchName } from './branch.js';
 import { exam } from './exam.js';
-import { graphFigure } from './graph/draw.js';
-import { hasVotes, layOutGraph, MARGIN } from './graph/layout.js';
 import { messageOutcome, shortName } from './graph/rounds.js';
 import { treeLegendEntries } from './inbox-view.js';
 import { COMMANDER, messagesTo } from './orders.js';
 import { hideMajorities, treePicture } from './report-tree.js';
 import { votesOf } from './votes.js';
 
-/** @import { Blank, MakeExercise } from '../../lessons/tasks/worksheet.js' */
+/** @import { Blank, TreeExercise } from '../../lessons/tasks/tree.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
 /** @typedef {{ from: number, order: string }} Vote `order` is `a`, `r` or `lost` */
 
-/** With more generals, a phone has no room for the letters of all messages. */
-const GENERALS_MAX = 10;
 /** In px. */
 const TREE_WIDTH_MAX = 400;
 
@@ -38,17 +33,6 @@ const orderChoices = ({ trace }) =>
 /** @param {Scene} scene */
 const loyalLieutenants = ({ trace, index, now }) =>
   range(COMMANDER + 1, trace.header.n).filter((id) => !index.faults.isByzantine(now, id));
-
-/**
- * @param {Scene} scene
- * @param {number} m the depth that the query is for
- */
-function obstacle(scene, m) {
-  const { n, settings } = scene.trace.header;
-  if (!hasVotes(scene.run) || Number(settings.m) !== m || n > GENERALS_MAX)
-    return t('worksheet-om', { m, most: GENERALS_MAX });
-  return exam.obstacles[m === 1 ? 'diagram' : 'tree'](scene);
-}
 
 /**
  * What a general has received in the OM(1) that the last general of a path commands: that general's
@@ -71,7 +55,7 @@ function reportsTo(scene, node, path) {
 /**
  * A blank for the majority of some votes.
  * @param {Scene} scene
- * @param {'decision' | 'branch' | 'result'} kind selects the texts
+ * @param {'branch' | 'result'} kind selects the texts
  * @param {{ node: number, votes: Vote[], result: number | null }} majority `node` is the general
  *   that the question names, and `result` an index into `header.values`
  * @returns {Blank}
@@ -104,52 +88,19 @@ function majorityBlank(scene, kind, { node, votes, result }) {
   };
 }
 
-/** @type {MakeExercise} */
-function decisions(scene) {
-  const nodes = loyalLieutenants(scene);
-  return (
-    obstacle(scene, 1) || {
-      choices: orderChoices(scene),
-      given: [],
-      blanks: nodes.map((node) =>
-        majorityBlank(scene, 'decision', {
-          node,
-          votes: reportsTo(scene, node, [COMMANDER]),
-          result: scene.index.decision(scene.now, node),
-        }),
-      ),
-      picture(shown, position, size) {
-        const layout = layOutGraph(shown.run, size, true);
-        const figure = graphFigure({ ...shown, layout });
-        const [, last] = layout.panels;
-        return {
-          size: figure.size,
-          draw(pen) {
-            figure.draw(pen);
-            if (position === nodes.length) return;
-            const y = last.y + layout.row * (nodes[position] - 1);
-            const row = {
-              x: MARGIN,
-              y,
-              width: last.x + last.width - MARGIN + 3,
-              height: layout.row,
-            };
-            addRoundedRect(pen, row, 4).paint('selected');
-          },
-        };
-      },
-    }
-  );
-}
-
-/** @type {MakeExercise} */
-function votesOfGeneral(scene, node) {
-  const unfairness = obstacle(scene, 2);
+/**
+ * Makes the exercise from the end of a run of OM(2), or says why that would not be a fair question.
+ * @param {Scene} scene
+ * @param {number} node the lieutenant whose tree is shown
+ * @returns {TreeExercise | string}
+ */
+export function treeExercise(scene, node) {
+  const unfairness = exam.obstacles.tree(scene);
   if (unfairness) return unfairness;
   const { trace, index, now } = scene;
   const allowed = loyalLieutenants(scene);
   if (!allowed.includes(node))
-    return t('worksheet-om.general', { node, allowed: allowed.join(', ') });
+    return t('worksheet-not-loyal', { node, allowed: allowed.join(', ') });
   const recorded = votesOf(trace).list(now, node);
   const votes = recorded.map(({ from, value }) => ({ from, order: trace.header.values[value] }));
   const branches = recorded.filter(({ from }) => from !== COMMANDER);
@@ -183,5 +134,3 @@ function votesOfGeneral(scene, node) {
     },
   };
 }
-
-export const worksheets = { decisions, 'votes of N': votesOfGeneral };
