@@ -352,8 +352,8 @@ pub(crate) fn print_forecast(preview: &Preview, out: &mut dyn Write) -> io::Resu
         let recursive = order_name(forecast.recursive.decisions[id]);
         vec![
             id.to_string(),
-            heard.a.to_string(),
-            heard.r.to_string(),
+            heard.a.clone(),
+            heard.r.clone(),
             flat.into(),
             recursive.into(),
         ]

@@ -65,7 +65,7 @@ impl Solution {
 
 /// Rounds a number to `digits` significant digits.
 pub fn significant(number: f64, digits: usize) -> f64 {
-    format!("{number:.*e}", digits - 1).parse().expect("a formatted number")
+    format!("{number:.*e}", digits - 1).parse().unwrap_or(number)
 }
 
 /// Writes `term = value`, with the value rounded to `digits` significant digits. If that changes the

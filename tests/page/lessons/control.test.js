@@ -7,7 +7,7 @@ import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
 import { createLessonController } from '../../../www/lessons/controller.js';
-import { fillBlank } from '../../../www/lessons/tasks/worksheet.js';
+import { fillBlank } from '../../../www/lessons/tasks/tree.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { createProgress } from '../../../www/lessons/progress.js';
@@ -118,7 +118,8 @@ for (const [task, phaseAfterwards] of Object.entries({
   });
 
 test('a late solution changes nothing after the lesson was closed', async () => {
-  const { control, go, opened, reply } = await openLesson();
+  const { store, control, go, opened, reply } = await openLesson();
+  store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
   go(3);
   const shown = control.reveal();
   control.close();
@@ -272,7 +273,7 @@ for (const name of ['three-generals', 'oral-messages', 'lottery'])
         if (task?.answers) await control.answer(task.answers[0]?.value ?? '1');
         if (task?.tries) await control.change({ schedule: '' });
         if (task?.solution && show.parts.includes('actions')) await act(parseParams(task.solution));
-        if (task?.query) for (const guess of 'ra'.repeat(12)) fillBlank(task, control, guess);
+        if (task?.node) for (const guess of 'ra'.repeat(12)) fillBlank(task, control, guess);
         for (let tries = 0; tries < 20 && phase() !== 'done'; tries++) {
           if (phase() !== 'playing') await control.reveal();
           store.dispatch({ type: 'seek', now: Infinity });

@@ -335,7 +335,7 @@ test('an address can hold a whole lesson; a damaged or too long one is refused',
 test('progress is kept for the next visit if the browser can store it', () => {
   const tab = tabWith(createStorage());
   const lesson = lessonOf('oral-messages');
-  const expected = { step: 2, counted: [3], finished: false, lines: {} };
+  const expected = { step: 2, counted: [3], finished: false, lines: {}, sheets: {} };
   for (const scope of [tab, null]) {
     const documents = createDocuments(scope);
     const progress = createProgress(documents);

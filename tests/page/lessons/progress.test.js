@@ -5,9 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { taskFingerprint } from '../../../www/lessons/progress.js';
-import { fillBlank } from '../../../www/lessons/tasks/worksheet.js';
+import { fillBlank } from '../../../www/lessons/tasks/tree.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { lessonPage } from '../support/lesson-page.js';
+import { submit } from '../support/worksheet.js';
 
 /** @typedef {ReturnType<typeof lessonPage>} Page */
 
@@ -16,8 +17,8 @@ const TASKS = {
   question: ':::question\nWell?\n\n- [x] Yes\n- [ ] No\n\n---\n\nSo it is.\n:::',
   goal: ':::goal{want="validity is held" solution="n=5&t=1"}\nAdd.\n\n- `n=2..7` Generals\n- `t=1..2` Traitors\n\n---\n\nGood.\n:::',
   trial: '::world[One]\n\n:::try\nTry.\n\n- `n=3` Three\n- `n=4` Four\n\n---\n\nGood.\n:::',
-  worksheet:
-    '::run{scenario="v=2&alg=om&n=4&m=1&t=1&messengers=lockstep"}\n\n:::worksheet{ask="decisions"}\n\n---\n\nGood.\n:::',
+  worksheet: ':::worksheet\n- `messages` How many?\n- `generals needed` And generals?\n:::',
+  tree: '::run{scenario="v=2&alg=om&n=7&m=2&t=2&messengers=lockstep"}\n\n:::worksheet{ask="votes of 2"}\n\n---\n\nGood.\n:::',
 };
 
 /** @param {...string} bodies of the steps */
@@ -56,7 +57,10 @@ const DO = {
     for (const choice of taskOf(page).choices) await page.control.attempt(choice);
   },
   async worksheet(page) {
-    for (const guess of 'rara') fillBlank(taskOf(page), page.control, guess);
+    while (page.phase() === 'asking') submit(page, '0');
+  },
+  async tree(page) {
+    for (const guess of 'ra'.repeat(7)) fillBlank(taskOf(page), page.control, guess);
   },
 };
 
@@ -89,20 +93,21 @@ test('a goal counts if its solution is shown after an attempt, but not for the a
   assert.deepEqual(counted(page), [2]);
 });
 
-test('a worksheet does not count if one blank was revealed', async () => {
-  const page = await openLesson(TASKS.worksheet);
-  await page.control.go(1);
-  await page.control.reveal();
-  await DO.worksheet(page);
-  await page.settle();
-  assert.equal(page.phase(), 'done');
-  assert.deepEqual(counted(page), []);
-});
+for (const kind of /** @type {const} */ (['worksheet', 'tree']))
+  test(`a ${kind} does not count if one blank was revealed`, async () => {
+    const page = await openLesson(TASKS[kind]);
+    await page.control.go(1);
+    await page.control.reveal();
+    await DO[kind](page);
+    await page.settle();
+    assert.equal(page.phase(), 'done');
+    assert.deepEqual(counted(page), []);
+  });
 
 test('Page Down that only goes on after the user’s own choice does not cost the task', async () => {
-  const sheet = await openLesson(TASKS.worksheet);
+  const sheet = await openLesson(TASKS.tree);
   await sheet.control.go(1);
-  for (let blank = 0; blank < 2; blank++) {
+  for (let blank = 0; blank < 6; blank++) {
     fillBlank(taskOf(sheet), sheet.control, 'r');
     if (sheet.control.state().taskState.isExplained) await sheet.control.reveal();
   }

@@ -1,401 +1,490 @@
-// Worksheets, solved as a student would: from the picture and the panel, without the run. A second
-// student has only the texts for screen readers.
+// Worksheets: the tree with buttons, how typed answers are read, how exercises are drawn and kept, and
+// what an author can write. practice.test.js solves the exercises of the lesson "Practice".
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { range } from 'd3-array';
-import { toString } from 'mdast-util-to-string';
+import { setLanguage } from '../../../www/i18n/index.js';
 import { readLesson } from '../../../www/lessons/check.js';
 import { handleClickerPress } from '../../../www/lessons/clicker.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
-import { fillBlank, worksheetPicture } from '../../../www/lessons/tasks/worksheet.js';
+import { fillBlank, treeTaskPicture } from '../../../www/lessons/tasks/tree.js';
+import { isRight } from '../../../www/lessons/tasks/worksheet.js';
+import { createDocuments } from '../../../www/platform/documents.js';
 import { linkFragment, parseLessonAddress } from '../../../www/store/address.js';
-import { buildScene } from '../../../www/views/stage/scene.js';
 import { marksOf } from '../claims/observe.js';
 import { call } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { LESSON_CORE, lessonOf } from '../support/lessons.js';
 import { byLevel } from '../support/level.js';
-import * as student from '../support/student.js';
+import { count, majority, openBranch } from '../support/student.js';
 import { markupOf } from '../support/template.js';
+import * as sheet from '../support/worksheet.js';
 
-/** @import { Mark } from '../claims/observe.js' */
+/** @import { Page } from '../support/worksheet.js' */
 
-/** @typedef {ReturnType<typeof lessonPage>} Page */
-/** @typedef {ReturnType<typeof look>} Screen */
-/** @typedef {{ answer: string, votes: string[] }} Solution `votes` are all that count */
+/** @type {(page: Page) => any} */
+const taskOf = ({ control }) => control.step().task;
+/** @type {(page: Page) => string} */
+const scenarioOf = ({ store }) => store.state().scenario;
+/** @type {(page: Page) => string} */
+const panelText = (page) => sheet.textIn(sheet.panelOf(page));
+/** @type {(page: Page, by: 1 | -1) => boolean} Page Down or Page Up on a slide with one step */
+const press = ({ store, control }, by) => handleClickerPress(store, control, by, 'step');
 
-const SEEDS = byLevel(10, 50, 200);
+/** @type {(scenario: string, body: string, draw?: string) => string} the run is in line 5, the body in 7 */
+const lessonWith = (scenario, body, draw) =>
+  `# T\n\n## S\n\n::run{scenario="v=2&alg=${scenario}"${draw ? ` draw="${draw}"` : ''}}\n\n${body}`;
+/** @param {...string} names of its blanks, the first of which is in its second line */
+const worksheetOf = (...names) =>
+  [':::worksheet', ...names.map((name) => `- \`${name}\` Well?`), ':::'].join('\n');
+const treeOf = (ask = 'votes of 2') => `:::worksheet{ask="${ask}"}\n:::`;
+
+/**
+ * Opens a step of a lesson that is built in, or that has this text.
+ * @param {string} source
+ * @param {number} step
+ * @param {string} [seed]
+ * @param {Parameters<typeof lessonPage>[0]} [options]
+ */
+async function open(source, step = 0, seed = undefined, options = {}) {
+  const isText = source.startsWith('#');
+  const page = lessonPage({ ...(isText && { load: () => parseLesson(source) }), ...options });
+  await page.control.open(isText ? 'own' : source, step, seed);
+  await page.settle();
+  return page;
+}
+
+// The tree of OM(2)
+
 const SIZES = [
   { width: 390, height: 320 },
   { width: 520, height: 364 },
 ];
-const ORDERS = { A: 'attack', R: 'retreat' };
-
-/** @param {unknown} template */
-const textIn = (template) =>
-  markupOf(template)
-    .replace(/<\/(li|p)>/g, '|')
-    .replace(/<[^>]*>/g, '')
-    .replace(/\s+/g, ' ');
-/** @type {(votes: string[], value: string) => number} */
-const count = (votes, value) => votes.filter((vote) => vote === value).length;
-/** @type {(page: Page) => any} */
-const taskOf = ({ control }) => control.step().task;
 
 /**
- * All that the page shows of a worksheet.
+ * Returns all that the page shows of the tree.
  * @param {Page} page
  */
 function look(page, size = SIZES[0]) {
-  const { control } = page;
-  const task = taskOf(page);
-  const picture = worksheetPicture(task, control, size, call) ?? assert.fail('no picture');
+  const picture = treeTaskPicture(taskOf(page), page.control, size, call) ?? assert.fail();
   assert.ok(picture.size.width <= size.width && picture.size.height <= size.height + 8, 'it fits');
-  const panel = markupOf(task.kind.render(task, control));
-  const items = textIn(panel).split('|');
+  const [, panel, status] = sheet.panelOf(page).map(markupOf);
+  const [list, buttons] = panel.split('</ol>');
   return {
     marks: marksOf(picture.draw),
-    panel,
-    listed: items.flatMap((item) => /: ([^?]+)$/.exec(item)?.[1] ?? []),
-    question: items.find((item) => /\w\?$/.test(item))?.trim() ?? '',
-    status: textIn(task.kind[page.phase() === 'done' ? 'outcome' : 'status'](task, control)),
+    buttons,
+    listed: sheet.textIn(list).match(/(?<=: )[AR]/g) ?? [],
+    question: sheet.textIn(buttons.split('</p>')[0]),
+    status: sheet.textIn(status),
   };
 }
 
-/** @param {Screen} screen */
-const subjectOf = ({ question }) => /\d+[a-z]?/.exec(question)?.[0] ?? assert.fail(question);
-
-/** @type {(rules: string, votes: string[]) => Solution} */
-const majorityOf = (rules, votes) => ({ votes, answer: student.majority(rules, votes) });
-
-/** @type {(screen: Screen, rules: string) => Solution} */
-function hearOrders({ status }, rules) {
-  const items = status.matchAll(
-    /(?:Commander|General \d): (attack|retreat|a missing message)[;.]/gi,
-  );
-  return majorityOf(
-    rules,
-    Array.from(items, ([, order]) => (order === 'attack' ? 'A' : 'R')),
-  );
-}
-
-/** @type {(rules: string, own: string, heard: string[]) => Solution} */
-function voteOf(rules, own, heard) {
-  const votes = rules.includes('and its own') ? [...heard, own] : heard;
-  return { votes, answer: student.winnerOf(rules, votes) ?? own };
-}
-
-/** @type {(reason: string, solution: Solution) => void} */
-function checkMajority(reason, { votes, answer }) {
-  const [a, r] = [count(votes, 'A'), count(votes, 'R')];
-  const verdict = a === r ? 'and a tie counts as' : 'so the majority is';
-  const order = ORDERS[/** @type {'A'} */ (answer)];
-  assert.match(reason, RegExp(` ${a} × attack and ${r} × retreat.*, ${verdict} ${order}\\.`));
-}
-
 /**
- * For each query: how to solve a blank from the picture and from the text, the oracle of its reason,
- * and all styles and words that its open picture may have.
- * @type {Record<string, { see: (screen: Screen, rules: string) => Solution,
- *   hear: (screen: Screen, rules: string) => Solution,
- *   checkReason: (reason: string, solution: Solution, screen: Screen) => void,
- *   styles: RegExp, texts: RegExp }>}
+ * Checks that the open tree shows no majority that the user has yet to work out.
+ * @param {ReturnType<typeof look>} screen
+ * @param {number} position of the open blank
+ * @param {number} blanks
  */
-const STUDENTS = {
-  decisions: {
-    see(screen, rules) {
-      const row = student.markedRow(screen.marks);
-      assert.equal(row.name, `to ${subjectOf(screen)}`);
-      return majorityOf(rules, row.orders);
-    },
-    hear: hearOrders,
-    checkReason: checkMajority,
-    styles:
-      /^(order-|letter-|graph-(name|traitor)|ground|heading|note|axis|mask|ink|figure-ink|selected|caption|legend)/,
-    texts:
-      /^([ARC\d]|to \d|from|Round \d|the order|“C told me …”|attack|retreat|traitor|C: commander)$/,
-  },
-  votes: {
-    see(screen, rules) {
-      if (!screen.question.includes('branch')) return majorityOf(rules, screen.listed);
-      const { sender, orders } = student.openBranch(screen.marks);
-      assert.equal(sender, subjectOf(screen));
-      return majorityOf(rules, orders);
-    },
-    hear: hearOrders,
-    checkReason: checkMajority,
-    styles: /^(branch|sure|empty-disc|surface|twig|smaller-run|run-name|count|caption|legend)/,
-    texts: /^([C\d]|from \d( via \d)?|OM\(\d\)|\d : \d|Inbox of General \d|attack|retreat)$/,
-  },
-  values: {
-    see(screen, rules) {
-      const { id, own, heard } = student.markedVoter(screen.marks);
-      assert.equal(id, subjectOf(screen));
-      return voteOf(rules, own, heard);
-    },
-    hear({ status }, rules) {
-      const [, own, rest] = /holds (\w)\. (.*?)\. Which/.exec(status) ?? assert.fail(status);
-      const votes = rest
-        .split(';')
-        .flatMap((part) => (part.match(/\d+/g) ?? []).map((id) => [+id, part.slice(-1)]))
-        .sort((one, other) => +one[0] - +other[0]);
-      return voteOf(
-        rules,
-        own,
-        votes.map(([, value]) => String(value)),
-      );
-    },
-    checkReason(reason, { votes, answer }) {
-      const counts = Array.from(reason.matchAll(/(\w) ×(\d+)/g), ([, one, n]) => one.repeat(+n));
-      assert.equal(counts.join(''), votes.toSorted().join(''), reason);
-      assert.match(reason, RegExp(` ${answer}\\.\\|`));
-      const most = Math.max(...votes.map((vote) => count(votes, vote)));
-      const isTie = new Set(votes.filter((vote) => count(votes, vote) === most)).size > 1;
-      if (reason.includes('a tie')) assert.ok(isTie, reason);
-      if (reason.includes('the most votes')) assert.ok(!isTie && count(votes, answer) === most);
-      const isEnough = reason.includes('half')
-        ? 2 * most > votes.length
-        : 3 * most >= 2 * votes.length;
-      if (/half|thirds/.test(reason)) assert.equal(reason.includes('No value'), !isEnough, reason);
-    },
-    styles:
-      /^(link$|link-dark|link-related|selected|dot|disc|flag-text|badge|number|node|name|label|surface|paper)/,
-    texts: /^([AB]|\d)$/,
-  },
-  stale: {
-    see(screen) {
-      const block = subjectOf(screen);
-      assert.equal(student.markedBlock(screen.marks), block);
-      const stale = student.solveForks(screen.marks);
-      return { votes: stale, answer: stale.includes(block) ? 'stale' : 'kept' };
-    },
-    hear(screen) {
-      const links = screen.status.matchAll(/Block (\w+) follows block (\w+)\./g);
-      const parents = new Map(Array.from(links, ([, block, parent]) => [block, parent]));
-      /** @type {(block?: string) => string[]} */
-      const chainTo = (block) => (block ? [block, ...chainTo(parents.get(block))] : []);
-      const [longest] = [...parents.keys()].map(chainTo).sort((a, b) => b.length - a.length);
-      return { votes: [], answer: longest.includes(subjectOf(screen)) ? 'kept' : 'stale' };
-    },
-    checkReason(reason, { votes: stale, answer }, screen) {
-      const names = screen.marks.flatMap(({ text = '' }) => /^[1-9][a-z]?$/.exec(text)?.[0] ?? []);
-      const chain = names.filter((name) => !stale.includes(name)).sort();
-      const ending = `block ${subjectOf(screen)} is ${answer === 'stale' ? 'not ' : ''}in it.`;
-      assert.ok(reason.includes(`The longest chain is ${chain.join(', ')}, and ${ending}`), reason);
-    },
-    styles: /^(link-pale|ring-(pale|hole)|plate|block-(face|edge)|title-honest|cell-text|selected)/,
-    texts: /^(\d[a-z]?|genesis|(by|miner) \d)$/,
-  },
-};
-
-/** @param {Page} page */
-const studentOf = (page) => STUDENTS[taskOf(page).query.split(' ')[0]];
+function checkTreeHidesAnswers({ marks, listed, buttons }, position, blanks) {
+  const styles = /^(branch|sure|empty-disc|surface|twig|smaller-run|run-name|count|caption|legend)/;
+  const texts = /^([C\d]|from \d( via \d)?|OM\(\d\)|\d : \d|Inbox of General \d|attack|retreat)$/;
+  for (const { style, text } of marks) assert.match(text ?? style, text ? texts : styles);
+  assert.equal(listed.length, 1 + position, 'only answered values are listed');
+  assert.ok(marks.filter(({ text }) => text?.includes(' : ')).length <= position);
+  assert.equal(marks.filter(({ style }) => style === 'empty-disc').length, blanks - position);
+  assert.doesNotMatch(buttons, /=true|<small/);
+}
 
 /**
- * Gives a wrong answer to each blank, checks the reason, and goes on with the student's own answer.
+ * Solves each blank of the tree from the picture, and again from the text for screen readers. It first
+ * gives a wrong answer, to check the reason.
  * @param {Page} page
- * @param {string} rules
- * @param {(screen: Screen, position: number) => void} [inspect] gets each open blank
- * @returns {string[]} the answers
+ * @param {(screen: ReturnType<typeof look>, position: number) => void} [inspect] gets each open blank
+ * @returns {string} the answers
  */
-function solve(page, rules, inspect, size = SIZES[0]) {
-  const { see, hear, checkReason } = studentOf(page);
-  const answers = [];
-  try {
-    while (page.phase() === 'asking') {
-      const screen = look(page, size);
-      inspect?.(screen, answers.length);
-      const solution = see(screen, rules);
-      assert.equal(hear(screen, rules).answer, solution.answer, screen.status);
-      fillBlank(taskOf(page), page.control, 'wrong');
-      const explained = look(page, size);
-      assert.equal(explained.question, screen.question, 'a wrong answer waits');
-      checkReason(explained.status, solution, screen);
-      fillBlank(taskOf(page), page.control, solution.answer.toLowerCase());
-      assert.equal(page.control.state().answer, null, `the page rejects ${solution.answer}`);
-      answers.push(solution.answer);
-    }
-  } catch (cause) {
-    throw new Error(`blank ${answers.length + 1} of ${page.store.state().scenario}`, { cause });
+function solveTree(page, inspect, size = SIZES[0]) {
+  let answers = '';
+  while (page.phase() === 'asking') {
+    const screen = look(page, size);
+    inspect?.(screen, answers.length);
+    const branch = screen.question.includes('branch') ? openBranch(screen.marks) : null;
+    if (branch) assert.match(screen.question, RegExp(`General ${branch.sender}\\b`));
+    const votes = branch?.orders ?? screen.listed;
+    const heard =
+      screen.status.match(/(?<=(Commander|General \d): )(attack|retreat|a missing)/gi) ?? [];
+    const [a, r] = [count(votes, 'A'), count(votes, 'R')];
+    assert.deepEqual([count(heard, 'attack'), heard.length], [a, a + r], screen.status);
+    const answer = majority('A tie counts as retreat', votes);
+
+    fillBlank(taskOf(page), page.control, 'wrong');
+    const { question, status } = look(page, size);
+    assert.equal(question, screen.question, 'a wrong answer waits');
+    const verdict = `${a === r ? 'and a tie counts as' : 'so the majority is'} ${answer === 'A' ? 'attack' : 'retreat'}`;
+    assert.match(status, RegExp(` ${a} × attack and ${r} × retreat.*, ${verdict}\\.`));
+    fillBlank(taskOf(page), page.control, answer.toLowerCase());
+    assert.equal(page.control.state().taskState.isExplained, false, scenarioOf(page));
+    answers += answer;
   }
   return answers;
 }
 
-/** The texts of Practice say these rules in fewer words. */
-const PRACTICE_RULES = 'A tie counts as retreat. In a tie, it keeps its value.';
+const openTree = () => open('oral-messages', 4);
 
-for (const [index, { heading }] of lessonOf('practice').steps.entries()) {
-  test(`${heading}: ${SEEDS} exercises can be solved from what is shown, which tells no answer`, async () => {
-    const page = lessonPage();
-    /** The panel without its values, by question. It must be the same whatever the answer is. */
-    const panels = new Map();
-    for (let found = 0, seed = 0; found < SEEDS; found++) {
-      await page.control.open('practice', index, String(seed));
-      seed = Number(page.control.state().seed) + 1;
-      const { styles, texts } = studentOf(page);
-      const given = look(page).listed.length;
-      /** @type {Parameters<typeof solve>[2]} */
-      const inspect = ({ marks, panel, listed, question }, position) => {
-        for (const { style, text } of marks) assert.match(text ?? style, text ? texts : styles);
-        assert.equal(listed.length, given + position, 'only answered values are listed');
-        const tallies = marks.filter(({ text }) => text?.includes(' : '));
-        assert.ok(tallies.length <= position, 'only answered branches have a tally');
-        if (index === 1) {
-          const empty = marks.filter(({ style }) => style === 'empty-disc');
-          assert.equal(empty.length, 5 - position, 'each open blank has an empty circle');
-        }
-        const rest = panel.slice(panel.indexOf('</ol>'));
-        assert.equal(panels.get(question) ?? rest, rest);
-        panels.set(question, rest);
-      };
-      const answers = solve(page, PRACTICE_RULES, inspect, SIZES[found % 2]);
-      assert.ok(new Set(answers).size > 1, page.store.state().scenario);
-      assert.match(look(page).status, RegExp(`0 of ${answers.length} correct`));
-    }
-  });
-}
-
-/** @type {(scenario: string, attributes: string, more?: string) => string} the task is in line 7 */
-const lessonWith = (scenario, attributes, more = '') =>
-  `# T\n\n## S\n\n::run{scenario="v=2&alg=${scenario}"}\n\n:::worksheet{${attributes}}\n:::\n\n${more}`;
-
-const VOTE = 'neighbours&n=7&graph=ring&update=sync';
-
-for (const [scenario, query] of [
-  ['om&n=4&m=1&faulty=0,3&strategy=equivocate', 'decisions'],
-  ['om&n=10&m=1&faulty=0,2,9&strategy=equivocate&loss=0.2&messengers=lockstep', 'decisions'],
-  ['om&n=7&m=2&faulty=0,3&strategy=equivocate&loss=0.3&messengers=lockstep', 'votes of 5'],
-  ['om&n=10&m=2&faulty=0,3,4,5&strategy=equivocate', 'votes of 9'],
-  [`${VOTE}&tie=first`, 'values after round 1'],
-  [`${VOTE}&tie=lowest&values=3&own_vote=on`, 'values after round 1'],
-  [`${VOTE}&rule=strict&values=3`, 'values after round 1'],
-  [`${VOTE}&rule=two_thirds&values=3&own_vote=on`, 'values after round 1'],
-  ['lottery&n=6&blocks=4&block_time=10ms', 'stale blocks'],
-]) {
-  test(`an author’s worksheet can be solved: ${scenario}`, async () => {
-    const lesson = parseLesson(lessonWith(scenario, `ask="${query}" seeds="new"`));
-    const page = lessonPage({ load: () => lesson });
-    for (const seed of range(0, byLevel(40, 200, 200), 20)) {
-      await page.control.open('own', 0, String(seed));
-      const run = page.store.run() ?? assert.fail(page.control.state().problem);
-      solve(page, run.ui.exam?.task(buildScene(run, page.store.state())) ?? '');
-    }
-  });
-}
-
-test('Oral messages has the votes A, A, A, R, R, and so attack', async () => {
-  const page = lessonPage();
-  await page.control.open('oral-messages', 4);
-  assert.equal(solve(page, PRACTICE_RULES).join(''), 'AAARRA');
+test('the tree in Oral messages has the votes A, A, A, R, R, and so attack', async () => {
+  const page = await openTree();
+  assert.equal(solveTree(page), 'AAARRA');
+  assert.match(look(page).status, /0 of 6 correct/);
   assert.equal(linkFragment(page.store.state()), 'lesson=oral-messages.5');
 });
 
-test('the texts of Practice state the rules that its runs follow', () => {
-  const [first, second, third] = lessonOf('practice').steps.map(({ text }) => toString(text));
-  for (const text of [first, second]) assert.match(text, /A tie counts as retreat/);
-  assert.match(third, /most of its neighbours hold, or keeps its own in a tie/);
+test('a tree can be solved from what is shown, which gives no answer away', async () => {
+  for (const seed of range(byLevel(10, 50, 200))) {
+    const page = await open(
+      lessonWith(`om&n=7&m=2&faulty=0,3&strategy=random&seed=${seed}`, treeOf()),
+    );
+    solveTree(
+      page,
+      (screen, position) => checkTreeHidesAnswers(screen, position, 6),
+      SIZES[seed % 2],
+    );
+  }
 });
 
-test('only first choices count, and the picture gets its answers at the end', async () => {
-  const page = lessonPage();
-  await page.control.open('oral-messages', 4);
+for (const [scenario, ask] of [
+  ['om&n=7&m=2&faulty=0,3&strategy=equivocate&loss=0.3&messengers=lockstep', 'votes of 5'],
+  ['om&n=10&m=2&faulty=0,3,4,5&strategy=equivocate', 'votes of 9'],
+])
+  test(`an author’s tree can be solved: ${scenario}`, async () => {
+    for (const seed of range(byLevel(2, 10)))
+      assert.ok(solveTree(await open(lessonWith(`${scenario}&seed=${seed}`, treeOf(ask)))));
+  });
+
+test('only first choices count in the tree, and the picture gets its answers at the end', async () => {
+  const page = await openTree();
   for (const guess of 'araarra') fillBlank(taskOf(page), page.control, guess);
   const { status, marks } = look(page, SIZES[1]);
   assert.match(status, /5 of 6 correct/);
   assert.ok(marks.some(({ text }) => text === '4 : 2'));
 });
 
-test('Page Down reveals one blank, then asks the next, and gives no score', async () => {
-  const page = lessonPage();
-  await page.control.open('oral-messages', 4);
-  const press = (/** @type {1 | -1} */ by) =>
-    handleClickerPress(page.store, page.control, by, 'step');
-  assert.equal(press(-1), false, 'an untouched worksheet lets the presenter go back');
-  press(1);
-  assert.match(look(page).status, /^ ?The branch contains 3 × attack and 2 × retreat/);
-  press(1);
-  assert.deepEqual([subjectOf(look(page)), look(page).listed], ['3', ['A', 'A']]);
-  range(10).forEach(() => press(1));
-  assert.match(look(page).status, /^ ?Answer/);
+test('the second click of a double click does not answer the next blank of the tree', async () => {
+  const page = await openTree();
+  // A key press has the detail 0.
+  for (const detail of [1, 2, 0]) sheet.listenersIn(sheet.panelOf(page), 'click')[0]({ detail });
+  assert.deepEqual(page.control.state().taskState.firstChoices, ['a', 'a']);
 });
 
-test('the address has the seed, and opens the same exercise, also after another was begun', async () => {
-  const [page, other] = [lessonPage(), lessonPage()];
-  await page.control.open('practice', 2, '18446744073709551615');
-  const address = parseLessonAddress(linkFragment(page.store.state())) ?? assert.fail();
-  await other.control.open('practice', 2, '5');
-  fillBlank(taskOf(other), other.control, 'a');
-  await other.settle();
-  await other.control.go(0);
-  await other.control.open(address.name, address.step, address.seed);
-  assert.equal(other.store.state().scenario, page.store.state().scenario);
-  assert.deepEqual(other.control.state().taskState.firstChoices, []);
+test('Page Down reveals one blank of the tree, then asks the next, and gives no score', async () => {
+  const page = await openTree();
+  assert.equal(press(page, -1), false, 'an untouched worksheet lets the presenter go back');
+  press(page, 1);
+  assert.match(look(page).status, /^The branch contains 3 × attack and 2 × retreat/);
+  press(page, 1);
+  assert.match(look(page).question, /General 3/);
+  assert.deepEqual(look(page).listed, ['A', 'A']);
+  range(10).forEach(() => press(page, 1));
+  assert.match(look(page).status, /^Answer/);
 });
 
-test('an exercise that is not answered yet keeps its seed when the user comes back to it', async () => {
+// Typed answers
+
+for (const [kind, answer, right, wrong] of /** @type {const} */ ([
+  ['letters', 'ARA', ['ARA', 'ara', 'a r A', ' A, R, A '], ['AAR', 'AR', 'ARAA', '']],
+  ['count', '3609', ['3609', '3,609', '3.609', '3 609'], ['3610', '3608', '36,09', '3609 %']],
+  [
+    'probability',
+    '0.208',
+    ['0.208', '0,208', '.208', '26/125', '20.8 %', '20,8%'],
+    ['20.8', '0.208 %'],
+  ],
+  ['probability', '0.5', ['0.4951', '0.5049'], ['0.4949', '0.5051', '1/0', '0/0']],
+  ['seconds', '1200', ['1200', '1,200 s', '1211', '120/0.1'], ['1213', '20', '1200 %']],
+]))
+  test(`the answer ${answer} may be typed as ${right.join(' or ')}`, () => {
+    const accepted = [...right, ...wrong].filter((text) =>
+      isRight({ kind, answer, working: [] }, text),
+    );
+    assert.deepEqual(accepted, right);
+  });
+
+for (const [step, texts] of /** @type {const} */ ([
+  [0, ['', 'A', 'attack', 'BBBBBBB']],
+  [2, ['many', '1.5', '6 + 30']],
+  [5, ['20.8', '-0.2', '101 %', '1/0']],
+]))
+  test(`unreadable input gets the hint, and costs no attempt: ${texts.join(' | ')}`, async () => {
+    const page = await open('practice', step, '3');
+    const { hint } = sheet.openBlank(page);
+    for (const text of texts) {
+      sheet.submit(page, text);
+      assert.equal(sheet.textIn(sheet.panelOf(page)[2]), `That answer cannot be checked. ${hint}`);
+    }
+    for (const { answer } of Object.values(page.control.state().exercise?.solutions ?? {}))
+      sheet.submit(page, answer);
+    assert.match(panelText(page), /(\d) of \1 correct/);
+  });
+
+test('a numeric question reads its answer as a worksheet does', async () => {
+  for (const [answer, text, expected] of /** @type {const} */ ([
+    ['0.25', '0,25', /Correct/],
+    ['0.25', '1/4', /Correct/],
+    ['0.25', '25 %', /Correct/],
+    ['3609', '3.609', /Correct/],
+    ['3609', '3610', /Not quite/],
+    ['3609', 'many', /cannot be checked/],
+  ])) {
+    const page = await open(
+      lessonWith('om', `:::question{answer="${answer}"}\nWell?\n\n---\n\nSo.\n:::`),
+    );
+    sheet.submit(page, text);
+    await page.settle();
+    assert.match(panelText(page), expected, text);
+  }
+});
+
+// Drawing and keeping an exercise
+
+/** Returns a page on which each fresh seed is different. */
+function pageWithFreshSeeds() {
   const page = lessonPage();
-  await page.control.open('practice', 1, '700');
+  let seed = 100;
+  page.commands.randomSeed = async () => String(++seed);
+  return page;
+}
+
+test('each visit gets a fresh exercise, and its link opens the same one again', async () => {
+  const page = pageWithFreshSeeds();
+  await page.control.open('practice', 3);
+  const [scenario, link] = [scenarioOf(page), linkFragment(page.store.state())];
+  assert.equal(link, 'lesson=practice.4&seed=101');
+  page.control.close();
+  await page.control.open('practice', 3);
+  assert.notEqual(scenarioOf(page), scenario);
+  sheet.submit(page, 'A'.repeat(10));
   await page.settle();
-  const { scenario } = page.store.state();
-  for (const step of [2, 1, 1]) await page.control.go(step);
-  assert.equal(page.store.state().scenario, scenario);
+
+  const { name, step, seed } = parseLessonAddress(link) ?? assert.fail();
+  await page.control.open(name, step, seed);
+  assert.deepEqual([scenarioOf(page), page.control.state().taskState], [scenario, []]);
 });
+
+test('“Another one” draws a new exercise, and leaves those of earlier steps as they are', async () => {
+  const page = pageWithFreshSeeds();
+  await page.control.open('practice', 0);
+  await page.control.go(2);
+  const first = scenarioOf(page);
+  sheet.submit(page, '1');
+  await page.settle();
+  await page.control.drawAnother();
+  const second = scenarioOf(page);
+  assert.notEqual(second, first);
+  assert.deepEqual(page.control.state().taskState, []);
+  assert.equal(linkFragment(page.store.state()), 'lesson=practice.3&seed=102');
+  await page.control.go(0);
+  assert.equal(page.control.state().seed, '101');
+  await page.control.go(2);
+  assert.equal(scenarioOf(page), second);
+});
+
+test('a following step keeps the drawn run, and a draw must suit its blanks too', async () => {
+  const steps = `${worksheetOf('messages')}\n\n## Next\n\nOM({{m}})\n\n${worksheetOf('reports to 2 in branch 3')}`;
+  const text = lessonWith('om&n=7&faulty=1&strategy=alternate_even', steps, 'm=1..3');
+  for (const seed of range(5)) {
+    const page = await open(text, 0, String(seed));
+    await page.control.drawAnother();
+    const scenario = scenarioOf(page);
+    await page.control.go(1);
+    assert.deepEqual(
+      [scenarioOf(page), sheet.stepText(page.control.step())],
+      [scenario, 'Next: OM(2)'],
+    );
+    assert.equal(
+      scenarioOf(await open(text, 1, String(seed))),
+      scenarioOf(await open(text, 0, String(seed))),
+    );
+  }
+});
+
+/**
+ * Opens the exercise on the cost of OM(m), answers its first blank, and begins to type the second.
+ * @param {Parameters<typeof lessonPage>[0]} [options]
+ */
+async function halfDone(options) {
+  const page = await open('practice', 2, '77', options);
+  sheet.submit(page, '5');
+  sheet.type(page, '12');
+  await page.settle();
+  return page;
+}
+
+/** @param {Page} page */
+function workOn(page) {
+  const { taskState, guess } = page.control.state();
+  return { scenario: scenarioOf(page), link: linkFragment(page.store.state()), taskState, guess };
+}
 
 test('a worksheet is resumed after a visit to another step', async () => {
-  const page = lessonPage();
-  await page.control.open('practice', 1, '77');
-  fillBlank(taskOf(page), page.control, 'a');
-  await page.settle();
-  const before = [look(page), linkFragment(page.store.state())];
+  const page = await halfDone();
+  const before = [workOn(page), markupOf(sheet.panelOf(page))];
   await page.control.go(0);
-  await page.control.go(1);
-  assert.deepEqual([look(page), linkFragment(page.store.state())], before);
+  await page.control.go(2);
+  assert.deepEqual([workOn(page), markupOf(sheet.panelOf(page))], before);
 });
 
-test('a seed that is too large is named, and nothing is shown', async () => {
-  const page = lessonPage();
-  await page.control.open('practice', 0, '9'.repeat(25));
+for (const language of ['en', 'de'])
+  test(`a reload keeps the answers and the text in the field: ${language}`, async (t) => {
+    const documents = createDocuments(null);
+    const before = workOn(await halfDone({ documents }));
+    assert.deepEqual([before.taskState, before.guess], [['5'], '12']);
+    t.after(() => setLanguage('en'));
+    await setLanguage(language);
+    const page = await open('practice', 2, '77', {
+      documents,
+      load: (name) => lessonOf(name, language),
+    });
+    assert.deepEqual(workOn(page), before);
+    assert.match(markupOf(sheet.panelOf(page)), /\.value=12\s/);
+  });
+
+test('a reload asks a worksheet again if one of its answers was revealed', async () => {
+  const documents = createDocuments(null);
+  await (await halfDone({ documents })).control.reveal();
+  assert.deepEqual(workOn(await open('practice', 2, '77', { documents })).taskState, []);
+});
+
+test('Page Down reveals one blank at a time without a score, and Page Up begins again', async () => {
+  const page = await open('practice', 2, '77');
+  const untouched = workOn(page);
+  assert.equal(press(page, -1), false, 'an untouched worksheet lets the presenter go back');
+  for (const revealed of [1, 2, 3]) {
+    press(page, 1);
+    assert.equal(panelText(page).match(/Answer: \d/g)?.length, revealed);
+  }
+  assert.match(panelText(page), /End of the exercise$/);
+  assert.equal(press(page, -1), true);
+  while (page.store.state().phase !== 'ready') await page.settle();
+  assert.deepEqual(workOn(page), untouched);
+});
+
+test('the largest seed works, and a larger one is named instead of an exercise', async () => {
+  assert.ok((await open('practice', 0, String(2n ** 64n - 1n))).store.run());
+  const page = await open('practice', 0, String(2n ** 64n));
   assert.match(page.control.state().problem, /seed/);
-  assert.equal(page.store.run(), null);
+  assert.deepEqual([page.store.run(), taskOf(page)], [null, null]);
 });
 
-for (const [scenario, attributes, expected, more] of /** @type {const} */ ([
-  [
-    'om&n=4',
-    'ask="winner"',
-    /accepts only decisions, votes of N, values after round 1, stale blocks/,
-  ],
-  ['om&n=4', 'ask="votes of N"', /OM\(2\)/],
-  ['om&n=4', 'ask="decisions" seeds="3"', /accepts only new/],
-  ['om&n=4', 'ask="decisions" answer="3"', /accepts only ask, seeds/],
-  ['om&n=4', 'ask="decisions"', /its own diagram/, '::show{follow="1"}'],
-  ['om&n=4', 'ask="stale blocks"', /does not work with this algorithm/],
-  ['sm&n=4&m=1', 'ask="decisions"', /available only for OM\(1\)/],
-  ['om&n=7&m=2', 'ask="decisions"', /available only for OM\(1\)/],
-  ['om&n=11&m=1', 'ask="decisions"', /at most 10 generals/],
-  ['om&n=7&t=2&rule=flat', 'ask="votes of 2"', /the recursive rule/],
-  ['om&n=7&t=2', 'ask="votes of 6"', /one of these: 1, 2, 3, 4/],
-  ['om&n=4&m=1&schedule=crash-2-at-5ms', 'ask="decisions"', /not be a fair question/],
-  ['om&n=4&t=1', 'ask="decisions" seeds="new"', /None of the 50 seeds.*the same answer/],
-  ['neighbours&n=6', 'ask="values after round 1"', /update=sync/],
-  [`${VOTE}&tie=random`, 'ask="values after round 1"', /toss coins/],
-  ['neighbours&n=1&update=sync', 'ask="values after round 1"', /ends before/],
-  [
-    'neighbours&n=16&update=sync',
-    'ask="values after round 1"',
-    /16 blanks, but .* between 1 and 12/,
-  ],
-  ['lottery&n=4&blocks=9', 'ask="stale blocks"', /a height of at most 5/],
-  ['lottery&n=4&blocks=3&block_time=100s', 'ask="stale blocks"', /0 blanks/],
-])) {
-  test(`an author is told the line of ${attributes} for ${scenario}`, async () => {
-    const { problems } = await readLesson(lessonWith(scenario, attributes, more), LESSON_CORE);
+// Authors
+
+const VOTE = 'neighbours&graph=random&update=sync';
+const LIES = 'order=attack,retreat&strategy=flip,attack,retreat,alternate,alternate_even';
+
+for (const [scenario, draw, ...blanks] of [
+  ['om&m=1&faulty=random', `n=3..10&t=1..3&${LIES}`, 'votes of 2', 'decision of 2'],
+  ['om&m=2&faulty=random', `n=4..10&t=1..4&${LIES}`, 'votes of 3', 'decision of 3'],
+  [VOTE, 'n=4..12&tie=own,first,lowest&own_vote=on,off&values=2..3', 'values after round 1'],
+  [VOTE, 'n=4..12&rule=strict,two_thirds&own_vote=on,off&values=2..3', 'values after round 1'],
+])
+  test(`an author’s worksheet agrees with the simulated run: ${scenario}, ${draw}`, async () => {
+    for (const seed of range(byLevel(20, 100, 400))) {
+      const page = await open(lessonWith(scenario, worksheetOf(...blanks), draw), 0, String(seed));
+      const run = page.store.run() ?? assert.fail(page.control.state().problem);
+      for (const blank of blanks) sheet.submit(page, sheet.recordedLetters(run, blank) ?? '');
+      assert.match(panelText(page), /(\d) of \1 correct/, scenarioOf(page));
+    }
+  });
+
+/**
+ * Declares a test that a lesson has one error, in this line.
+ * @param {string} mistake
+ * @param {string} text of the lesson
+ * @param {number} line
+ * @param {RegExp} expected
+ */
+const testError = (mistake, text, line, expected) =>
+  test(`an author is told the line of ${mistake}`, async () => {
+    const { problems } = await readLesson(text, LESSON_CORE);
     assert.deepEqual(
-      problems.map(({ line }) => line),
-      [7],
+      problems.map((problem) => problem.line),
+      [line],
       JSON.stringify(problems),
     );
     assert.match(problems[0].problem, expected);
   });
-}
+
+for (const [body, line, expected] of /** @type {const} */ ([
+  [
+    `It has {{n}},\nand **also\n{{size}}**.\n\n${worksheetOf('messages')}`,
+    9,
+    /\{\{size\}\} is unknown.* n, /,
+  ],
+  [worksheetOf('messages', 'winner'), 9, /no blank called “winner”.*votes of N/],
+  [worksheetOf(), 7, /needs a list of blanks/],
+  [treeOf('decisions'), 7, /cannot ask for “decisions”/],
+  [treeOf('stale blocks'), 7, /cannot ask for “stale blocks”/],
+  [treeOf('values after round 1'), 7, /cannot ask for “values after round 1”/],
+  [treeOf('votes of 2" seeds="new'), 7, /does not accept “seeds”/],
+  [treeOf('votes of 6'), 7, /one of these: 1, 2, 3, 4/],
+  [`${treeOf()}\n\n::show{follow="1"}`, 7, /its own diagram/],
+]))
+  testError(JSON.stringify(body), lessonWith('om&n=7&t=2', body), line, expected);
+
+for (const [scenario, expected] of Object.entries({
+  'om&n=4&m=1': /only for OM\(2\)/,
+  'om&n=11&m=2': /at most 10 generals/,
+  'om&n=7&t=2&rule=flat': /the recursive rule/,
+  'om&n=7&m=2&schedule=crash-3-at-5ms': /not be a fair question/,
+}))
+  testError(`a tree for ${scenario}`, lessonWith(scenario, treeOf()), 7, expected);
+
+for (const [draw, expected] of Object.entries({
+  'n=4..': /draw/,
+  'strategy=flip,alternat': /alternat\b/,
+  'n=4..5&m=7..8': /None of the settings/,
+  'n=4..5&t=0': /None of the settings.*the same letter/,
+}))
+  testError(
+    `draw="${draw}"`,
+    lessonWith('om&n=4&m=1', worksheetOf('votes of 1'), draw),
+    5,
+    expected,
+  );
+
+testError(
+  'a range of an unknown setting',
+  lessonWith('om&n=4', worksheetOf('messages'), 'generals=4..5'),
+  5,
+  /generals/,
+);
+
+const VOTER = 'neighbours&n=4&graph=ring&sample=1&update=random';
+const ATTACK = 'lottery&n=3&faulty=2&strategy=private&blocks=200';
+
+for (const [blank, needs, ...scenarios] of [
+  [
+    'votes of 2',
+    'a loyal lieutenant',
+    'sm&n=4',
+    'om&n=11&m=1',
+    'om&n=5&m=3',
+    'om&n=4&faulty=2',
+    'om&n=7&m=2&rule=flat',
+  ],
+  ['decision of 1', 'a loyal lieutenant', 'om&n=4&loss=0.1', 'om&n=4&t=1&strategy=random'],
+  ['reports to 2 in branch 3', 'a loyal lieutenant', 'om&n=4&m=1'],
+  ['reports to 2 in branch 2', 'a loyal lieutenant', 'om&n=7&m=2'],
+  ['messages', 'a run of OM', 'om&n=4&t=1&strategy=silent'],
+  ['messages in last round', 'a run of OM', 'om&n=4&schedule=crash-2-at-5ms'],
+  ['generals needed', 'a run of OM', 'sm&n=4'],
+  ['values after round 1', '.*update=sync', VOTER, `${VOTE}&n=13`, `${VOTE}&n=6&tie=random`],
+  ['chance that a wins', '.*sample=1', `${VOTE}&n=6`, `${VOTER}&inputs=a,a,a,a`],
+  ['changes until a is favourite', '.*below 50', `${VOTER}&inputs=a,a,b,b`],
+  ['chance to gain blocks', '.*strategy=private', 'lottery&n=3', `${ATTACK}&power=0.6`],
+  ['chance of double spend', '.*strategy=private', `${ATTACK}&power=0.2&confirmations=7`],
+  ['mean wait of 2', 'a miner', 'lottery&n=2', ATTACK],
+  ['chance of fork for 0', '.*jitter=0', 'lottery&n=2&jitter=0.2'],
+])
+  for (const scenario of scenarios) {
+    const expected = RegExp(`“${blank}” does not fit this scenario. It requires ${needs}`, 's');
+    testError(`“${blank}” for ${scenario}`, lessonWith(scenario, worksheetOf(blank)), 8, expected);
+  }

@@ -37,26 +37,36 @@ export function withButtons(control) {
 }
 
 /**
- * @param {{ prefersReducedMotion?: boolean, load?: (name: string) => Lesson }} [options] with
- *   reduced motion, no step plays by itself
+ * @param {object} [options]
+ * @param {boolean} [options.prefersReducedMotion] if true, no step plays by itself
+ * @param {(name: string) => Lesson | Promise<Lesson>} [options.load]
+ * @param {ReturnType<typeof createDocuments>} [options.documents] holds the progress
+ * @param {Parameters<typeof emptyPage>[0]} [options.clients] replace the clients of the core
  */
-export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {}) {
+export function lessonPage({
+  prefersReducedMotion = false,
+  load = lessonOf,
+  documents = createDocuments(null),
+  clients,
+} = {}) {
   let notify = () => {};
   const store = createStore(reduce, INITIAL_STATE, (next) => (notify = next));
   const commands = /** @type {any} */ ({
-    ...emptyPage({ store }),
-    ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
+    ...emptyPage({ store, ...clients }),
+    ...(!clients?.pool && {
+      ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
+    }),
   });
   /** @type {any[]} what the page would post to the page around it */
   const messages = [];
   const control = withButtons(
     createLessonController(store, {
       commands,
-      progress: createProgress(createDocuments(null), (message) => messages.push(message)),
+      progress: createProgress(documents, (message) => messages.push(message)),
       loadLesson: async (name) => load(name),
       mayAutoplay: () => !prefersReducedMotion,
       names: [],
-      firstRun: '',
+      firstRun: 'v=2&alg=om',
     }),
   );
   const nextFrame = startClock(store);

@@ -19,9 +19,9 @@ const labels = (marks, style) =>
 const nearest = (marks, point) =>
   least(marks, (mark) => distanceBetween(mark, point)) ?? assert.fail('nothing is drawn');
 /** @type {(votes: string[], value: string) => number} */
-const count = (votes, value) => votes.filter((vote) => vote === value).length;
+export const count = (votes, value) => votes.filter((vote) => vote === value).length;
 /** @param {string} text */
-const numbersIn = (text) => (text.match(/\d+/g) ?? []).map(Number);
+export const numbersIn = (text) => (text.match(/\d+/g) ?? []).map(Number);
 /** @param {Label} name of a general; that of the commander may have no number */
 const idOf = ({ text }) => numbersIn(text)[0] ?? 0;
 
@@ -166,7 +166,7 @@ export function solveTree(marks) {
  * @param {string} rules
  * @param {string[]} votes in the order of the neighbours' ids
  */
-export function winnerOf(rules, votes) {
+function winnerOf(rules, votes) {
   const most = Math.max(...votes.map((vote) => count(votes, vote)));
   const tied = [...new Set(votes)].filter((vote) => count(votes, vote) === most);
   if (rules.includes('more than half')) return tied.find(() => 2 * most > votes.length);
@@ -236,20 +236,6 @@ export function solveForks(marks) {
   return blocks.filter((block) => !longest.includes(block)).map(({ text }) => text);
 }
 
-/** @param {Mark[]} marks a worksheet's picture, which outlines what its blank is about */
-const outlineIn = (marks) => styled(marks, /^selected/)[0] ?? assert.fail('nothing is marked');
-
-/**
- * The name and the orders of the marked row. A message that is missing counts as retreat.
- * @param {Mark[]} marks the matrices of OM(1)
- */
-export function markedRow(marks) {
-  const ys = outlineIn(marks).points.map(({ y }) => y);
-  const row = marks.filter(({ y }) => y > Math.min(...ys) && y < Math.max(...ys));
-  const orders = labels(row, /^letter-/).map(({ text }) => (text === 'A' ? 'A' : 'R'));
-  return { name: labels(row, /^graph-name/)[0].text, orders };
-}
-
 /**
  * The general whose branch is open, and the orders in it.
  * @param {Mark[]} marks a tree of reports
@@ -262,28 +248,29 @@ export function openBranch(marks) {
 }
 
 /**
- * The number and the value of the marked node, and its neighbours' values in the order of their ids.
- * @param {Mark[]} marks a network
+ * Reads the value and the neighbours of each node, by id.
+ * @param {Mark[]} marks the stage of a small vote
  */
-export function markedVoter(marks) {
-  const texts = labels(marks, /./);
-  const letters = texts.filter(({ text }) => /^[A-H]$/.test(text));
-  const numbers = texts.filter(({ text }) => /^\d+$/.test(text));
-  const own = nearest(letters, outlineIn(marks));
-  const ends = styled(marks, /^link/).flatMap(({ points }) =>
+export function seeGraph(marks) {
+  const discs = styled(marks, /^voter-rim/);
+  const nodes = sort(labels(marks, /^disc-name/), idOf).map((name) => nearest(discs, name));
+  const edges = styled(marks, /^link/).flatMap(({ points }) =>
     range(0, points.length, 2).map((i) =>
-      points.slice(i, i + 2).map((end) => nearest(letters, end)),
+      points.slice(i, i + 2).map((end) => nodes.indexOf(nearest(nodes, end))),
     ),
   );
-  const neighbours = new Set(ends.filter((pair) => pair.includes(own)).flat());
-  neighbours.delete(own);
-  const heard = sort(neighbours, (letter) => idOf(nearest(numbers, letter)));
-  return { id: nearest(numbers, own).text, own: own.text, heard: heard.map(({ text }) => text) };
+  return nodes.map((node, id) => ({
+    value: nearest(labels(marks, /^disc-letter/), node).text,
+    neighbours: sort(edges.flatMap(([a, b]) => (a === id ? b : b === id ? a : []))),
+  }));
 }
 
-/** @param {Mark[]} marks a block tree */
-export const markedBlock = (marks) =>
-  nearest(
-    labels(marks, /./).filter(({ text }) => /^\d+[a-z]*$/.test(text)),
-    outlineIn(marks),
-  ).text;
+/**
+ * Reads the same as `seeGraph` from the description for screen readers.
+ * @param {string} text
+ */
+export const hearGraph = (text) =>
+  Array.from(text.matchAll(/Node \d+ holds (\w)\. ([^.]*)/g), ([, value, rest]) => ({
+    value,
+    neighbours: numbersIn(rest),
+  }));

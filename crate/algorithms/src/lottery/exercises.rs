@@ -81,9 +81,11 @@ pub fn double_spend_risk(scenario: &Scenario) -> Option<Solution> {
         let (case_term, case) = race.finding(blocks);
         let (gain_term, gain) = race.gain(race.confirmations - blocks);
         let part_term = format!("{} × {gain_term}", percent(case));
+        // The second row must follow from the rounded number that it shows.
+        let part = significant(case, STEP_DIGITS) * gain;
         steps.push(vec![format!("k = {blocks}:"), percent_equation(&case_term, case, STEP_DIGITS)]);
-        steps.push(vec![String::new(), percent_equation(&part_term, case * gain, STEP_DIGITS)]);
-        parts.push(case * gain);
+        steps.push(vec![String::new(), percent_equation(&part_term, part, STEP_DIGITS)]);
+        parts.push(part);
         not_ahead += case;
     }
     // This difference is small, so it needs more digits of the number that is subtracted.

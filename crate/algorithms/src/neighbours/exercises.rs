@@ -31,13 +31,13 @@ pub fn first_round(scenario: &Scenario) -> Option<Solution> {
     let neighbours = scenario.neighbours();
     let input = |node: NodeId| scenario.inputs[node as usize];
     Some(Solution::letters((0..scenario.n).map(|node| {
-        let mut voters = neighbours[node as usize].to_vec();
+        let mut voters = neighbours[node as usize].clone();
         voters.sort_unstable();
         voters.extend(voting.own_vote.then_some(node));
         let tally = |value: Value| {
             let ids: Vec<_> = voters.iter().filter(|&&id| input(id) == value).collect();
             let list =
-                if ids.is_empty() { "".into() } else { format!(" ({})", joined(&ids, ", ")) };
+                if ids.is_empty() { String::new() } else { format!(" ({})", joined(&ids, ", ")) };
             format!("{} × {}{list}", ids.len(), letter(value))
         };
         let cells =
@@ -104,7 +104,7 @@ pub fn changes_for_a(scenario: &Scenario) -> Option<Solution> {
     }
     degrees.with_b.sort_by_key(|&(_, degree)| std::cmp::Reverse(degree));
     let share_after = |count: usize| own + degree_sum(&degrees.with_b[..count]);
-    let needed = (1..).find(|&count| 2 * share_after(count) > total)?;
+    let needed = (1..=degrees.with_b.len()).find(|&count| 2 * share_after(count) > total)?;
     let row = |count: usize| {
         let changed = &degrees.with_b[..count];
         let ids = joined(changed.iter().map(|(node, _)| node), ", ");

@@ -210,7 +210,7 @@ export const PAYMENTS = [
     says: about(
       'about-lottery',
       'This model leaves out Bitcoin’s difficulty adjustment, Merkle trees, transaction outputs and fees',
-      'It picks the winners at random and finds the nonces afterwards',
+      'It draws the miner of the next block at random, and only then searches for a matching nonce',
     ),
     source: `${NAKAMOTO}, sections 4, 6, 7 and 9, for what is left out`,
   },

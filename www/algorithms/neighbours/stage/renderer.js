@@ -4,7 +4,6 @@
 // result, in a speech bubble.
 
 import { greatest, sort } from 'd3-array';
-import { nothing } from 'lit';
 import { addPath } from '../../../draw/arrow.js';
 import { drawPart } from '../../../draw/cast.js';
 import { addRect, addRoundedRect, drawCenteredText } from '../../../draw/glyphs.js';
@@ -80,7 +79,7 @@ export const discRenderer = {
     dotsRenderer.drawForeground?.(pen, frame);
   },
   legend,
-  describe: (frame) => (frame.hasAnswers ? nothing : describeGraph(frame)),
+  describe: (frame) => (frame.hasAnswers ? null : describeGraph(frame)),
   targets: inputTargets,
 };
 

@@ -143,9 +143,11 @@ const reason = [
     '[Waiting for its messenger: {number} message[s|]|{number} message[s|] waiting for its messenger[,|]]',
     ({ run, tick, node }, count, described) => queueOf(run, tick, node) === (count ?? described),
   ),
-  ...labels('A branch contains all reports of what one general told the others.'),
+  ...labels(
+    'Each branch collects the reports of what one other lieutenant said, and counts as one vote.',
+  ),
   aboutGeneral(
-    'Its vote is {the majority of its reports|a majority of majorities, taken level by level}.',
+    'That vote is {the majority of its reports|a majority of majorities, taken level by level}.',
     ({ run, node, relaysOf }, words) => {
       // The reports of a branch are majorities themselves if they were relayed once more.
       const path = run.nodes.filter((id) => id !== node).slice(0, 3);

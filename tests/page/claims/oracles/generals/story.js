@@ -325,7 +325,7 @@ const end = [
     'Every lieutenant was a traitor or crashed.',
     ({ run }) => correctLieutenants(run).length === 0,
   ),
-  sentence('The loyal lieutenants have decided: {counts}.', ({ run, tick }, counts) =>
+  sentence('The loyal lieutenants made these decisions: {counts}.', ({ run, tick }, counts) =>
     areCounts(
       counts,
       correctLieutenants(run).flatMap((node) => decisionOf(run, tick, node) ?? []),
