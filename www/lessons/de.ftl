@@ -79,33 +79,36 @@ worksheet-hint =
            *[other] Gib { $count } Buchstaben ein.
         } Erlaubt sind { $letters }.
     .count = Gib eine ganze Zahl ein.
-    .probability = Gib einen Bruch wie 2/3 ein oder drei gültige Ziffern, etwa 0,667 oder 66,7 %.
+    .probability = Gib einen Bruch wie 2/3 ein oder runde auf drei gültige Ziffern, etwa 0,667 oder
+        66,7 %.
     .seconds = Gib die Zeit in Sekunden ein.
 worksheet-wrong-letter = (falsch)
 worksheet-score = { $right } von { $count } richtig
 worksheet-done = Ende der Aufgabe
 worksheet-no-blanks = Ein Arbeitsblatt braucht eine Liste von Lücken, zum Beispiel: - `messages` Wie
     viele Nachrichten werden gesendet?
-worksheet-unknown = Eine Lücke namens „{ $name }“ gibt es nicht. Zur Wahl stehen die folgenden,
-    wobei N für die ID eines Knotens steht: { $allowed }.
+worksheet-unknown = Eine Lücke namens „{ $name }“ gibt es nicht. Möglich sind: { $allowed }. Dabei
+    steht N für die ID eines Knotens.
 worksheet-unfit = Die Lücke „{ $name }“ passt nicht zu diesem Szenario. Sie braucht { $needs }
 worksheet-needs =
     .votes = einen loyalen Leutnant in OM(1) oder OM(2), mit der rekursiven Regel und höchstens 10
         Generälen. Jede Nachricht muss ankommen, und keine Lüge darf zufällig sein. Zweige gibt es
         nur in OM(2), und zwar einen für jeden anderen Leutnant.
     .cost = einen Lauf von OM(m), in dem jede Nachricht gesendet wird und ankommt.
-    .round = alg=neighbours mit update=sync und höchstens 12 Knoten, ohne Fehler, Stichproben,
-        Münzwurf bei Gleichstand oder Zeitlimit.
+    .round = alg=neighbours mit update=sync und höchstens 12 Knoten. Nicht erlaubt sind Fehler,
+        zufällig gefragte Nachbarn (sample), ein Münzwurf bei Gleichstand und ein Zeitlimit.
     .voter = alg=neighbours mit sample=1 und update=random auf einem zusammenhängenden Graphen mit
         höchstens 12 Knoten, ohne Fehler und ohne Zeitlimit. A und B müssen beide vorkommen, andere
         Werte nicht. Für die Frage nach Änderungen muss die Chance von A unter 50 % liegen.
-    .attack = alg=lottery mit strategy=private, weniger als der Hälfte der Rechenleistung und
-        höchstens 6 Bestätigungen. Das Netz muss der Voreinstellung entsprechen, block_time muss
-        mindestens das Hundertfache von delay sein, und der Lauf braucht genug Blöcke, etwa
-        blocks=200.
-    .forks = einen Miner mit Rechenleistung in alg=lottery, mit ehrlichen Minern und dem
-        voreingestellten Netz. Für die Wahrscheinlichkeit eines Forks ist außerdem jitter=0 nötig.
-worksheet-same-letter = Alle Antworten bestehen aus demselben Buchstaben.
+    .attack = alg=lottery mit strategy=private und höchstens 6 Bestätigungen. Der Angreifer muss
+        weniger als die Hälfte der Rechenleistung haben. Das Netz muss der Voreinstellung
+        entsprechen, block_time muss mindestens das Hundertfache von delay sein, und der Lauf
+        braucht genug Blöcke, etwa blocks=200.
+    .forks = alg=lottery mit dem voreingestellten Netz. Alle Miner müssen ehrlich sein, und der
+        genannte Miner muss Rechenleistung haben. Für die Wahrscheinlichkeit eines Forks ist
+        außerdem jitter=0 nötig.
+worksheet-same-letter = Alle Antworten bestehen aus demselben Buchstaben und wären deshalb leicht zu
+    erraten.
 lesson-problem-no-draw = Keine der Einstellungen, die aus diesen Bereichen gezogen wurden, ergibt
     eine brauchbare Aufgabe. { $problem }
 lesson-problem-placeholder = Den Platzhalter { $got } gibt es nicht. Dieser Lauf hat folgende
@@ -118,7 +121,7 @@ worksheet-values = Die bisherigen Werte
 worksheet-solution = Abbildung der Lösung. Die Werte stehen im Text der Lektion.
 worksheet-wrong = Nicht ganz.
 worksheet-your-answer = deine Antwort
-worksheet-go-on = richtig: zum Fortfahren drücken
+worksheet-go-on = richtig – drücke hier, um weiterzumachen
 worksheet-right = Richtig. Hier ist die nächste Frage.
 worksheet-own-picture = Ein Arbeitsblatt mit ask="…" zeigt seine eigene Abbildung eines festen
     Laufs. Deshalb darf sein Schritt weder ::show, ::world oder ::remark noch draw="…" enthalten.

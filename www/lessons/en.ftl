@@ -105,7 +105,7 @@ worksheet-needs =
         the delay, and the run needs enough blocks, such as blocks=200.
     .forks = a miner with some hash power in alg=lottery, with honest miners and the default
         network. The chance of a fork also requires jitter=0.
-worksheet-same-letter = All answers consist of the same letter.
+worksheet-same-letter = All answers consist of the same letter, so they would be easy to guess.
 lesson-problem-no-draw = None of the settings drawn from these ranges gives a usable exercise.
     { $problem }
 lesson-problem-placeholder = The placeholder { $got } is unknown. This run has these settings:

@@ -542,8 +542,8 @@ core-help =
     .deadline = Die Frist, bis zu der Lebendigkeitseigenschaften wie die Terminierung erfüllt sein
         müssen. Ist das Netz anfangs unzuverlässig, verlängert sich die Frist um die vierfache Dauer
         dieser Phase. Bei einer Prüfung ergibt sie sich aus der gemessenen Laufzeit des Programms.
-    .steps_max = Die maximale Anzahl der Schritte eines Laufs, in Millionen. Der Standardwert ist
-        50.
+    .steps_max = Wie viele Schritte der Python-Interpreter in einem Lauf für alle Knoten zusammen
+        ausführen darf, in Millionen. Der Standardwert ist 50.
     .properties = Python-Funktionen mit Namen der Form „invariant_NAME“ oder „eventually_NAME“. Sie
         ersetzen die Eigenschaften des Programms. Die erste Zeile des Programms wird dann ignoriert.
     .assignment = Die Aufgabe, die neben dem Programm angezeigt wird. Sie hat keinen Einfluss auf
@@ -633,8 +633,8 @@ core-measures =
         hat.
     .blocks = Die Anzahl der geschürften Blöcke.
     .height = Die Anzahl der Blöcke in der längsten Kette.
-    .forks = Die Anzahl der Höhen, auf denen Blöcke miteinander konkurrieren. Ein Fork ganz an der
-        Spitze der Kette zählt nicht.
+    .forks = Die Anzahl der Forks. Jede Höhe, auf der Blöcke miteinander konkurrieren, zählt einmal.
+        Ein Fork ganz an der Spitze der Kette zählt nicht.
     .stale = Die Anzahl der verwaisten Blöcke, also der Blöcke außerhalb der längsten Kette. Es
         zählen nur Blöcke, die niedriger liegen als die Spitze dieser Kette.
     .heads = Die Anzahl verschiedener Kettenspitzen unter den korrekten Knoten.

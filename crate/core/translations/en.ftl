@@ -355,8 +355,8 @@ core-allowed =
     .copy_identity = a property sees only copies of the nodes’ state, so it cannot tell whether two
         { $found } values are the same object. Compare their fields instead, or replace { $found }
         with a string, an Enum or a dataclass
-    .not_storable = “me.{ $name }” cannot be saved: it is too large, or contains a function or
-        itself
+    .not_storable = “me.{ $name }” cannot be saved, because it is too large, contains a function, or
+        refers to itself
     .no_timer_handler = “wake_in” requires a function “wake(me, name)”, but the program does not
         define one
     .run_steps = the run takes more than { $millions } million steps. Perhaps the nodes never stop
@@ -502,7 +502,8 @@ core-help =
     .deadline = The time by which liveness properties, such as termination, must hold. If the
         network is unreliable at first, the deadline is extended by four times the length of that
         period. A check chooses the deadline by measuring how long the program takes.
-    .steps_max = The maximum number of steps in a run, in millions. The default is 50.
+    .steps_max = How many steps the Python interpreter may take in one run, in millions, for all
+        nodes together. The default is 50.
     .properties = The properties to check, as Python functions named “invariant_NAME” or
         “eventually_NAME”. They replace the program’s own properties. If you set this, the program’s
         first line is ignored.
@@ -587,8 +588,8 @@ core-measures =
         first.
     .blocks = The number of blocks mined.
     .height = The number of blocks in the longest chain.
-    .forks = The number of heights at which the chain has competing blocks. A fork at the very tip
-        of the chain is not counted.
+    .forks = The number of forks, counted once for each height at which blocks compete. A fork at
+        the very tip of the chain is not counted.
     .stale = The number of stale blocks, that is, blocks outside the longest chain. Blocks at or
         above the height of that chain’s tip are not counted.
     .heads = The number of distinct chain tips among the correct nodes.

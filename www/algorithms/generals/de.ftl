@@ -10,7 +10,7 @@ runs-fact-heard_attack = „Angriff“-Nachrichten
 runs-fact-heard_retreat = „Rückzug“-Nachrichten
 runs-bound-n-3t-1 = Verräteranteil unter einem Drittel
 runs-bound-n-2t-m-1 = mehr als 2t + m Generäle für t Verräter bei Tiefe m
-runs-bound-rule-recursive = der Satz gilt nur für die Entscheidungsregel von OM(m)
+runs-bound-rule-recursive = gilt nur für die Entscheidungsregel von OM(m)
 runs-bound-m-traitors = höchstens m Verräter bei Tiefe m
 
 ## The controls above the stage.
@@ -394,8 +394,8 @@ reason-om =
         } rechtzeitig erreicht.
     .silent =
         { CAPITALIZE($who) } { $count ->
-            [one] ließ nichts von sich hören, was als Rückzug zählt
-           *[other] ließen nichts von sich hören, was jeweils als Rückzug zählt
+            [one] ließ nichts von sich hören. Das zählt als Rückzug
+           *[other] ließen nichts von sich hören. Das zählt jeweils als Rückzug
         }.
     .branch = Ein Zweig enthält alle Berichte darüber, was ein General den anderen gesagt hat. Als
         Stimme des Zweigs zählt { tree-legend.majority }.
@@ -430,8 +430,8 @@ generals-story-lie =
             [late] {" "}Die Lüge kam zu spät an.
            *[other] {" "}Die Lüge kam nie an.
         }
-generals-story-decided = Die loyalen Generäle haben sich entschieden: { $counts }.
-om-story-decided = Die loyalen Leutnants haben sich entschieden: { $counts }.
+generals-story-decided = Die loyalen Generäle haben sich so entschieden: { $counts }.
+om-story-decided = Die loyalen Leutnants haben sich so entschieden: { $counts }.
 story-computed = Das berechnete Ergebnis ist { $a } × { $attack } und { $r } × { $retreat }.
 om-story-generals = Werden sich die loyalen Leutnants einig, wenn der Befehlshaber einen Befehl gibt?
 om-story-wrong =

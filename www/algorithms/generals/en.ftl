@@ -395,8 +395,8 @@ reason-om =
             [one] which counts
            *[other] so each of them counts
         } as retreat.
-    .branch = A branch contains all reports of what one general told the others. Its vote is
-        { tree-legend.majority }.
+    .branch = Each branch collects the reports of what one other lieutenant said, and counts as one
+        vote. That vote is { tree-legend.majority }.
     .flat = It counts each report as a vote.
     .votes = That makes { $a } for { $attack } and { $r } for { $retreat }.
     .tie = A tie counts as retreat.
@@ -428,8 +428,8 @@ generals-story-lie =
             [late] {" "}The lie arrived too late.
            *[other] {" "}The lie never arrived.
         }
-generals-story-decided = The loyal generals have decided: { $counts }.
-om-story-decided = The loyal lieutenants have decided: { $counts }.
+generals-story-decided = The loyal generals made these decisions: { $counts }.
+om-story-decided = The loyal lieutenants made these decisions: { $counts }.
 story-computed = The calculated result is { $a } × { $attack } and { $r } × { $retreat }.
 om-story-generals = Will the loyal lieutenants agree on what to do when the commander gives an order?
 om-story-wrong =

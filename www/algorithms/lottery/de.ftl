@@ -443,8 +443,8 @@ about-lottery = { core-algorithms.lottery }
     .assumption-2 = Zwischen zwei Blöcken vergeht viel mehr Zeit, als ein Block braucht, um alle
         Knoten zu erreichen. Sonst gibt es viele [fork:Forks].
     .assumption-3 = Anders als Bitcoin kennt dieses Modell keine Anpassung der Schwierigkeit, keine
-        Merkle-Bäume, keine Transaktionsausgänge und keine Gebühren. Es lost die Gewinner aus und
-        sucht die Nonces nachträglich.
+        Merkle-Bäume, keine Transaktions-Outputs und keine Gebühren. Wer den nächsten Block findet,
+        wird ausgelost. Die passende Nonce wird erst danach gesucht.
     .step-mine = Ein Knoten schürft einen Block: Er fasst die Zahlungen, die er kennt, in einem
         neuen Block zusammen und hängt ihn an seine Kette an.
     .step-spread = Die Knoten geben den Block weiter. Fehlen einem Knoten frühere Blöcke, fordert er

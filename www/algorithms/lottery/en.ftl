@@ -440,7 +440,8 @@ about-lottery = { core-algorithms.lottery }
     .assumption-2 = The time between blocks is much longer than the time a block takes to reach all
         nodes. Otherwise, there are many [fork:forks].
     .assumption-3 = This model leaves out Bitcoin’s difficulty adjustment, Merkle trees, transaction
-        outputs and fees. It picks the winners at random and finds the nonces afterwards.
+        outputs and fees. It draws the miner of the next block at random, and only then searches for
+        a matching nonce.
     .step-mine = A node mines a block: it puts the payments it knows about into a new block and
         appends that block to its chain.
     .step-spread = The nodes pass the block on. If a node is missing earlier blocks, it requests

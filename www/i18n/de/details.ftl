@@ -65,7 +65,7 @@ reason-altered = Was { $who } ihm scheinbar gesagt { $count ->
         [one] hat
        *[other] haben
     }, wurde unterwegs verändert oder gefälscht.
-reason-input = Sein Startwert ist { $value }.
+reason-input = Sein Anfangswert ist { $value }.
 reason-undecided = Er hat sich nicht entschieden.
 reason-faulty = Dieser Knoten ist fehlerhaft, deshalb zählt sein Wert nicht. Den anderen Knoten sagt
     er möglicherweise etwas anderes.

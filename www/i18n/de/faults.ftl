@@ -98,7 +98,7 @@ fault-direction =
     .from = { INFLECT($node, "von") }
 fault-at =
     { $ms ->
-        [0] { $event }, von Anfang an
-       *[other] { $event }, bei { $ms } ms
+        [0] Zu Beginn: { $event }
+       *[other] Bei { $ms } ms: { $event }
     }
-    .round = { $event }, in Runde { $round }
+    .round = In Runde { $round }: { $event }

@@ -32,7 +32,7 @@ term-agreement = Übereinstimmung
 term-validity = Gültigkeit
     .text = Die Anforderung, dass jeder loyale Leutnant den Befehl des Befehlshabers befolgt, wenn
         dieser loyal ist. Bei Lamport heißt sie IC2. Wo es keinen Befehlshaber gibt, verlangt sie,
-        dass die Entscheidung zu den Startwerten passt. Beginnen zum Beispiel alle ehrlichen Knoten
+        dass die Entscheidung zu den Anfangswerten passt. Beginnen zum Beispiel alle ehrlichen Knoten
         mit demselben Wert, dürfen sie sich für keinen anderen entscheiden.
 term-termination = Terminierung
     .text = Die Anforderung, dass sich jeder loyale Leutnant irgendwann entscheidet. In einem Netz

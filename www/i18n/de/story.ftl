@@ -23,7 +23,7 @@ story-honest =
         [true] korrekt
        *[false] ehrlich
     }
-story-inputs = Die ehrlichen Knoten hatten diese Startwerte: { $counts }.
+story-inputs = Die ehrlichen Knoten hatten diese Anfangswerte: { $counts }.
 story-moment =
     { $round ->
         [0] Start
@@ -88,7 +88,7 @@ story-assumption =
     .authentic = Keine Nachricht darf unterwegs geändert oder gefälscht werden.
     .in_round = Die Nachrichten loyaler Generäle müssen in ihrer Runde ankommen.
     .timely = Alle Nachrichten müssen vor dem Zeitlimit ankommen.
-story-decided = Die ehrlichen Knoten haben sich entschieden: { $counts }.
+story-decided = Die ehrlichen Knoten haben sich so entschieden: { $counts }.
 story-over = Der Lauf ist zu Ende.
 story-rounds =
     { $rounds ->

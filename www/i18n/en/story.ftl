@@ -102,7 +102,7 @@ story-assumption =
     .authentic = No message may be changed or forged in transit.
     .in_round = A loyal general’s messages must arrive within their round.
     .timely = All messages must arrive before the time limit.
-story-decided = The honest nodes have decided: { $counts }.
+story-decided = The honest nodes made these decisions: { $counts }.
 story-over = The run is over.
 story-rounds =
     { $rounds ->

@@ -6,8 +6,9 @@ lottery-help =
         „selfish“ bilden sie einen Pool, in dem der erste von ihnen für alle schürft.
     .draw = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, in normalverteilten Abständen
         oder in festen Zeitfenstern.
-    .block_time = Die durchschnittliche Zeit, bis irgendein Knoten den nächsten Block schürft. Mit
-        draw=normal gilt sie für jeden einzelnen Knoten.
+    .block_time = Die mittlere Zeit zwischen zwei Blöcken im ganzen Netz. Mit draw=normal braucht
+        jeder einzelne Miner im Mittel so lange für einen Block. Mit draw=slots ist es die Länge
+        eines Zeitfensters.
     .power = Die Rechenleistung jedes Knotens, etwa 35,35,30, oder der gemeinsame Anteil der
         fehlerhaften Knoten, etwa 0.3. Standardmäßig haben alle Knoten dieselbe Rechenleistung.
     .winners = Wie viele Knoten in jedem Zeitfenster einen Block schürfen.

@@ -6,8 +6,8 @@ lottery-help =
         a single pool, and the first of them mines on behalf of all.
     .draw = When nodes mine blocks: at random moments, at normally distributed intervals, or in
         fixed time slots.
-    .block_time = The average time until some node mines the next block. With draw=normal, it is the
-        average time for each individual node.
+    .block_time = The average time between blocks in the whole network. With draw=normal, it is the
+        average time that each miner needs for a block. With draw=slots, it is the length of a slot.
     .power = The hash power of each node, such as 35,35,30, or the combined share of the faulty
         nodes, such as 0.3. By default, all nodes have equal hash power.
     .winners = How many nodes mine a block in each slot.
