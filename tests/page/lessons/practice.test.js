@@ -256,7 +256,7 @@ function checkStageHidesAnswers(page, seed) {
     values,
   );
   assert.equal(stage.marks.filter(({ text }) => text).length, 2 * n, 'only ids and values');
-  assert.equal(stage.marks.filter(({ style }) => /^voter-rim/.test(style)).length, n);
+  assert.equal(stage.marks.filter(({ style }) => /^(voter-rim|dot)/.test(style)).length, n);
   for (const [id, text] of stage.nodes.entries())
     assert.match(text, RegExp(`kept its initial value, ${values[id]}$`));
 }
@@ -300,61 +300,90 @@ for (const [index, { heading }] of STEPS.entries()) {
   });
 }
 
-/** @type {(facts: Facts, me: number, path?: number[]) => string} */
-const votesOf = (facts, me, path) =>
-  student
-    .votesOf(facts, me, path)
-    .map(({ letter }) => letter)
-    .join('');
 /** @type {(votes: string) => string[]} the votes, followed by their majority */
 const withDecision = (votes) => [votes, 2 * count([...votes], 'A') > votes.length ? 'A' : 'R'];
-/** @type {(facts: Facts, me: number) => string} the order for each loyal sender, or else its opposite */
-const traitorsAlwaysLie = ({ n, order, traitors }, me) =>
+/** @type {(facts: Facts, me: number, letter: (id: number) => string) => string} one for each other general */
+const lettersFor = ({ n }, me, letter) =>
   range(n)
-    .flatMap((id) => (id === me ? [] : traitors.includes(id) ? student.opposite(order) : order))
+    .flatMap((id) => (id === me ? [] : letter(id)))
     .join('');
+/** @type {(facts: Facts, me: number) => string} the true order, unless the sender lies to this receiver */
+const fromTrueOrder = (it, me) => lettersFor(it, me, (id) => student.received(it, [id, me]));
+/** @type {(facts: Facts, me: number) => string} what the commander has sent to each general */
+const fromCommander = (it, me) => lettersFor(it, me, (id) => student.received(it, [0, id || me]));
+/** @type {(facts: Facts, me: number) => string} the votes that OM(1) would give */
+const fromOneRelay = (it, me) =>
+  lettersFor(it, me, (id) => student.received(it, id ? [0, id, me] : [0, me]));
 /** @type {(graph: Facts['graph']) => number} */
 const nodesWithA = (graph) => graph.filter(({ value }) => value === 'A').length;
+/** @type {(graph: Facts['graph'], value: (id: number) => string) => string[]} */
+const valuesOf = (graph, value) => [range(graph.length).map(value).join('')];
 
 /**
- * For each exercise, ways to answer all of its blanks without understanding it.
+ * For each exercise, ways to answer all of its blanks without doing the work. A correct method is not
+ * among them, even if it works only for one size.
  * @type {Record<string, (facts: Facts) => (string | number)[]>[]}
  */
 const SHORTCUTS = [
   {
-    'traitors always lie': (it) => [
-      traitorsAlwaysLie(it, 1),
-      ...withDecision(traitorsAlwaysLie(it, 2)),
+    'everyone has the true order': (it) => [
+      fromTrueOrder(it, 1),
+      ...withDecision(fromTrueOrder(it, 2)),
     ],
-    'both count the same votes': (it) => [votesOf(it, 1), ...withDecision(votesOf(it, 1))],
-  },
-  {
-    'traitors always lie': (it) => [
-      traitorsAlwaysLie(it, 2).slice(1),
-      ...withDecision(traitorsAlwaysLie(it, 2)),
+    'only the commander lies': (it) => [
+      fromCommander(it, 1),
+      ...withDecision(fromCommander(it, 2)),
     ],
-    'a branch repeats its first-hand report': (it) => [
-      student.received(it, [0, 3, 2]).repeat(it.n - 2),
-      ...withDecision(votesOf({ ...it, m: 1 }, 2)),
+    'nobody lies': ({ n, order }) => [order.repeat(n - 1), ...withDecision(order.repeat(n - 1))],
+    'both count the same votes': (it) => [
+      fromOneRelay(it, 1),
+      ...withDecision(fromOneRelay(it, 1)),
     ],
   },
   {
+    'General 3 passes on what it received': (it) => [
+      lettersFor(it, 2, (id) =>
+        student.received({ ...it, order: student.received(it, [0, 3]) }, [id, 2]),
+      ).slice(1),
+      ...withDecision(fromOneRelay(it, 2)),
+    ],
+    'only the commander lies': (it) => [
+      student.received(it, [0, 3]).repeat(it.n - 2),
+      ...withDecision(fromCommander(it, 2)),
+    ],
+    'everyone has the true order': (it) => [
+      fromTrueOrder(it, 2).slice(1),
+      ...withDecision(fromTrueOrder(it, 2)),
+    ],
+  },
+  {
+    'there are two rounds': ({ n, m }) => [(n - 1) * (n - 2), (n - 1) ** 2, 3 * m + 1],
+    'there are two rounds, and the army is large enough': ({ n }) => [
+      (n - 1) * (n - 2),
+      (n - 1) ** 2,
+      n,
+    ],
     'every round has n − 1 receivers': ({ n, m }) => [
       (n - 1) ** (m + 1),
       sum(range(m + 1), (i) => (n - 1) ** (i + 1)),
       3 * m + 1,
     ],
-    'everyone writes to everyone': ({ n, m }) => [n * (n - 1), (m + 1) * n * (n - 1), 3 * m + 1],
   },
   {
-    'nothing changes': ({ graph }) => [graph.map(({ value }) => value).join('')],
-    'each node copies its first neighbour': ({ graph }) => [
-      graph.map(({ neighbours }) => graph[neighbours[0]].value).join(''),
-    ],
+    'all take the overall majority': ({ graph }) =>
+      valuesOf(graph, () => (nodesWithA(graph) >= 5 ? 'A' : 'B')),
+    'only a node that is alone changes': ({ graph }) =>
+      valuesOf(graph, (id) => {
+        const heard = graph[id].neighbours.map((it) => graph[it].value);
+        return heard.includes(graph[id].value) ? graph[id].value : heard[0];
+      }),
+    'each side copies the nearest inner node': ({ graph }) =>
+      valuesOf(graph, (id) => graph[[4, 1, 5, 4, 4, 5, 5, 4, 8, 5][id]].value),
   },
   {
-    'count nodes instead of degrees': ({ graph }) => [
-      nodesWithA(graph) / graph.length,
+    'count nodes, and change two': ({ graph }) => [nodesWithA(graph) / graph.length, 2],
+    'a node with A has three neighbours': ({ graph }) => [
+      (3 * nodesWithA(graph)) / sum(graph, ({ neighbours }) => neighbours.length),
       Math.floor(graph.length / 2) + 1 - nodesWithA(graph),
     ],
     'count nodes, and change one': ({ graph }) => [nodesWithA(graph) / graph.length, 1],

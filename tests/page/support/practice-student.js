@@ -28,7 +28,7 @@ export function readFacts(text, graph) {
     order: { attack: 'A', retreat: 'R' }[`${find(/true order is (\w+)/)}`] ?? '',
     traitors: numbersIn(find(/Traitors: (.*) Their rule/)?.replace('commander', '0') ?? ''),
     /** The traitors lie to each receiver whose id has this remainder when divided by two. */
-    parity: { even: 0, odd: 1 }[`${find(/say the opposite to (\w+) IDs/)}`] ?? NaN,
+    parity: { even: 0, odd: 1 }[`${find(/send the opposite to (\w+) IDs/)}`] ?? NaN,
     q: number(/q = (\d+) %/) / 100,
     z: number(/z = (\d+) confirmations/),
     shares: numbersIn(find(/have (.*) of the hash power\. Together/) ?? '').map((it) => it / 100),
@@ -164,7 +164,7 @@ const METHODS = [
   [/double spend succeeds/, ({ q, z }) => race(q, 1, z)],
   [/two blocks of miner (\d)/, ({ blockTime, shares }, id) => blockTime / shares[id]],
   [
-    /chance that miner (\d) finds/,
+    /chance that miner (\d) also finds/,
     // The miner fails in each of many short moments.
     ({ blockTime, shares, delay }, id) => 1 - (1 - (shares[id] * delay) / blockTime / 1e7) ** 1e7,
   ],

@@ -252,15 +252,15 @@ export function openBranch(marks) {
  * @param {Mark[]} marks the stage of a small vote
  */
 export function seeGraph(marks) {
-  const discs = styled(marks, /^voter-rim/);
-  const nodes = sort(labels(marks, /^disc-name/), idOf).map((name) => nearest(discs, name));
+  const letters = labels(marks, /^disc-letter/);
+  const nodes = sort(labels(marks, /^disc-name/), idOf).map((name) => nearest(letters, name));
   const edges = styled(marks, /^link/).flatMap(({ points }) =>
     range(0, points.length, 2).map((i) =>
       points.slice(i, i + 2).map((end) => nodes.indexOf(nearest(nodes, end))),
     ),
   );
   return nodes.map((node, id) => ({
-    value: nearest(labels(marks, /^disc-letter/), node).text,
+    value: node.text,
     neighbours: sort(edges.flatMap(([a, b]) => (a === id ? b : b === id ? a : []))),
   }));
 }
