@@ -1,15 +1,11 @@
-// Checks the page with axe, by the rules of WCAG 2.2 AA, in the states that a reader meets. In dark
-// colours only the contrast can differ.
+// Checks the page with axe, by the rules of WCAG 2.2 AA, in the states that a reader meets.
 
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { expectAccessible } from './support/axe.js';
 import { expect, test } from './support/test.js';
 import { openShare } from './support/header.js';
 import { sampleOf } from '../page/support/level.js';
 import { openView, goToEnd } from './support/panel.js';
 
-const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');
-const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
 const VOTE = 'v=2&alg=ben-or&n=11&t=2&strategy=split';
 const GOSSIP =
@@ -205,41 +201,11 @@ const STATES = {
   },
 };
 
-/**
- * @param {Page} page
- * @param {string[]} rules by tag or name
- * @returns {Promise<string[]>} each rule with what breaks it
- */
-async function complaints(page, rules) {
-  // Transitions of colours must have ended.
-  await page.evaluate(async () => {
-    await new Promise((go) => {
-      requestAnimationFrame(() => requestAnimationFrame(go));
-    });
-    const changes = document.getAnimations().filter((one) => one instanceof CSSTransition);
-    await Promise.allSettled(changes.map(({ finished }) => finished));
-  });
-  const { violations } = await page.evaluate(
-    (runOnly) => Reflect.get(window, 'axe').run({ runOnly }),
-    rules,
-  );
-  return violations.flatMap((/** @type {any} */ { id, nodes }) =>
-    nodes.map(
-      (/** @type {any} */ { target, failureSummary }) =>
-        `${id}: ${target.join(' ')}: ${failureSummary}`,
-    ),
-  );
-}
-
 for (const [state, come] of sampleOf(Object.entries(STATES), { quick: 3, all: 3 })) {
   test(`axe finds nothing ${state}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: 'light' });
     await page.goto(`./#${SEVEN}`);
     await page.locator('[data-digest]').first().waitFor();
     await come(page);
-    await page.evaluate(SOURCE);
-    expect(await complaints(page, TAGS)).toEqual([]);
-    await page.emulateMedia({ colorScheme: 'dark' });
-    expect(await complaints(page, ['color-contrast'])).toEqual([]);
+    await expectAccessible(page);
   });
 }

@@ -10,13 +10,17 @@ import { LESSON_FRAMES } from './support/lms.js';
 import { outOfView } from './support/out-of-view.js';
 import { PHONE } from './support/stage.js';
 import { expect, test } from './support/test.js';
+import { SEED } from './support/worksheets.js';
 
 /** @import { Frame, Page } from '@playwright/test' */
 /** @import { Step } from '../page/support/lessons.js' */
 
-/** An inbox, three worlds, a table of reports, choices, a puzzle, two charts, the execution graph and the blocks. */
+/**
+ * An inbox, three worlds, a table of reports, choices, a puzzle, a worksheet, two charts, the
+ * execution graph and the blocks.
+ */
 const SAMPLE =
-  /three-generals\.[123]|two-generals\.3|oral-messages\.2|neighbours\.4|attacks\.4|sample=3|view=(diagram|blocks)/;
+  /three-generals\.[123]|two-generals\.3|oral-messages\.2|neighbours\.4|practice\.4|attacks\.4|sample=3|view=(diagram|blocks)/;
 /** The largest army in which the stage follows one lieutenant. No lesson has that size. */
 const THIRTEEN = 'v=2&alg=om&n=13&t=2&messengers=lockstep';
 const PROJECTOR = { viewport: { width: 1920, height: 1080 } };
@@ -142,11 +146,14 @@ async function auditStep(frame, step, label = '') {
     expect.soft(stageHeight, label).toBeGreaterThanOrEqual(STAGE_HEIGHT_MIN);
   expect.soft(fontSize, label).toBeGreaterThanOrEqual(FONT_SIZE_MIN);
   await frame.waitForFunction(pressUntilDone, null, { polling: 300 });
-  const picture = show.view === 'none' ? [] : subject;
+  // A worksheet scrolls to its last solution, which can take the picture out of view.
+  const isTyped = Boolean(task?.blanks);
+  const picture = show.view === 'none' || isTyped ? [] : subject;
+  const verdict = `${isTyped ? '[data-newest] ' : ''}.outcome-head`;
   await audit(
     frame,
     `${label} 2 end`,
-    [...picture, ...(task ? ['.outcome-head'] : [])],
+    [...picture, ...(task ? [verdict] : [])],
     [...parts, '.lesson-foot button', ...text],
   );
 }
@@ -211,7 +218,7 @@ for (const [screen, options] of Object.entries(SCREENS))
       test.use({ ...options, locale });
       const isHomework = screen.startsWith('Moodle');
       for (const step of steps.filter(isVisited))
-        test(step, ({ page }) => visit(page, `lesson=${step}`, isHomework));
+        test(step, ({ page }) => visit(page, `lesson=${step}&seed=${SEED}`, isHomework));
       if (!isHomework) test('thirteen generals', ({ page }) => visit(page, THIRTEEN));
     });
   }
@@ -225,7 +232,7 @@ if (IS_LONG)
     const scrolling = [];
     for (const step of steps) {
       await page.goto('about:blank');
-      await page.goto(`./#lesson=${step}`);
+      await page.goto(`./#lesson=${step}&seed=${SEED}`);
       await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
       const before = await overflow();
       const answers = page.locator('[data-lesson=asking] .answers:not(.trial, .worksheet) .answer');

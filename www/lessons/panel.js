@@ -201,6 +201,10 @@ export const mount = defineView(({ el, store, query }, control) => {
   ).observe(endMark);
   // While Bivouac starts, the header may be rendered after the lesson.
   new ResizeObserver(() => shownStep && scrollToPicture()).observe(byId('header'));
+  // Some browsers shrink the window for their on-screen keyboard, which must not hide the question.
+  addEventListener('resize', () =>
+    query('.lesson-task:has(.typed-answer input:focus)')?.scrollIntoView({ block: 'nearest' }),
+  );
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();

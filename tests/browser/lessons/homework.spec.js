@@ -7,6 +7,7 @@ import { saved } from '../support/downloads.js';
 import { launch, LESSON_FRAMES } from '../support/lms.js';
 import { outOfView } from '../support/out-of-view.js';
 import { expect, test } from '../support/test.js';
+import { fillWorksheet, SEED } from '../support/worksheets.js';
 
 /** @import { FrameLocator, Page } from '@playwright/test' */
 
@@ -15,6 +16,7 @@ const TITLE = `Tom & Jerry’s "a < b" 'lesson'`;
 const ownLesson = (title, ...steps) =>
   `lesson-text=${pack([`# ${title}\n`, ...steps].join('\n'))}.1`;
 const OWN = ownLesson(TITLE, question(), goal(), prose());
+const PRACTICE = `lesson=practice.1&seed=${SEED}`;
 const STATUS = 'cmi.core.lesson_status';
 const COMPLETED = { [STATUS]: 'completed', 'cmi.core.score.raw': '100' };
 const SENT = 'You have completed all the tasks. Your result has been sent to the course platform.';
@@ -48,7 +50,7 @@ async function openSection(page) {
 
 /** @type {(lesson: FrameLocator, action: string) => Promise<void>} */
 const press = (lesson, action) => lesson.locator(`[data-action=${action}]`).click();
-/** @type {(lesson: FrameLocator, step: number) => Promise<void>} */
+/** @type {(lesson: Page | FrameLocator, step: number) => Promise<void>} */
 const expectStep = (lesson, step) =>
   expect(lesson.locator('.lesson-mark[aria-current]')).toHaveText(`${step}`);
 /** @type {(lesson: FrameLocator, steps: number[]) => Promise<void>} */
@@ -77,26 +79,13 @@ async function goToLastTask(page, runtime, options) {
   return { ...visit, files };
 }
 
-/** @param {FrameLocator} lesson */
-async function fillWorksheet(lesson) {
-  const values = lesson.locator('.worksheet-values');
-  await values.waitFor();
-  for (let before; (before = await lesson.locator('#lesson').innerText()).includes(': ?');) {
-    await lesson
-      .locator('.answer[data-right], .answers:not(:has([data-right])) .answer')
-      .first()
-      .click();
-    await expect(lesson.locator('#lesson')).not.toHaveText(before, { useInnerText: true });
-  }
-}
-
 /**
  * For each lesson, what does the task of each step.
  * @type {Record<string, [string, (((lesson: FrameLocator) => Promise<void>) | null)[]]>}
  */
 const LESSONS = {
   'a built-in lesson': ['lesson=gossip', [null, answer, null, answer]],
-  Practice: ['lesson=practice', Array(4).fill(fillWorksheet)],
+  Practice: [PRACTICE, Array(7).fill(fillWorksheet)],
   'an author’s lesson': [OWN, [answer, reachGoal, null]],
 };
 
@@ -139,6 +128,27 @@ for (const [name, [fragment, tasks]] of Object.entries(LESSONS))
     await second.leave();
     expect(await second.errors()).toEqual([]);
   });
+
+test('a package that is saved from a link with a seed has the exercises of that seed', async ({
+  page,
+}) => {
+  /** @param {Page | FrameLocator} lesson */
+  async function readExercises(lesson) {
+    const texts = [];
+    for (let step = 1; step <= 7; step++) {
+      if (step > 1) await lesson.locator('[data-action=lesson-next]').click();
+      await expectStep(lesson, step);
+      await lesson.locator('.typed-answer').waitFor();
+      texts.push(await lesson.locator('.lesson-text').textContent());
+    }
+    return texts;
+  }
+  const files = await packageOf(page, PRACTICE);
+  await page.goto(`./#${PRACTICE}`);
+  const inLink = await readExercises(page);
+  const { lesson } = await launch(page, files, 'moodle');
+  expect(await readExercises(lesson)).toEqual(inLink);
+});
 
 test('Share keeps its place when the run arrives, so that no click is lost', async ({ page }) => {
   let release = () => {};
@@ -381,19 +391,20 @@ for (const [frameWidth, screen] of /** @type {const} */ ([
   test(`in Moodle’s frame of ${frameWidth} px, question, answers and picture are in view together`, async ({
     page,
   }) => {
-    for (const [name, picture, steps] of /** @type {const} */ ([
-      ['three-generals', '.stage-canvas', [1]],
-      ['practice', '#step-view svg', [1, 2, 3, 4]],
+    for (const [fragment, control, steps] of /** @type {const} */ ([
+      ['lesson=three-generals', '.answer', [1]],
+      [PRACTICE, '.typed-answer', [1, 2, 4, 5]],
     ])) {
-      const files = await packageOf(page, `lesson=${name}`);
+      const files = await packageOf(page, fragment);
       await page.setViewportSize(screen);
       const { lesson } = await launch(page, files, 'moodle', { frameWidth });
       for (const step of steps) {
-        if (step > 1) await press(lesson, 'lesson-next');
+        if (step > 1) await lesson.locator('.lesson-mark', { hasText: `${step}` }).click();
         await expectStep(lesson, step);
-        const parts = { required: [picture, '.lesson-question', '.answer'], optional: ['.answer'] };
+        const required = ['.stage-canvas', '.lesson-question', control];
+        const parts = { required, optional: [control] };
         await expect
-          .poll(() => page.frames()[2].evaluate(outOfView, parts), `${name}.${step}`)
+          .poll(() => page.frames()[2].evaluate(outOfView, parts), `${fragment}, step ${step}`)
           .toEqual([]);
       }
       // every-screen.spec.js tries every step at this size.
