@@ -154,7 +154,7 @@ async function auditStep(frame, step, label = '') {
     frame,
     `${label} 2 end`,
     [...picture, ...(task ? [verdict] : [])],
-    [...parts, '.lesson-foot button', ...text],
+    [...(isTyped ? [] : parts), '.lesson-foot button', ...text],
   );
 }
 

@@ -395,8 +395,8 @@ reason-om =
             [one] which counts
            *[other] so each of them counts
         } as retreat.
-    .branch = Each branch collects the reports of what one other lieutenant said, and counts as one
-        vote. That vote is { tree-legend.majority }.
+    .branch = A branch contains all reports of what one lieutenant said. The branch’s vote is
+        { tree-legend.majority }.
     .flat = It counts each report as a vote.
     .votes = That makes { $a } for { $attack } and { $r } for { $retreat }.
     .tie = A tie counts as retreat.

@@ -143,11 +143,9 @@ const reason = [
     '[Waiting for its messenger: {number} message[s|]|{number} message[s|] waiting for its messenger[,|]]',
     ({ run, tick, node }, count, described) => queueOf(run, tick, node) === (count ?? described),
   ),
-  ...labels(
-    'Each branch collects the reports of what one other lieutenant said, and counts as one vote.',
-  ),
+  ...labels('A branch contains all reports of what one lieutenant said.'),
   aboutGeneral(
-    'That vote is {the majority of its reports|a majority of majorities, taken level by level}.',
+    'The branch’s vote is {the majority of its reports|a majority of majorities, taken level by level}.',
     ({ run, node, relaysOf }, words) => {
       // The reports of a branch are majorities themselves if they were relayed once more.
       const path = run.nodes.filter((id) => id !== node).slice(0, 3);
