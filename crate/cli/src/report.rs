@@ -350,13 +350,7 @@ pub(crate) fn print_forecast(preview: &Preview, out: &mut dyn Write) -> io::Resu
     let rows = forecast.heard.iter().enumerate().map(|(id, heard)| {
         let flat = order_name(heard.decision);
         let recursive = order_name(forecast.recursive.decisions[id]);
-        vec![
-            id.to_string(),
-            heard.a.clone(),
-            heard.r.clone(),
-            flat.into(),
-            recursive.into(),
-        ]
+        vec![id.to_string(), heard.a.clone(), heard.r.clone(), flat.into(), recursive.into()]
     });
     let heading = ["general", "heard attack", "heard retreat", "by flat count", "by OM(m)"];
     style::write_table(&heading, &rows.collect::<Vec<_>>(), out)?;
