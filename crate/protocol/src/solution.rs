@@ -1,6 +1,7 @@
 //! The solution of one blank in a lesson's worksheet. Each algorithm that has such blanks solves them
 //! in its `exercises.rs`.
 
+use bivouac_sim::NodeId;
 use serde::Serialize;
 use std::fmt::Display;
 
@@ -79,6 +80,14 @@ fn equation(term: &str, value: f64, digits: usize) -> String {
 /// Writes `term = 20.8 %` for the `chance` 0.208, rounded to `digits` significant digits.
 pub fn percent_equation(term: &str, chance: f64, digits: usize) -> String {
     format!("{} %", equation(term, 100.0 * chance, digits))
+}
+
+/// Writes how many nodes say `letter`, and which ones, as in `2 × A (1, 4)`.
+pub fn tally(letter: char, nodes: impl IntoIterator<Item = NodeId>) -> String {
+    match Vec::from_iter(nodes) {
+        nodes if nodes.is_empty() => format!("0 × {letter}"),
+        nodes => format!("{} × {letter} ({})", nodes.len(), joined(nodes, ", ")),
+    }
 }
 
 /// Writes the items with `separator` between them, as in `6 × 5 × 4`.

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { max, range, rollup, sum } from 'd3-array';
+import { max, maxIndex, mean, range, rollup, sum } from 'd3-array';
 import { describeGraph } from '../../../www/algorithms/neighbours/stage/description.js';
 import { setLanguage } from '../../../www/i18n/index.js';
 import { withExercise } from '../../../www/lessons/exercise.js';
@@ -112,14 +112,14 @@ function checkCalculation(rows, answer, { graph }) {
     const rounding = sign === '=' ? 1e-9 : i === rows.length - 1 ? 5e-3 : 1e-4;
     if (sign) assertNear(result, student.evaluate(term), rounding, row);
     else assert.ok(result, row);
-    for (const percent of (sign && !term.startsWith('100 %') && term.match(/[\d.]+ %/g)) || [])
+    for (const percent of (sign && term.replace(/^100 %/, '').match(/[\d.]+ %/g)) || [])
       assert.ok(
         rows.slice(0, i).some((it) => it.endsWith(` ${percent}`)),
         `${percent} is new`,
       );
-    if (!/^[AB]/.test(label)) continue;
+    if (!/[AB]/.test(label)) continue;
     const ids = numbersIn(label);
-    for (const id of ids) assert.equal(graph[id].value, label[0], row);
+    for (const id of ids) assert.equal(graph[id].value, label[0] === 'A' ? 'A' : 'B', row);
     if (label.includes('→')) {
       assertNear(student.evaluate(term.split(/[>≤]/)[0]), student.chanceOfA(graph, ids), 1e-9, row);
       assert.deepEqual([ids.length, term.includes('>')], [i + 1, i + 1 === answer], row);
@@ -314,6 +314,11 @@ const fromCommander = (it, me) => lettersFor(it, me, (id) => student.received(it
 /** @type {(facts: Facts, me: number) => string} the votes that OM(1) would give */
 const fromOneRelay = (it, me) =>
   lettersFor(it, me, (id) => student.received(it, id ? [0, id, me] : [0, me]));
+/** @type {(facts: Facts, me: number) => string} the true order, or its opposite for each traitor */
+const alwaysLying = (it, me) =>
+  lettersFor(it, me, (id) => (it.traitors.includes(id) ? student.opposite(it.order) : it.order));
+/** @type {(facts: Facts) => string} what General 3 would tell each lieutenant about the true order */
+const fromThree = (it) => lettersFor(it, 2, (id) => student.received(it, [3, id])).slice(1);
 /** @type {(graph: Facts['graph']) => number} */
 const nodesWithA = (graph) => graph.filter(({ value }) => value === 'A').length;
 /** @type {(graph: Facts['graph'], value: (id: number) => string) => string[]} */
@@ -334,6 +339,7 @@ const SHORTCUTS = [
       fromCommander(it, 1),
       ...withDecision(fromCommander(it, 2)),
     ],
+    'traitors always lie': (it) => [alwaysLying(it, 1), ...withDecision(alwaysLying(it, 2))],
     'nobody lies': ({ n, order }) => [order.repeat(n - 1), ...withDecision(order.repeat(n - 1))],
     'both count the same votes': (it) => [
       fromOneRelay(it, 1),
@@ -341,6 +347,15 @@ const SHORTCUTS = [
     ],
   },
   {
+    'traitors always lie': (it) => [alwaysLying(it, 2).slice(1), alwaysLying(it, 2), it.order],
+    'only General 3 lies': (it) => [fromThree(it), it.order.repeat(it.n - 1), it.order],
+    'all traitors vote like General 3': (it) => [
+      fromThree(it),
+      lettersFor(it, 2, (id) =>
+        it.traitors.includes(id) ? student.votesOf(it, 2)[2].letter : it.order,
+      ),
+      it.order,
+    ],
     'General 3 passes on what it received': (it) => [
       lettersFor(it, 2, (id) =>
         student.received({ ...it, order: student.received(it, [0, 3]) }, [id, 2]),
@@ -357,6 +372,11 @@ const SHORTCUTS = [
     ],
   },
   {
+    'the numbers from the lesson': () => [120, 156, 7],
+    'every order of the lieutenants occurs': ({ n, m }) => {
+      const product = (/** @type {number} */ count) => range(n - count, n).reduce((a, b) => a * b);
+      return [product(n - 1), product(m + 1) + n - 1, 3 * m + 1];
+    },
     'there are two rounds': ({ n, m }) => [(n - 1) * (n - 2), (n - 1) ** 2, 3 * m + 1],
     'there are two rounds, and the army is large enough': ({ n }) => [
       (n - 1) * (n - 2),
@@ -372,6 +392,13 @@ const SHORTCUTS = [
   {
     'all take the overall majority': ({ graph }) =>
       valuesOf(graph, () => (nodesWithA(graph) >= 5 ? 'A' : 'B')),
+    'all but the most exposed node take the overall majority': ({ graph }) => {
+      const [most, fewest] = nodesWithA(graph) >= 5 ? 'AB' : 'BA';
+      const exposed = maxIndex(graph, ({ value, neighbours }) =>
+        value === most ? mean(neighbours, (id) => Number(graph[id].value === fewest)) : undefined,
+      );
+      return valuesOf(graph, (id) => (id === exposed ? fewest : most));
+    },
     'only a node that is alone changes': ({ graph }) =>
       valuesOf(graph, (id) => {
         const heard = graph[id].neighbours.map((it) => graph[it].value);
@@ -386,9 +413,21 @@ const SHORTCUTS = [
       (3 * nodesWithA(graph)) / sum(graph, ({ neighbours }) => neighbours.length),
       Math.floor(graph.length / 2) + 1 - nodesWithA(graph),
     ],
+    'count one node fewer, and change two': ({ graph }) => [
+      (nodesWithA(graph) - 1) / graph.length,
+      2,
+    ],
+    'count the edges that touch A, and change one': ({ graph }) => {
+      const edges = graph.flatMap(({ value, neighbours }) =>
+        neighbours.map((id) => value + graph[id].value),
+      );
+      return [1 - count(edges, 'BB') / edges.length, 1];
+    },
     'count nodes, and change one': ({ graph }) => [nodesWithA(graph) / graph.length, 1],
   },
   {
+    'the head start doubles the risk': ({ q, z }) => [(q / (1 - q)) ** z, 2 * (q / (1 - q)) ** z],
+    'the head start doubles the hash power': ({ q, z }) => [(q / (1 - q)) ** z, (2 * q) ** z],
     'the risk is the race': ({ q, z }) => [(q / (1 - q)) ** z, (q / (1 - q)) ** z],
     'the head start saves one block': ({ q, z }) => [(q / (1 - q)) ** z, (q / (1 - q)) ** (z - 1)],
   },
@@ -396,6 +435,10 @@ const SHORTCUTS = [
     'the chance is the rate times the delay': ({ shares, blockTime, delay }) => [
       blockTime / shares[0],
       (shares[1] * delay) / blockTime,
+    ],
+    'miner 0 is its own rival': ({ shares, blockTime, delay }) => [
+      blockTime / shares[0],
+      1 - Math.exp((-shares[0] * delay) / blockTime),
     ],
     'any block is a rival': ({ shares, blockTime, delay }) => [
       blockTime / shares[0],

@@ -40,6 +40,9 @@ export function readFacts(text, graph) {
 /** @type {(letter: string) => string} */
 export const opposite = (letter) => ({ A: 'R', R: 'A' })[letter] ?? assert.fail(letter);
 
+/** @type {(ids: number[], vote: string) => string} */
+const tally = (ids, vote) => `${ids.length} × ${vote} (${ids.join(', ')})`.replace(' ()', '');
+
 /** @type {(facts: Facts, votes: string[]) => string} */
 const majorityOf = ({ text }, votes) => majority(text.replace('a tie', 'A tie'), votes);
 
@@ -77,7 +80,17 @@ export function votesOf(facts, me, path = [0]) {
     if (id === me || path.includes(id)) return [];
     if (path.length === facts.m) return message([...path, id, me]);
     const reports = votesOf(facts, me, [...path, id]).map(({ letter }) => letter);
-    return { letter: majorityOf(facts, reports), row: `${id}: ${reports.join(' ')}` };
+    const senders = range(1, facts.n).filter((it) => it !== me);
+    const tallies = ['A', 'R'].map((vote) =>
+      tally(
+        senders.filter((_, i) => reports[i] === vote),
+        vote,
+      ),
+    );
+    return {
+      letter: majorityOf(facts, reports),
+      row: `${message([0, id]).row} ${tallies.join(', ')}`,
+    };
   });
 }
 
@@ -100,8 +113,6 @@ function firstRound({ text, graph }) {
   assert.match(text, /does not count its own value, but keeps it in a tie/);
   return graph.map(({ value, neighbours }, id) => {
     const [a, b] = ['A', 'B'].map((vote) => neighbours.filter((it) => graph[it].value === vote));
-    /** @type {(ids: number[], vote: string) => string} */
-    const tally = (ids, vote) => `${ids.length} × ${vote} (${ids.join(', ')})`.replace(' ()', '');
     const letter = a.length === b.length ? value : a.length > b.length ? 'A' : 'B';
     return { letter, row: `${id}: ${tally(a, 'A')} ${tally(b, 'B')}` };
   });

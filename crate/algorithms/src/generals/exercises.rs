@@ -6,7 +6,7 @@ use super::report_tree::for_each_report;
 use super::{COMMANDER, eig_tree::Received, message_count};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::run::Run;
-use bivouac_protocol::solution::{Solution, joined};
+use bivouac_protocol::solution::{Solution, joined, tally};
 use bivouac_scenario::ATTACK;
 use bivouac_sim::NodeId;
 use bivouac_sim::byzantine_strategies::Strategy;
@@ -72,16 +72,24 @@ impl Inbox {
         }))
     }
 
+    /// What the general `branch` has received, who reports which letter about it, and their majority.
+    fn branch_vote(&self, branch: NodeId) -> (Vec<String>, char) {
+        let reports = self.reports(branch).answer;
+        let senders_of = |letter: char| {
+            let sent = self.others().zip(reports.chars());
+            tally(letter, sent.filter(|&(_, report)| report == letter).map(|(sender, _)| sender))
+        };
+        let received = format!("{COMMANDER} –{}→ {branch}", self.letters[&vec![COMMANDER, branch]]);
+        (vec![received, ['A', 'R'].map(senders_of).join(", ")], majority(&reports).1)
+    }
+
     /// The commander's order, followed by the vote of each other lieutenant.
     fn votes(&self) -> Solution {
-        let vote = |branch: NodeId| {
-            if self.m == 1 {
-                return self.follow(&[branch]);
-            }
-            let reports = self.reports(branch).answer;
-            (vec![format!("{branch}: {}", joined(reports.chars(), " "))], majority(&reports).1)
-        };
-        Solution::letters([self.follow(&[])].into_iter().chain(self.others().map(vote)))
+        let vote = |id| if self.m == 1 { self.follow(&[id]) } else { self.branch_vote(id) };
+        let (mut cells, order) = self.follow(&[]);
+        // The order has no reports, so their column stays empty.
+        cells.extend((self.m == 2).then(String::new));
+        Solution::letters([(cells, order)].into_iter().chain(self.others().map(vote)))
     }
 }
 

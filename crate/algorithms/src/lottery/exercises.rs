@@ -12,6 +12,8 @@ use bivouac_sim::{MILLION, NodeId, Tick};
 const CONFIRMATIONS_MAX: u32 = 6;
 /// Intermediate results have more digits than the answer, so that they add up to it.
 const STEP_DIGITS: usize = 5;
+/// Further digits of an `f64` would be noise.
+const DIGITS_MAX: usize = 14;
 
 /// Writes a power, such as `0.8²`. The exponent has one digit.
 fn power(base: &str, exponent: u32) -> String {
@@ -74,29 +76,30 @@ pub fn gain_chance(scenario: &Scenario) -> Option<Solution> {
 /// chance of that case, and its second row is what the case adds to the risk.
 pub fn double_spend_risk(scenario: &Scenario) -> Option<Solution> {
     let race = Race::new(scenario)?;
-    let percent = |chance: f64| format!("{} %", shown(100.0 * chance));
+    let cases = Vec::from_iter((0..race.confirmations).map(|blocks| race.finding(blocks)));
+    let rest = |digits| 1.0 - cases.iter().map(|it| significant(it.1, digits)).sum::<f64>();
+    // Each row follows from the rounded numbers above it. If the cases leave only a small rest, they
+    // need more digits.
+    let is_precise = |&digits: &usize| (rest(digits) / rest(DIGITS_MAX) - 1.0).abs() < 1e-3;
+    let digits = (STEP_DIGITS..DIGITS_MAX).find(is_precise).unwrap_or(DIGITS_MAX);
+    let percent = |chance: f64, digits| format!("{} %", significant(100.0 * chance, digits));
     let (mut steps, mut parts) = (Vec::new(), Vec::new());
-    let mut not_ahead = 0.0;
-    for blocks in 0..race.confirmations {
-        let (case_term, case) = race.finding(blocks);
+    for (blocks, (case_term, case)) in (0..).zip(&cases) {
         let (gain_term, gain) = race.gain(race.confirmations - blocks);
-        let part_term = format!("{} × {gain_term}", percent(case));
-        // The second row must follow from the rounded number that it shows.
-        let part = significant(case, STEP_DIGITS) * gain;
-        steps.push(vec![format!("k = {blocks}:"), percent_equation(&case_term, case, STEP_DIGITS)]);
+        let part_term = format!("{} × {gain_term}", percent(*case, digits));
+        let part = significant(*case, digits) * gain;
+        steps.push(vec![format!("k = {blocks}:"), percent_equation(case_term, *case, digits)]);
         steps.push(vec![String::new(), percent_equation(&part_term, part, STEP_DIGITS)]);
         parts.push(part);
-        not_ahead += case;
     }
-    // This difference is small, so it needs more digits of the number that is subtracted.
-    let rest_term = format!("100 % − {} %", significant(100.0 * not_ahead, STEP_DIGITS + 2));
-    let ahead = 1.0 - not_ahead;
+    let others = joined(cases.iter().map(|it| percent(it.1, digits)), " − ");
+    let ahead = rest(digits).max(0.0);
     steps.push(vec![
         format!("k ≥ {}:", race.confirmations),
-        percent_equation(&rest_term, ahead, STEP_DIGITS),
+        percent_equation(&format!("100 % − {others}"), ahead, STEP_DIGITS),
     ]);
     parts.push(ahead);
-    let sum = joined(parts.into_iter().map(percent), " + ");
+    let sum = joined(parts.into_iter().map(|part| percent(part, STEP_DIGITS)), " + ");
     Some(Solution::probability(steps, &sum, double_spend_probability(race.q, race.confirmations)))
 }
 

@@ -3,7 +3,7 @@
 
 use super::{Tie, Update, VoteCounts, VotingConfig};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::solution::{AnswerKind, Solution, joined};
+use bivouac_protocol::solution::{AnswerKind, Solution, joined, tally};
 use bivouac_sim::{NodeId, Value};
 
 /// With more nodes, the graph would be hard to read on a phone.
@@ -34,14 +34,10 @@ pub fn first_round(scenario: &Scenario) -> Option<Solution> {
         let mut voters = neighbours[node as usize].clone();
         voters.sort_unstable();
         voters.extend(voting.own_vote.then_some(node));
-        let tally = |value: Value| {
-            let ids: Vec<_> = voters.iter().filter(|&&id| input(id) == value).collect();
-            let list =
-                if ids.is_empty() { String::new() } else { format!(" ({})", joined(&ids, ", ")) };
-            format!("{} × {}{list}", ids.len(), letter(value))
-        };
+        let cell =
+            |value| tally(letter(value), voters.iter().copied().filter(|&id| input(id) == value));
         let cells =
-            [format!("{node}:")].into_iter().chain((0..scenario.values).map(Value).map(tally));
+            [format!("{node}:")].into_iter().chain((0..scenario.values).map(Value).map(cell));
         let counts = VoteCounts::of(voters.iter().map(|&id| input(id)));
         let winner = counts.winner(voting, || unreachable!("no tie is broken at random"));
         (cells.collect(), letter(winner.unwrap_or(input(node))))
@@ -110,7 +106,7 @@ pub fn changes_for_a(scenario: &Scenario) -> Option<Solution> {
         let ids = joined(changed.iter().map(|(node, _)| node), ", ");
         let terms = joined(changed.iter().map(|(_, degree)| degree), " + ");
         let sign = if count == needed { '>' } else { '≤' };
-        vec![format!("B → A ({ids}):"), format!("({own} + {terms}) / {total} {sign} 1/2")]
+        vec![format!("{ids} → A:"), format!("({own} + {terms}) / {total} {sign} 1/2")]
     };
     let working = (1..=needed).map(row).chain([vec![format!("⇒ {needed}")]]).collect();
     Some(Solution { kind: AnswerKind::Count, answer: needed.to_string(), working })
