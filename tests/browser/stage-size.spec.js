@@ -112,7 +112,7 @@ test('at 1280 x 600, Details shows the tree with its decision without scrolling'
   for (const run of ['n=7&t=2', 'n=10&t=3']) {
     await page.goto('about:blank');
     await page.goto(`./?view=details#v=2&alg=om&${run}&at=100s`);
-    await expect(page.locator('.reason'), run).toContainText('decides');
+    await expect(page.locator('[data-fonts] .reason'), run).toContainText('decides');
     await expect(page.locator('svg.tree'), run).toBeInViewport({ ratio: 1 });
     // The root has the votes of the decision above it.
     const root = page.locator('svg.tree text').filter({ hasText: ':' }).first();

@@ -24,7 +24,8 @@ for (const step of stepsByKind.values())
     await page.keyboard.press('PageDown');
     await expect(note).toContainText('does not count yet');
     await expect(filledLinks(page)).toHaveCount(0);
-    await note.getByRole('button', { name: 'Try it yourself' }).click();
+    // A click could miss, because the note moves down when the revealed run begins to play.
+    await note.getByRole('button', { name: 'Try it yourself' }).press('Enter');
     await expect(note).toBeHidden();
     await expect(page.locator('#lesson-heading')).toBeFocused();
     await expect(page.locator('body')).toHaveAttribute('data-lesson', /asking|trying/);

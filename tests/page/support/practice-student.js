@@ -89,7 +89,7 @@ export function votesOf(facts, me, path = [0]) {
     );
     return {
       letter: majorityOf(facts, reports),
-      row: `${message([0, id]).row} ${tallies.join(', ')}`,
+      row: `${message([0, id]).row}: ${tallies.join(', ')}`,
     };
   });
 }

@@ -395,7 +395,7 @@ reason-om =
             [one] which counts
            *[other] so each of them counts
         } as retreat.
-    .branch = A branch contains all reports of what one lieutenant said. The branch’s vote is
+    .branch = A branch contains all reports of what one general said. The branch’s vote is
         { tree-legend.majority }.
     .flat = It counts each report as a vote.
     .votes = That makes { $a } for { $attack } and { $r } for { $retreat }.

@@ -79,7 +79,8 @@ impl Inbox {
             let sent = self.others().zip(reports.chars());
             tally(letter, sent.filter(|&(_, report)| report == letter).map(|(sender, _)| sender))
         };
-        let received = format!("{COMMANDER} –{}→ {branch}", self.letters[&vec![COMMANDER, branch]]);
+        let received =
+            format!("{COMMANDER} –{}→ {branch}:", self.letters[&vec![COMMANDER, branch]]);
         (vec![received, ['A', 'R'].map(senders_of).join(", ")], majority(&reports).1)
     }
 

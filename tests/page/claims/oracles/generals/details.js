@@ -143,7 +143,7 @@ const reason = [
     '[Waiting for its messenger: {number} message[s|]|{number} message[s|] waiting for its messenger[,|]]',
     ({ run, tick, node }, count, described) => queueOf(run, tick, node) === (count ?? described),
   ),
-  ...labels('A branch contains all reports of what one lieutenant said.'),
+  ...labels('A branch contains all reports of what one general said.'),
   aboutGeneral(
     'The branch’s vote is {the majority of its reports|a majority of majorities, taken level by level}.',
     ({ run, node, relaysOf }, words) => {
