@@ -264,6 +264,36 @@ for (const screen of [PHONE.viewport, LAPTOP])
     await expect(page.locator('.outcome-head')).toHaveText(`${score} of ${count} correct`);
   });
 
+test('an exercise that waits for the core says so, and can be closed', async ({
+  page,
+  context,
+}) => {
+  await context.route('**/bivouac_wasm_bg*.wasm', () => {});
+  await page.goto(linkTo(1));
+  await expect(page.locator('#lesson .working')).toBeVisible();
+  await page.locator('[data-action=close-lesson]').click();
+  await page.locator('body:not([data-lesson]) [data-digest]').waitFor();
+});
+
+test('a lesson that arrives late does not replace the run that the user has opened', async ({
+  page,
+}) => {
+  const goTo = (/** @type {string} */ text) => page.evaluate((it) => (location.hash = it), text);
+  await page.goto('./#v=2&alg=om&n=4');
+  await page.locator('[data-digest]').waitFor();
+  /** @type {Promise<import('@playwright/test').Route>} */
+  const download = new Promise((resolve) => void page.route('**/en_lessons-*.js', resolve));
+  await goTo('lesson=practice');
+  const route = await download;
+  await goTo('v=2&alg=om&n=5');
+  await expect(page.locator('h1')).toContainText('5 generals');
+  await route.continue();
+  // The list of lessons waits for the same download.
+  await page.getByRole('button', { name: 'Learn' }).click();
+  await page.locator('.lesson-card').first().waitFor();
+  await expect(page.locator('body')).not.toHaveAttribute('data-lesson');
+});
+
 test('Learn begins with Practice, and a lesson ends with its exercise', async ({ page }) => {
   await page.goto('./#lesson=oral-messages.10');
   await submitAnswer(page, '156');
