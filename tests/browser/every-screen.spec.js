@@ -87,8 +87,8 @@ function subjectOf({ scenario, show: { worlds, parts, view, follow } }, isNarrow
   if (worlds.length > 0) return worlds.map((_, i) => `[data-world="${i}"]`);
   if (parts.includes('chart')) return ['.runs-figure'];
   if (view === 'blocks') return ['.block-levels'];
-  // From six generals on, the inbox is part of the animation.
-  const hasSideInbox = follow !== null && Number(new URLSearchParams(scenario).get('n')) < 6;
+  // From six generals on, the inbox is part of the animation. A drawn army has at least six.
+  const hasSideInbox = follow !== null && Number(new URLSearchParams(scenario).get('n') ?? 6) < 6;
   return [SUBJECT_BY_VIEW[view], ...(hasSideInbox ? ['#stage .inbox'] : [])];
 }
 
