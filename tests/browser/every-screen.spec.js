@@ -10,7 +10,7 @@ import { LESSON_FRAMES } from './support/lms.js';
 import { outOfView } from './support/out-of-view.js';
 import { PHONE } from './support/stage.js';
 import { expect, test } from './support/test.js';
-import { SEED } from './support/worksheets.js';
+import { fillWorksheet, SEED } from './support/worksheets.js';
 
 /** @import { Frame, Page } from '@playwright/test' */
 /** @import { Step } from '../page/support/lessons.js' */
@@ -237,6 +237,7 @@ if (IS_LONG)
       const before = await overflow();
       const answers = page.locator('[data-lesson=asking] .answers:not(.trial, .worksheet) .answer');
       if ((await answers.count()) > 0) await answers.first().click();
+      if (step.startsWith('practice')) await fillWorksheet(page);
       await page.waitForFunction(pressUntilDone, null, { polling: 300 });
       const pixels = Math.max(before, await overflow());
       if (pixels > 0) scrolling.push(`${step}: ${pixels} px`);

@@ -161,10 +161,14 @@ function answerCorrectly(page, seed) {
         answer,
       );
   }
-  assert.match(
-    sheet.textIn(sheet.panelOf(page)),
-    RegExp(`${blanks.length} of ${blanks.length} correct`),
-  );
+  assertScore(page, blanks.length);
+}
+
+/** @type {(page: Page, right: number) => void} */
+function assertScore(page, right) {
+  const { length } = /** @type {any} */ (page.control.step().task).blanks;
+  const score = /\d+ of \d+ correct/.exec(sheet.textIn(sheet.panelOf(page)))?.[0];
+  assert.equal(score, length > 1 ? `${right} of ${length} correct` : undefined);
 }
 
 /** @type {(page: Page, seed: number) => void} */
@@ -191,7 +195,7 @@ function answerSlightlyWrong(page, seed) {
     }
     assert.match(sheet.lastSolution(page).verdict, /^Not quite/, question);
   }
-  assert.match(sheet.textIn(sheet.panelOf(page)), / 0 of \d correct/);
+  assertScore(page, 0);
 }
 
 /**

@@ -389,8 +389,10 @@ for (const [scenario, draw, ...blanks] of [
     for (const seed of range(byLevel(20, 100, 400))) {
       const page = await open(lessonWith(scenario, worksheetOf(...blanks), draw), 0, String(seed));
       const run = page.store.run() ?? assert.fail(page.control.state().problem);
-      for (const blank of blanks) sheet.submit(page, sheet.recordedLetters(run, blank) ?? '');
-      assert.match(panelText(page), /(\d) of \1 correct/, scenarioOf(page));
+      for (const blank of blanks) {
+        sheet.submit(page, sheet.recordedLetters(run, blank) ?? '');
+        assert.ok(sheet.lastSolution(page).isRight, scenarioOf(page));
+      }
     }
   });
 

@@ -161,11 +161,12 @@ function render(task, control) {
 }
 
 /**
- * Renders the score.
+ * Renders the score and the explanation. The score of a single blank would only repeat its verdict.
  * @param {Worksheet} task
  * @param {LessonController} control
  */
 function outcome({ blanks, explanation }, { state }) {
+  if (blanks.length === 1 && explanation.length === 0) return nothing;
   const { solutions } = exerciseOf(state());
   const right = answersOf(state()).filter((text, i) => isRight(solutions[blanks[i].value], text));
   const score = t('worksheet-score', { right: right.length, count: blanks.length });
