@@ -76,7 +76,7 @@ pub fn gain_chance(scenario: &Scenario) -> Option<Solution> {
 /// chance of that case, and its second row is what the case adds to the risk.
 pub fn double_spend_risk(scenario: &Scenario) -> Option<Solution> {
     let race = Race::new(scenario)?;
-    let cases = Vec::from_iter((0..race.confirmations).map(|blocks| race.finding(blocks)));
+    let cases: Vec<_> = (0..race.confirmations).map(|blocks| race.finding(blocks)).collect();
     let rest = |digits| 1.0 - cases.iter().map(|it| significant(it.1, digits)).sum::<f64>();
     // Each row follows from the rounded numbers above it. If the cases leave only a small rest, they
     // need more digits.
