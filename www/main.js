@@ -1,6 +1,6 @@
-// The entry point of the page, for both the site and the single-file embed.html. It starts the
-// worker, and meanwhile loads the user's translations and then the rest of the page, whose modules
-// need the translations when they are imported.
+// This is the entry point of both the site and the single-file embed.html. It starts the worker
+// and, while the worker is starting, loads the user's translations. The rest of the page is loaded
+// only after that, because its modules need the translations as soon as they are imported.
 
 import { startEngine } from './worker/index.js';
 import { pageAddress } from './platform/browser.js';

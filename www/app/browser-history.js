@@ -1,5 +1,5 @@
-// Keeps the browser's address and history in step with the page: a reload shows the same run, and
-// Back goes to the scenario that was open before.
+// Keeps the browser's URL and history in sync with the state, so that a reload shows the same run
+// and Back returns to the previous scenario.
 
 import { parseLessonAddress, buildLink, linkFragment, readLink } from '../store/address.js';
 import { SOURCES } from '../store/scenario-sources.js';
@@ -67,7 +67,7 @@ const isOpeningLink = ({ phase, opened }) => phase === 'running' && opened?.from
  * Subscribes to the store, and keeps the URL and the browser's history up to date.
  * @param {Store} store
  * @param {Browser} browser
- * @returns {() => void} updates the URL immediately
+ * @returns {() => void} a function that updates the URL immediately
  */
 export function syncHistory(store, { href, write, setTimer }) {
   let isUpdateScheduled = false;

@@ -1,6 +1,6 @@
-// Behaviour of the page inside an iframe: the URL parameters for embedding, autoplay, and
-// cooperation with a slide deck. An embedded page is the same page; the parameter `controls` only
-// hides parts of it, through style/embed.css.
+// Implements Bivouac's behaviour inside an iframe: the URL parameters for embedding, autoplay, and
+// cooperation with a slide deck. There is no separate page for embedding; the `controls` parameter
+// only hides parts of the normal page, through style/embed.css.
 
 import { LANGUAGES } from '../i18n/catalogs.js';
 import { t } from '../i18n/index.js';
@@ -35,7 +35,7 @@ const STEP_LIST = /^(\d\d?(,|$))*$/;
 const QUOTED_VALUE_LENGTH_MAX = 40;
 
 /**
- * A notice for each parameter whose value is not allowed.
+ * Returns a notice for each URL parameter that has an invalid value.
  * @param {URLSearchParams} query
  * @returns {Notice[]}
  */
@@ -90,8 +90,8 @@ export function withoutFrameParameters(href) {
  * Playback does not resume if the user paused it or the run has ended.
  * @param {Store} store
  * @param {(seen: IntersectionObserverCallback) => Pick<IntersectionObserver, 'observe'>}
- *   createObserver the observer calls `onVisibilityChange` whenever half of the element becomes
- *   visible or invisible
+ *   createObserver creates an observer that calls its callback whenever the element's visibility
+ *   crosses 50 %
  * @param {Element} el
  */
 export function playWhileVisible(store, createObserver, el) {

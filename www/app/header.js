@@ -190,8 +190,8 @@ export const mount = defineView(({ store }, services) => ({
 }));
 
 /**
- * A link that opens the full page in a new tab. It is for iframes whose URL parameter `controls`
- * hides the header, where that link normally is.
+ * A link that opens the full page in a new tab. The link is normally in the header, so this
+ * separate view is for iframes whose `controls` parameter hides the header.
  * @type {Mount<Services>}
  */
 export const frameLink = defineView((_, { href }) => ({

@@ -1,4 +1,5 @@
-// The keyboard shortcuts, in one table: the event handler and the help dialog read it.
+// Defines the keyboard shortcuts in one table, which both the event handler and the help dialog
+// use.
 
 import { html } from 'lit';
 import { SPEEDS } from '../store/state.js';
@@ -44,7 +45,7 @@ const FULL_CONTROLS_SHORTCUTS = ['tab', 'undo', 'redo', 'settings', 'share', 'he
 const PRESENTER_SHORTCUTS = ['forward', 'back', 'skip', 'blank', 'fullscreen'];
 
 /**
- * Goes to the next or the previous stop of the run.
+ * Moves the playhead to the next or previous stop, which is a Story entry or the end of a round.
  * @param {Store} store
  * @param {1 | -1} direction
  * @returns {boolean} false at either end of the run
@@ -57,8 +58,8 @@ export function goToStop(store, direction) {
 }
 
 /**
- * Handles Page Down and Page Up, the keys of a presenter's clicker. They lead through the lesson or
- * the run, and at either end turn the slide of a surrounding reveal.js deck.
+ * Handles Page Down and Page Up, the keys of a presenter's clicker. They step through the lesson or
+ * the run. At either end, they change the slide if Bivouac is embedded in a reveal.js deck.
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons

@@ -190,7 +190,8 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
 }
 
 /**
- * Whether this browser has WebAssembly and workers. If not, this also shows a message that says so.
+ * Returns whether this browser supports WebAssembly and workers, and shows an error message if it
+ * does not.
  */
 export function checkBrowserSupport() {
   const hasFeatures = typeof WebAssembly === 'object' && typeof Worker === 'function';

@@ -1,7 +1,9 @@
-// Playback: converts real time into ticks and dispatches `tick` in each frame while `state.playing`
-// is set. This is the only code that moves the playhead without user input.
+// Implements playback. While `state.playing` is set, it converts real time into ticks and
+// dispatches `tick` in each frame. This is the only code that moves the playhead without user
+// input.
 //
-// The player also times the headline. Playback waits only for the remarks of a lesson.
+// The player also decides how long each headline is shown. Playback waits for the user to read a
+// lesson's remarks, but not for other headlines.
 
 import { HEADLINE_DURATION_MS, playbackScale } from '../trace/playback-speed.js';
 import { isReplaying, longestRun } from '../store/state.js';
@@ -74,7 +76,7 @@ function nextHeadlineState(headlineState, state, run) {
  * Starts the loop that advances the playhead during playback.
  * @param {Store} store
  * @param {Pick<Scheduler, 'update'>} scheduler
- * @param {() => boolean} isMotionReduced true where motion is to be reduced
+ * @param {() => boolean} isMotionReduced whether the user prefers reduced motion
  * @returns {() => void} unsubscribes from the store
  */
 export function startPlayer(store, scheduler, isMotionReduced) {

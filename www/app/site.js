@@ -1,5 +1,5 @@
-// Starts the page and opens what its URL names. Outside an iframe, the URL then follows the state
-// of the page.
+// Starts Bivouac and opens the run or lesson that the URL names. Outside an iframe, it then keeps
+// the URL in sync with the state.
 
 import { changeLanguage } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';

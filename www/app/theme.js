@@ -26,7 +26,7 @@ export const initialTheme = (query) =>
   [query.get('theme'), tryOrNull(() => localStorage.getItem(STORAGE_KEY))].find(isTheme) ?? 'auto';
 
 /**
- * Shows the theme of the state, and stores each change for the next visit.
+ * Applies the theme from the store to the page, and saves each change for the next visit.
  * @param {Store} store
  */
 export function syncTheme(store) {

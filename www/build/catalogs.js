@@ -1,13 +1,16 @@
-// The Vite plugin that gives browsers the UI texts. It replaces www/i18n/catalogs.js, which reads
-// them from the disk. Each language is split into modules that are downloaded separately, which
-// that file lists as `Part`.
+// Defines the Vite plugin that delivers the UI texts to browsers. It replaces www/i18n/catalogs.js,
+// which reads them from disk. Each language is split into groups that are downloaded separately;
+// the `Part` type in that file lists them.
 
 import { dirname, join } from 'node:path';
 import { catalogFiles, LANGUAGES, readCatalog } from '../i18n/catalogs.js';
 
 const PREFIX = 'virtual:catalog/';
 
-/** The groups of texts that are downloaded with their code, and the folders of www/ that have them. */
+/**
+ * The folders of www/ that contain the translations of each group. These groups are downloaded
+ * together with the code that uses them.
+ */
 export const FOLDERS_BY_PART = {
   generals: ['algorithms/generals'],
   votes: ['algorithms/neighbours', 'algorithms/ben_or'],

@@ -1,5 +1,5 @@
-// The Vite plugin that puts the built page into one file. Its style sheet, its script, the fonts
-// and the compiled core are inside, so the file loads nothing else.
+// Defines the Vite plugin that packs the built page into one HTML file. The file contains the style
+// sheet, the script, the fonts and the compiled core, so it loads nothing else.
 
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
@@ -119,7 +119,7 @@ function onlyFileContent(bundle, extension) {
 }
 
 /**
- * Creates the plugin.
+ * Creates the Vite plugin that packs the built page into one HTML file.
  * @param {string} fileName the name of the resulting HTML file
  * @returns {Plugin}
  */

@@ -1,5 +1,5 @@
-// The Content-Security-Policy of the page and of embed.html. It lists the scripts that may run, and
-// forbids loading from or sending to other hosts.
+// Defines the Content-Security-Policy of the site and of embed.html. The policy lists the scripts
+// that may run, and forbids loading from or sending to other hosts.
 
 import { createHash } from 'node:crypto';
 

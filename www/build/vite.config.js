@@ -1,4 +1,5 @@
-// What Vite builds: the page, the same page in one file, and the script of the engine's worker.
+// Configures the three Vite builds: the site, the same page as a single file (embed.html), and the
+// worker's script.
 
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -163,8 +164,8 @@ export const embed = {
 };
 
 /**
- * The configuration for a worker's script, as a classic script rather than a module. Each core has
- * its own bindings.
+ * Returns the configuration that builds a worker's script, as a classic script rather than a
+ * module. Each core needs its own script, because it has its own JavaScript bindings.
  * @param {string} core the base name of the core's files
  * @returns {UserConfig}
  */

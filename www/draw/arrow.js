@@ -74,7 +74,7 @@ export function distanceToSegment({ from, to }, point) {
 }
 
 /**
- * The first part of a line or curve, by De Casteljau's construction.
+ * Returns the first part of a line or curve, computed with De Casteljau's algorithm.
  * @param {Path} path
  * @param {number} fraction the parameter of the curve at which the part ends, from 0 to 1
  * @returns {Path}

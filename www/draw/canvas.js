@@ -1,4 +1,4 @@
-// A pen that draws on a canvas.
+// Implements the `Pen` interface for a canvas.
 
 import { resolveStyle } from './styles.js';
 import { memoize, memoizeWeak } from '../trace/memoize.js';

@@ -1,6 +1,7 @@
-// The shapes of the people on the three stages, and of their things, as data for cast.js. A part is a
-// list of layers, each a style and an outline. A body stands on the origin and is 100 high. An arm is
-// the one on the right. The parts of a head are centred on the face.
+// Contains the outlines from which cast.js draws people and objects such as dice. Each part is a
+// list of layers, and each layer is a style name and a path. A body has its feet at the origin and
+// is 100 px high. Only the arm on the right is defined, and the parts of a head are positioned
+// relative to the centre of the face.
 
 const FACE =
   'M 0 -10.5 C 4.6 -10.5 8.1 -8 8.1 -2 C 8.1 5 4.6 9.8 0 9.8 C -4.6 9.8 -8.1 5 -8.1 -2 ' +

@@ -1,4 +1,5 @@
-// The cast of the three stages: one body for voters, miners, generals and the merchant.
+// Draws the people on the stage. Voters, miners, generals and the merchant are all assembled from
+// the shapes in cast-shapes.js.
 
 import { PARTS } from './cast-shapes.js';
 import { drawCrown, drawMask } from './glyphs.js';
@@ -42,10 +43,10 @@ addStyles({
 });
 
 /**
- * Draws a part at the pen's origin.
+ * Draws one of the shapes in `PARTS`, such as a coat or a helmet, at the pen's origin.
  * @param {Pen} pen
  * @param {keyof typeof PARTS} name
- * @param {string} [colour] the letter of the value whose colour it has, or `RED`
+ * @param {string} [colour] the letter of the value whose colour to use, or `RED`
  */
 export function drawPart(pen, name, colour = 'u') {
   for (const [style, outline] of PARTS[name]) pen.shape(outline).paint(`${style}.${colour}`);
@@ -85,8 +86,8 @@ function drawBody(pen, person) {
 }
 
 /**
- * Draws a person who stands on the pen's origin, and is 100 px high. The letter or number on the coat
- * is left to the caller.
+ * Draws a person, 100 px high, standing at the pen's origin. The caller must draw any letter or
+ * number on the coat.
  * @param {Pen} pen
  * @param {Person} person
  */

@@ -1,5 +1,5 @@
-// Small figures that several pictures share: flag, crown, mask, and the shapes of values. Each is
-// drawn at the origin at scale 1; use `pen.group` to position it.
+// Draws the small symbols that several pictures share: the flag, the crown, the mask and the shapes
+// of values. Each is drawn at the origin at scale 1; use `pen.group` to position it.
 
 import { FONT_SIZE_MIN } from './text-layout.js';
 import { SHAPE_CORNERS, valueStyle } from './values.js';
@@ -22,8 +22,8 @@ export const FLAG_LEGIBLE_SCALE = 0.72;
 const FLAG_LETTERLESS_BELOW_SCALE = 0.4;
 
 /**
- * The flag of a value: pointed for attack, notched for retreat.
- * @param {Pen} pen with its origin at the top of the flagpole
+ * Draws the flag of a value. The flag is pointed for attack and notched for retreat.
+ * @param {Pen} pen a pen whose origin is at the top of the flagpole
  * @param {string} value
  * @param {number} scale the pen's current scale
  */
@@ -45,7 +45,8 @@ export function drawFlag(pen, value, scale) {
 }
 
 /**
- * Adds a box with round corners to the path; without a radius, its ends are half circles.
+ * Adds a rectangle with rounded corners to the pen's path. With the default radius, its ends are
+ * semicircles.
  * @param {Pen} pen
  * @param {import('./pen.js').Box} box
  * @param {number} [r]
@@ -128,7 +129,7 @@ export const drawCross = (pen, r, style, overrides) =>
 export const addRect = (pen, { x, y, width, height }) => pen.rect(x, y, width, height);
 
 /**
- * Writes a text so that its capitals are centred vertically on a point.
+ * Draws a text so that its capital letters are centred vertically on a point.
  * @param {Pen} pen
  * @param {string} text
  * @param {import('./pen.js').Point} at

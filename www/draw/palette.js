@@ -1,4 +1,4 @@
-// The colours and fonts for pictures, read from the page's design tokens (www/style/tokens.css).
+// Reads the colours and fonts for pictures from the page's design tokens (www/style/tokens.css).
 // Drawing code refers only to token names. Without a DOM, the light theme's values are used.
 
 /** @typedef {Record<string, string>} Palette */

@@ -1,5 +1,6 @@
-// The drawing interface of all pictures. A pen collects a path and paints it in a named style.
-// canvas.js and svg.js implement it, and a drawing does not know which of them it uses.
+// Defines `Pen`, the drawing interface that all pictures use. A pen collects a path and paints it
+// in a named style. canvas.js and svg.js implement the interface, so the same drawing code works
+// for both.
 
 import { memoize } from '../trace/memoize.js';
 

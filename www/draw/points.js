@@ -1,4 +1,4 @@
-// Helpers for 2D points.
+// Provides helpers for 2D points.
 
 import { min } from 'd3-array';
 
@@ -52,7 +52,8 @@ export const pointAround = ({ x, y }, angle, distance) => ({
 export const angleBetween = (from, to) => Math.atan2(to.y - from.y, to.x - from.x);
 
 /**
- * The point at a distance to the right of the middle of a line.
+ * Returns the point that lies `distance` to the right of the midpoint of a line, looking from
+ * `from` towards `to`.
  * @param {Point} from
  * @param {Point} to
  * @param {number} distance negative for the left

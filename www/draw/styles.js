@@ -1,8 +1,8 @@
-// The named styles for pictures, shared by the canvas pen and the SVG pen. Colours are names of
-// design tokens. An algorithm's UI registers further styles with `addStyles`.
+// Defines the named drawing styles that the canvas pen and the SVG pen share. Colours are given as
+// names of design tokens. An algorithm's UI registers further styles with `addStyles`.
 //
-// A style name can be followed by a dot and the letter of a value that nodes hold, as in "flag.a".
-// Wherever that style uses the colour `value`, it then gets the colour of value A.
+// A style name can be followed by a dot and the letter of a value, as in "flag.a". The placeholder
+// colour `value` in that style is then replaced with the colour of value A.
 
 import { memoize } from '../trace/memoize.js';
 import { valueStyle } from './values.js';
@@ -22,7 +22,10 @@ import { valueStyle } from './values.js';
  * @property {string} [halo] the colour token of an outline that keeps text readable over lines
  */
 
-/** In place of a value's letter, this gives a style the red of adversaries. */
+/**
+ * Use this instead of a value's letter in a style name, as in "coat.red", to get the red that marks
+ * adversaries.
+ */
 export const RED = 'red';
 
 /** @type {Record<string, Style>} */
@@ -201,7 +204,8 @@ export const resolveStyle = memoize((name) => {
 }, resolvedStyles);
 
 /**
- * Derives a style that fills with the stroke colour of a line style, as for an arrowhead.
+ * Derives a fill style from the stroke colour of a line style, for example to give an arrowhead the
+ * colour of its line.
  * @param {string} name
  * @returns {string} the name of the derived style
  */

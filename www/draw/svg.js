@@ -1,6 +1,6 @@
-// A pen that makes SVG, as a plain tree of elements with presentation attributes. `patchElement`
-// updates an element of the page to match a tree; `serializeSvg` writes the tree as text for an
-// export.
+// Implements the `Pen` interface for SVG. The pen builds a plain tree of elements with presentation
+// attributes. `patchElement` updates an element of the page to match such a tree, and
+// `serializeSvg` converts the tree to text for export.
 
 import { resolveStyle } from './styles.js';
 
@@ -169,8 +169,8 @@ function textAttributes(style, palette, overrides) {
 }
 
 /**
- * Updates an element to match a tree and keeps every element that is already right, so that a click
- * works even if the picture changes between press and release.
+ * Updates a DOM element to match a tree. Existing child elements are reused where possible, so that
+ * a click works even if the picture changes between press and release.
  * @param {Element} element
  * @param {Tree} tree its root must have the same tag as `element`
  */

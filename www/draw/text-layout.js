@@ -29,12 +29,12 @@ export function overlaps(a, b) {
 }
 
 /**
- * Breaks a text between its parts so that every line fits.
- * @param {string | string[]} text or its parts
+ * Wraps a text into lines that fit a width, breaking it only at separators.
+ * @param {string | string[]} text the text, or a list of the parts between which it may break
  * @param {number} width in px
  * @param {number} size the font size in px
- * @param {string} [separator] between two parts; a line never begins or ends with it
- * @returns {string[]} lines; a part that is too long for a line has one of its own
+ * @param {string} [separator] joins the parts within a line, and is dropped at a line break
+ * @returns {string[]} the lines. A part that is too wide gets a line of its own
  */
 export function wrapText(text, width, size, separator = ' ') {
   const [first, ...parts] = Array.isArray(text) ? text : text.split(separator);
@@ -48,8 +48,8 @@ export function wrapText(text, width, size, separator = ' ') {
 }
 
 /**
- * Splits a name from a program where a line may break: `RequestVote` into `Request` and `Vote`, and
- * `last_index=2` into `last_`, `index=` and `2`.
+ * Splits an identifier at the points where a line may break. For example, `RequestVote` becomes
+ * `Request` and `Vote`, and `last_index=2` becomes `last_`, `index=` and `2`.
  * @param {string} name
  */
 export const identifierParts = (name) => name.split(/(?<=\p{Ll})(?=\p{Lu})|(?<=[_=-])/u);
@@ -84,10 +84,10 @@ export function shortenToFit(text, width, size, weight = 400) {
 }
 
 /**
- * Chooses the first candidate position for a label that overlaps none of the `occupiedBoxes` boxes.
+ * Chooses the first candidate position for a label that overlaps none of `occupiedBoxes`.
  * @template {Box} Candidate
- * @param {Candidate[]} candidates the best first
- * @param {Box[]} occupiedBoxes the occupied boxes. The chosen candidate is appended
+ * @param {Candidate[]} candidates in order of preference
+ * @param {Box[]} occupiedBoxes the chosen candidate is appended to this list
  * @param {Size} [picture] if given, the label must lie inside it
  * @returns {Candidate | undefined} undefined if none is free
  */

@@ -1,7 +1,7 @@
-// The appearance of values. Each value has a letter and a shape as well as a colour, so that values
-// can be told apart without colour vision. Generals use a (attack) and r (retreat), votes use a to
-// h, and u is an empty proposal. Other values of Python programs cycle through the colours of a to
-// h.
+// Defines how values look. Each value has a letter and a shape as well as a colour, so that values
+// can be told apart without colour vision. Generals use the letters a (attack) and r (retreat),
+// votes use a to h, and u is an empty proposal. Any other values of a Python program reuse the
+// colours of a to h in turn.
 
 import { range, sort } from 'd3-array';
 import {

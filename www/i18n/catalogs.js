@@ -1,6 +1,7 @@
-// Finds the languages and their Fluent files on disk. A catalog is the parsed files of one language.
-// This module runs in Node. For browsers, www/build/catalogs.js replaces it by one with the same
-// exports, which splits each catalog into the parts that are downloaded separately.
+// Finds the languages and their Fluent files on disk. A catalog holds the parsed files of one
+// language. This module runs only in Node. For browsers, www/build/catalogs.js replaces it with a
+// module that has the same exports, but splits each catalog into parts that are downloaded
+// separately.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -67,7 +67,7 @@ export const noticeText = (notice) =>
 /**
  * Explains why an entry of the scenario's schedule was not applied.
  * @param {FaultReport} fault
- * @returns {string} why a scheduled fault had no effect
+ * @returns {string}
  */
 export const unappliedFaultText = (fault) =>
   t(`core-missed.${fault.missed ?? 'unreached'}`, toTranslationArguments(fault));
@@ -121,7 +121,8 @@ export function violationText(
 }
 
 /**
- * Appends the reason why the run ended to a violation's text, if the violation has one.
+ * Appends to a violation's text the reason why the run ended, if the violation records such a
+ * reason.
  * @param {string} text
  * @param {Pick<Violation, 'end' | 'ms'>} violation
  * @returns {string}
@@ -130,9 +131,9 @@ export const withEndReason = (text, { end, ms }) =>
   end ? `${text} ${t(`core-end.${end.code}`, { ...end, ms })}` : text;
 
 /**
- * Tells the user that a limit, such as the maximum simulated time, ended a run.
+ * Returns the message that says which limit ended a run, such as the maximum simulated time.
  * @param {Limit} limit
- * @returns {string} the message that a run was cut off by this limit
+ * @returns {string}
  */
 export const limitText = (limit) => t(`core-limit.${limit.code}`, limit);
 

@@ -1,10 +1,11 @@
-// Translations, numbers and lists in the user's language. The translations are Fluent files
-// (https://projectfluent.org), which catalogs.js finds. main.js sets the language before it loads the
-// rest of the page, and it never changes afterwards: choosing another language reloads the page.
+// Formats translations, numbers and lists in the user's language. The translations are Fluent files
+// (https://projectfluent.org), which catalogs.js finds. main.js sets the language before it loads
+// the rest of the page. The language never changes after that, because choosing another one reloads
+// the page.
 //
-// Three things are added to Fluent. A line break in a translation is a space, so that files can be
-// wrapped. CAPITALIZE($name) begins an argument with a capital letter. INFLECT($node, "form") puts
-// the name of a node into a grammatical case, as names.ftl defines it.
+// This module extends Fluent in three ways. A line break in a translation becomes a space, so that
+// long lines can be wrapped. CAPITALIZE($name) capitalizes the first letter of an argument.
+// INFLECT($node, "form") puts a node's name into a grammatical case that is defined in names.ftl.
 
 import { FluentBundle } from '@fluent/bundle';
 import { ENGLISH, loadCatalog, reportBug } from './catalogs.js';

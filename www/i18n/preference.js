@@ -48,7 +48,7 @@ export function translateMarkup(document) {
  * Reloads the page in another language. The language is put in the URL only if the browser cannot
  * store it, or if the URL already had one.
  * @param {string} language
- * @param {string} href the address of what is shown now
+ * @param {string} href the URL of what the page currently shows
  */
 export function changeLanguage(language, href) {
   const address = new URL(href);

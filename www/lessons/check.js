@@ -1,5 +1,5 @@
-// Validates a lesson with the core: every run can be computed, and every task has the answer or the
-// solution that its author gives.
+// Validates a lesson by asking the core whether every run can be computed, and whether the author's
+// answer or solution for each task is correct.
 
 import { t } from '../i18n/index.js';
 import { typesetFormulas } from '../markdown/parse.js';

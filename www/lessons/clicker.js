@@ -1,4 +1,4 @@
-// What Page Down and Page Up do in a lesson. A presenter's clicker sends these keys.
+// Handles Page Down and Page Up in a lesson. These are the keys that a presenter's clicker sends.
 
 import { isLockstep } from '../trace/lockstep.js';
 import { displayedStory } from '../views/story/displayed.js';
@@ -38,21 +38,22 @@ function stopAtFirstRemark(store) {
 const nextRemark = (store) => remarkStops(store).find((tick) => tick > store.state().now);
 
 /**
- * Plays to the next remark, or to the end. If the run is playing, jumps there.
+ * Plays the run up to the next remark, or to the end if there is none. If the run is already
+ * playing, jumps there instead.
  * @param {Store} store
  */
 export const playToNextRemark = (store) =>
   store.dispatch(stopAction(store.state(), { now: nextRemark(store) ?? store.state().ticks }));
 
 /**
- * Handles Page Down or Page Up in a lesson. Page Down reveals the step's answer or solution, leads
- * through its remarks, and then goes to the next step. On a slide, Page Up undoes that before it
- * leaves the step.
+ * Handles Page Down or Page Up in a lesson. Successive presses of Page Down reveal the step's
+ * answer or solution, go through its remarks, and then open the next step. Page Up goes to the
+ * previous step, but on a slide it first resets a step that has been started.
  * @param {Store} store
  * @param {LessonController} control
  * @param {1 | -1} direction
  * @param {string} [slide] `hold` on a slide with a whole lesson, `step` on one with a single step
- * @returns {boolean} false at either end of what is shown
+ * @returns {boolean} false if there is no further step in that direction
  */
 export function handleClickerPress(store, control, direction, slide) {
   const state = store.state();

@@ -1,8 +1,9 @@
-// The controller of lessons: it opens one, goes from step to step, and shows the run of each. What
-// happens within a step is up to its task (tasks/), for which the controller has some services.
+// The lesson controller opens a lesson, moves between its steps, and shows each step's run. Within
+// a step, the step's task (tasks/) decides what happens, using services that the controller
+// provides.
 //
 // A lesson is Markdown with directives, which parse.js reads. It has no code of its own, and only
-// chooses among the page's ordinary views (`Show` in store/lesson-state.js).
+// chooses among Bivouac's ordinary views (`Show` in store/lesson-state.js).
 
 import { maxIndex } from 'd3-array';
 import { memoizeLast } from '../trace/memoize.js';
@@ -361,7 +362,7 @@ const hasShownAnswer = ({ lesson, phase, now, ticks }) =>
   lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || now >= ticks);
 
 /**
- * Creates the controller of lessons.
+ * Creates the lesson controller.
  * @param {Store} store
  * @param {Services & { names: readonly string[], firstRun: string }} services `names` are the
  *   built-in lessons in their order, and `firstRun` is shown if there is no lesson and no run

@@ -128,7 +128,7 @@ worksheet-own-picture = Ein Arbeitsblatt mit ask="…" zeigt seine eigene Abbild
 worksheet-ask = Ein Arbeitsblatt kann nicht nach „{ $got }“ fragen. Schreibe ask="votes of 2" für
     den Baum von General 2, oder lass ask weg und liste die Lücken zum Ausfüllen auf.
 worksheet-no-tree = Dieses Arbeitsblatt gibt es nur für OM(2) mit der rekursiven Regel und höchstens
-    { $most } Generälen.
+    { $max } Generälen.
 
 ## The views of a step
 
@@ -145,8 +145,8 @@ lesson-trial = Du hast alle Möglichkeiten ausprobiert
 
 lesson-problem-value = „{ $got }“ ist bei { $name } nicht zulässig. Möglich ist nur: { $allowed }.
 lesson-problem-remark = Diese Anmerkung ist { $got } Zeichen lang, erlaubt sind aber 1 bis
-    { $most }.
-lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.
+    { $max }.
+lesson-problem-worlds = Ein Schritt kann höchstens { $max } Welten haben.
 lesson-problem-no-worlds = :::try braucht mindestens ein ::world im selben Schritt.
 lesson-problem-groups = Für Gruppen der Größe { $size } brauchst du einen Algorithmus mit
     Befehlshaber und genau 3 × { $size } Generälen.
@@ -159,7 +159,7 @@ lesson-problem-no-title = Die Lektion hat keinen Titel. Beginne den Text mit ein
     Meine Lektion
 lesson-problem-no-steps = Die Lektion hat keine Schritte. Ein Schritt beginnt mit einer Zeile wie:
     ## Erster Schritt
-lesson-problem-many-steps = Eine Lektion darf höchstens { $most } Schritte haben.
+lesson-problem-many-steps = Eine Lektion darf höchstens { $max } Schritte haben.
 lesson-problem-no-run = Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie:
     ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Verfügbar sind ::run, ::show,
@@ -188,7 +188,7 @@ lesson-problem-answer-missing = Die richtige Antwort ist „{ $answer }“, aber
 lesson-problem-out-of-reach = Die Lösung { $solution } lässt sich mit den aufgeführten Einstellungen
     allein nicht erreichen.
 lesson-problem-puzzle = Ein Rätsel braucht change="inputs", "edges" oder "faulty" und eine
-    Abstimmung unter Nachbarn mit höchstens { $most } Knoten.
+    Abstimmung unter Nachbarn mit höchstens { $max } Knoten.
 lesson-problem-moves = Die Lösung darf nur { $key } setzen und muss vom Lauf des Schritts aus mit so
     vielen Zügen erreichbar sein, wie moves="{ $moves }" erlaubt.
 lesson-problem-reached-before = Das Ziel ist schon erreicht, bevor etwas geändert wurde.

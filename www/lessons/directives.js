@@ -25,9 +25,10 @@ export const parseNumber = (text) =>
   NUMBER_PATTERN.test(text) ? Number(text.replace(',', '.').replace('−', '-')) : null;
 
 /**
- * The attributes of a directive, and functions that check their values.
+ * Returns the attributes of a directive, with functions that validate their values. Reports any
+ * unknown attribute.
  * @param {Directives} node
- * @param {string[]} names those that the directive allows
+ * @param {string[]} names the attributes that the directive allows
  * @param {ReportProblem} report
  */
 export function readAttributes(node, names, report) {
@@ -99,7 +100,8 @@ export function timeAttribute(node, name, report) {
 }
 
 /**
- * Splits a task's content at `---` into the task's text and the text shown at its end.
+ * Splits a task's content at `---` into the task's text and the explanation that is shown once the
+ * task is done.
  * @param {Directives} node
  * @returns {{ text: RootContent[], explanation: RootContent[] }}
  */

@@ -125,7 +125,7 @@ worksheet-own-picture = A worksheet with ask="…" has its own diagram of one fi
 worksheet-ask = A worksheet cannot ask for “{ $got }”. Write ask="votes of 2" for the tree of
     General 2, or leave out ask and list the blanks that the student should type.
 worksheet-no-tree = This worksheet is available only for OM(2) with the recursive rule and at most
-    { $most } generals.
+    { $max } generals.
 
 ## The views of a step
 
@@ -142,8 +142,8 @@ lesson-trial = You have tried all the options
 
 lesson-problem-value = { $name } does not accept “{ $got }”. It accepts only { $allowed }.
 lesson-problem-remark = This remark is { $got } characters long, but it must have between 1 and
-    { $most } characters.
-lesson-problem-worlds = A step can have at most { $most } worlds.
+    { $max } characters.
+lesson-problem-worlds = A step can have at most { $max } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.
 lesson-problem-groups = To show groups of { $size }, use an algorithm with a commander and exactly
     3 × { $size } generals.
@@ -154,7 +154,7 @@ lesson-problem-outside-step = This part does not belong to a step. Move it below
     as: ## First step
 lesson-problem-no-title = The lesson has no title. Begin the text with a line such as: # My lesson
 lesson-problem-no-steps = The lesson has no steps. A step begins with a line such as: ## First step
-lesson-problem-many-steps = A lesson may have at most { $most } steps.
+lesson-problem-many-steps = A lesson may have at most { $max } steps.
 lesson-problem-no-run = This step has no run. Add a line such as:
     ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = There is no part called "{ $name }". The available parts are ::run, ::show,
@@ -179,7 +179,7 @@ lesson-problem-answer-missing = The correct answer is "{ $answer }", but the ans
 lesson-problem-out-of-reach = The student cannot reach the solution { $solution } by changing only
     the listed settings.
 lesson-problem-puzzle = A puzzle requires change="inputs", "edges" or "faulty", and a vote among
-    neighbours with at most { $most } nodes.
+    neighbours with at most { $max } nodes.
 lesson-problem-moves = The solution may set only { $key }, and must be reachable from the step’s run
     within the number of moves allowed by moves="{ $moves }".
 lesson-problem-reached-before = The goal is already reached before the student has changed anything.

@@ -1,5 +1,6 @@
-// Turns a step into an exercise. The core draws the step's settings and solves its blanks, and this
-// module fills in the placeholders of the step's texts, such as {{n}}.
+// Turns a lesson step into an exercise. The core picks the step's settings at random and computes
+// the answers for its blanks, and this module fills in the placeholders in the step's texts, such
+// as {{n}}.
 
 import { sum } from 'd3-array';
 import { requestErrorText } from '../i18n/core-texts.js';
@@ -55,11 +56,11 @@ function problemFor(reason, { draw, runLine }, blanks) {
 }
 
 /**
- * Draws the scenario of a step, and solves the blanks of all steps that share its run. These steps
- * therefore get the same scenario for the same seed.
+ * Picks the random settings for a step's scenario, and computes the answers for the blanks of all
+ * steps that share its run. Those steps therefore get the same scenario for the same seed.
  * @param {Lesson} lesson
  * @param {Step} step
- * @param {string | null} seed ignored if the step's run draws nothing
+ * @param {string | null} seed ignored if the step's run has no random settings
  * @param {Core} core
  * @returns {Promise<Exercise | Problem>}
  */
@@ -115,11 +116,11 @@ function settingText(header, key) {
 }
 
 /**
- * Returns a copy of a step that has the exercise's scenario, and its settings in place of the
- * placeholders.
+ * Returns a copy of a step that uses the exercise's scenario, with each placeholder replaced by the
+ * value of its setting.
  * @param {Step} step
  * @param {Exercise} exercise
- * @param {ReportLine} [report] gets each unknown placeholder
+ * @param {ReportLine} [report] called for each unknown placeholder
  * @returns {Step}
  */
 export function withExercise(step, { scenario, header }, report) {

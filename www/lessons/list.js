@@ -1,5 +1,5 @@
-// The built-in lessons: their order, their loading, and the list that "Learn" opens. Each lesson is
-// a Markdown file in content/<language>/.
+// Lists and loads the built-in lessons, and renders the list that the "Learn" button opens. Each
+// lesson is a Markdown file in content/<language>/.
 
 import { html } from 'lit';
 import ASSIGNMENT_TITLES from '../pkg/assignments.json' with { type: 'json' };
@@ -58,8 +58,8 @@ export async function loadLesson(name) {
 }
 
 /**
- * Renders "Practice", the other built-in lessons by course, with the user's progress in each, and
- * the built-in assignments.
+ * Renders the list of lessons: first "Practice", then the other built-in lessons grouped by course,
+ * and then the built-in assignments. Each lesson shows the user's progress.
  * @param {Progress} progress
  * @param {(name: string) => void} open
  * @param {(name: string) => void} openAssignment

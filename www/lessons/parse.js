@@ -77,7 +77,7 @@ export function parseLesson(text) {
   if (!lesson.title) report(tree, t('lesson-problem-no-title'));
   if (lesson.steps.length === 0) report(tree, t('lesson-problem-no-steps'));
   if (lesson.steps.length > STEPS_MAX)
-    report(tree, t('lesson-problem-many-steps', { most: STEPS_MAX }));
+    report(tree, t('lesson-problem-many-steps', { max: STEPS_MAX }));
   for (const step of lesson.steps) {
     step.scenario = scenarios.get(step.runLine) ?? step.scenario;
     if (!step.scenario) problems.push({ line: step.line, problem: t('lesson-problem-no-run') });

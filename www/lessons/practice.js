@@ -1,9 +1,10 @@
-// The lesson "Practice", which has drawn exercises on the main algorithms.
+// Constants for the "Practice" lesson, which has randomly generated exercises on the main
+// algorithms.
 
-/** The lesson's file name. It is in no course. */
+/** The file name of the "Practice" lesson, which does not belong to any course. */
 export const PRACTICE = 'practice';
 
-/** The index of the step that practises what a lesson has taught, by that lesson's name. */
+/** Maps a lesson's name to the index of the "Practice" step that covers the same topic. */
 export const PRACTICE_STEPS = new Map([
   ['three-generals', 0],
   ['oral-messages', 1],

@@ -1,5 +1,5 @@
-// Saves the user's progress in each lesson, and which lesson is open, for the next visit. In a frame,
-// it also tells the page around it what happens (docs/embedding.md).
+// Saves the user's progress in each lesson, and which lesson is open, for the next visit. Inside an
+// iframe, it also reports the progress to the host page (docs/embedding.md).
 
 import { toString } from 'mdast-util-to-string';
 import { fnv1a } from '../store/share-link.js';
@@ -21,8 +21,9 @@ import { fnv1a } from '../store/share-link.js';
  * Returns a hash of a lesson's tasks, their runs and their step numbers. Progress is stored by step
  * number, so it is valid only as long as this hash stays the same.
  * @param {Lesson} lesson
- * @param {boolean} [isCustom] if true, the wording of the tasks counts too, because it may be all
- *   that an author has changed in a question. A built-in lesson has one hash in all languages
+ * @param {boolean} [isCustom] if true, the hash includes the wording of the tasks, because an
+ *   author may change a question by rewording it. Built-in lessons omit the wording, so that their
+ *   hash is the same in all languages
  */
 export function taskFingerprint({ steps }, isCustom = false) {
   const tasks = steps.map(
@@ -38,7 +39,8 @@ export function taskFingerprint({ steps }, isCustom = false) {
 }
 
 /**
- * The steps, from 1, that must count before a lesson is finished: those with a task, or else the last.
+ * Returns the numbers (from 1) of the steps that the user must complete to finish a lesson. These
+ * are the steps with a task, or the last step if there are no tasks.
  * @param {Lesson} lesson
  */
 export function requiredSteps({ steps }) {
@@ -58,8 +60,8 @@ const hasDoneTask = ({ phase, guess, answer, isRevealed }) =>
  * Creates the functions that read and save lesson progress.
  * @param {Documents} documents
  * @param {(message: object) => unknown} [tellHost]
- * @param {number[]} [countedByHost] the steps of the first lesson that the page around the frame
- *   has already counted
+ * @param {number[]} [countedByHost] the steps that the iframe's host page has already recorded as
+ *   completed. They apply to the first lesson that is opened
  */
 export function createProgress(documents, tellHost, countedByHost = []) {
   /** What was last saved, so that nothing is saved or told twice in a row. */

@@ -7,7 +7,7 @@ import { parseTime, formatScenarioTime } from '../trace/time.js';
 
 /**
  * The key under which a lesson's task stores a line of code that the user types. It is not a
- * scenario key: `withSettings` puts the line in place of the first `pass` in the run's program.
+ * scenario key: `withSettings` replaces the first `pass` in the run's program with this line.
  */
 export const MISSING_LINE = 'line';
 const MISSING_LINE_PATTERN = /^( *)pass$/m;

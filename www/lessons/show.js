@@ -34,7 +34,7 @@ export function parseRemark(node, report) {
   const { attributes, number } = readAttributes(node, ['node', 'with', 'from', 'until'], report);
   const text = toString(node).trim();
   if (!text || text.length > REMARK_LENGTH_MAX)
-    report(node, t('lesson-problem-remark', { got: text.length, most: REMARK_LENGTH_MAX }));
+    report(node, t('lesson-problem-remark', { got: text.length, max: REMARK_LENGTH_MAX }));
   return {
     text,
     node: attributes.node ? number('node', attributes.node) : null,
@@ -70,7 +70,7 @@ export function withDirective(step, node, report) {
     };
   }
   if (show.worlds.length === WORLDS_MAX)
-    report(node, t('lesson-problem-worlds', { most: WORLDS_MAX }));
+    report(node, t('lesson-problem-worlds', { max: WORLDS_MAX }));
   const groupSize = number('groups-of', attributes['groups-of'] ?? '1');
   const world = { label: toString(node), changes: attributes.with ?? '', groupSize, line };
   return { ...show, worlds: [...show.worlds, world] };

@@ -67,8 +67,8 @@ function defaultPicture(store) {
 }
 
 /**
- * The switch between a step's pictures on a narrow stage. style/step-view.css hides the pictures
- * that are not chosen.
+ * The buttons that switch between a step's pictures when the stage is too narrow for all of them.
+ * style/step-view.css hides the pictures that are not selected.
  */
 export const pictureSwitch = defineView(({ el, store, update }) => {
   /**

@@ -1,4 +1,5 @@
-// Turns a formula in TeX into MathML, with Temml. This is loaded only if a text has a formula.
+// Converts TeX formulas to MathML with Temml. This module is loaded only if a text contains a
+// formula.
 
 import temml from 'temml';
 import { t } from '../i18n/index.js';
@@ -77,7 +78,7 @@ export function typesetFormula(formula) {
   const size = { characters: value.length, depth: braceDepth(value) };
   for (const [unit, got] of Object.entries(size)) {
     if (got > FORMULA_LIMITS[unit])
-      return asProblems(t(`lesson-problem-formula.${unit}`, { got, most: FORMULA_LIMITS[unit] }));
+      return asProblems(t(`lesson-problem-formula.${unit}`, { got, max: FORMULA_LIMITS[unit] }));
   }
   try {
     const options = { displayMode: isDisplayed, throwOnError: true, maxSize: TEX_LENGTH_MAX };

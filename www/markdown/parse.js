@@ -124,7 +124,7 @@ export function parseMarkdown(markdown, pictures, report) {
     if (total > pixelsLeft) {
       const value = t('lesson-picture-not-shown', {
         description: node.alt ?? '',
-        most: PIXELS_MAX,
+        max: PIXELS_MAX,
       });
       return { type: 'emphasis', children: [{ type: 'text', value }] };
     }

@@ -1,5 +1,5 @@
-// Counts the pixels of a picture without decoding it. A short file can describe a huge picture or
-// thousands of frames, so parse.js limits that number.
+// Counts the pixels of an image without decoding it. A small file can describe a huge image or
+// thousands of frames, so parse.js limits the number of pixels.
 
 import { imageDimensionsFromData } from 'image-dimensions';
 import { tryOrNull } from '../platform/browser.js';
@@ -63,9 +63,10 @@ const FRAME_COUNTERS = {
 };
 
 /**
- * Returns the number of pixels of one frame of a picture, and of all frames together. A frame counts
- * in full even if it changes only one pixel, because the browser stores it in full. Any other
- * format counts as infinitely large: a short SVG, for example, can keep a browser drawing for hours.
+ * Returns the number of pixels in one frame of an image, and in all frames together. A frame counts
+ * in full even if it changes only one pixel, because the browser stores it in full. Unsupported
+ * formats count as infinitely large, because a short SVG, for example, can keep a browser drawing
+ * for hours.
  * @param {string} url a data URL in base64
  * @returns {{ perFrame: number, total: number }}
  */

@@ -1,5 +1,5 @@
-// Turns a Markdown text, and the list of its errors, into templates. Unknown markup becomes plain
-// text.
+// Renders parsed Markdown, and the list of its errors, as Lit templates. Unknown markup becomes
+// plain text.
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';

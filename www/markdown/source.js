@@ -1,6 +1,5 @@
-// Checks the size limits of a Markdown text before it is parsed. The parser's time grows much
-// faster than the nesting depth and the size of a paragraph, so these are checked first, in linear
-// time.
+// Checks the size limits of a Markdown text before it is parsed. Deep nesting and long paragraphs
+// make the parser disproportionately slow, so this module rejects them first, in linear time.
 
 import { t } from '../i18n/index.js';
 import { truncate } from '../trace/fields.js';
@@ -63,7 +62,7 @@ function checkSize(lines, limits, partName, line) {
     .filter(([unit, got]) => got > limits[unit])
     .map(([unit, got]) => ({
       line,
-      problem: t(`lesson-problem-large-${partName}`, { got, unit, most: limits[unit] }),
+      problem: t(`lesson-problem-large-${partName}`, { got, unit, max: limits[unit] }),
     }));
 }
 
@@ -108,7 +107,7 @@ function checkNesting(lines) {
     if (column > LIST_COLUMN_MAX) {
       problems.push({
         line,
-        problem: t('lesson-problem-deep-list', { got: column, most: LIST_COLUMN_MAX }),
+        problem: t('lesson-problem-deep-list', { got: column, max: LIST_COLUMN_MAX }),
       });
     } else if (openDirective && closesDirective(content, openDirective.fence)) {
       openDirective = null;
@@ -139,7 +138,7 @@ export function preprocessSource(text) {
     return before + placeholder;
   };
   if (text.length > LESSON_LENGTH_MAX) {
-    const problem = t('lesson-problem-long', { got: text.length, most: LESSON_LENGTH_MAX });
+    const problem = t('lesson-problem-long', { got: text.length, max: LESSON_LENGTH_MAX });
     return { markdown: '', scenarios, pictures, problems: [{ line: 1, problem }] };
   }
   const lines = splitLines(text).map((content, index) => {

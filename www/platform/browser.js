@@ -1,8 +1,9 @@
-// Small services of the browser: timers, the address, clipboard, downloads.
+// Wraps small browser services: timers, the page's URL, the clipboard and downloads.
 
 /**
- * @type {(task: () => void, ms: number) => unknown} `setTimeout`, passed to modules whose tests
- *   inject a fake clock
+ * Calls `setTimeout`. Modules receive this function as a parameter, so that their tests can pass a
+ * fake clock instead.
+ * @type {(task: () => void, ms: number) => unknown}
  */
 export const setTimer = (task, ms) => setTimeout(task, ms);
 

@@ -1,8 +1,9 @@
-// The one place that stores the user's work: programs, and progress in lessons.
+// Stores the user's work, which consists of programs and progress in lessons. No other module
+// stores these.
 //
-// Each stored item (a document) is one entry in `localStorage`, which writes synchronously, so a
-// tab can be closed at any moment. Entries are not cached, because another tab may change them. An
-// entry that the browser refuses to store is kept in memory.
+// Each stored item (a document) is one entry in `localStorage`, which writes synchronously, so the
+// user can close the tab at any moment. Entries are not cached, because another tab may change
+// them. An entry that the browser refuses to store is kept in memory.
 
 import { tryOrNull } from './browser.js';
 
@@ -36,7 +37,7 @@ const idsOfKind = (kind, keys) =>
 
 /**
  * Creates the storage for the user's work, such as saved programs and progress in lessons.
- * @param {StorageWindow | null} storageWindow null keeps all documents in memory
+ * @param {StorageWindow | null} storageWindow pass null to keep all documents in memory
  */
 export function createDocuments(storageWindow) {
   /**

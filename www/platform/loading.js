@@ -1,6 +1,7 @@
-// Progress display and retry for downloads that the user waits for, in the element #loading of
-// index.html. Every such download goes through `withRetry`. After a network failure it stays
-// pending until the user retries, so callers need no error handling and keep their state.
+// Shows the progress of downloads that the user is waiting for, and lets the user retry them, in
+// the #loading element of index.html. Every such download goes through `withRetry`. After a network
+// failure, its promise stays pending until the user retries, so callers keep their state and need
+// no error handling.
 
 /**
  * The element that shows the state of downloads. It is undefined in tests under Node, which have no

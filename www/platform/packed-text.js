@@ -1,4 +1,4 @@
-// Compresses text for a link, and reads it again.
+// Compresses text for use in a link, and decompresses it again.
 
 import { deflateSync, strFromU8, strToU8 } from 'fflate';
 
@@ -24,7 +24,7 @@ export const decompress = (base64, format) =>
   new Blob([strToU8(atob(base64), true)]).stream().pipeThrough(new DecompressionStream(format));
 
 /**
- * The inverse of `pack`.
+ * Decompresses a text that `pack` has compressed.
  * @param {string} packed
  * @param {number} maxBytes the maximum size of the text in bytes, because a short link can expand
  *   to gigabytes

@@ -1,4 +1,4 @@
-// The controls above a program: its nodes, and the network between them.
+// Defines the controls above the stage for a Python program, which set its nodes and network.
 
 import { t } from '../i18n/index.js';
 import {
@@ -52,8 +52,9 @@ export const controls = (parsed) => [
 ];
 
 /**
- * PBFT tolerates as many faults as its new size allows, like the protocol in the paper. In an
- * election no two nodes may have the same input, so added nodes cannot repeat earlier ones.
+ * Returns the settings that must change along with the number of nodes. For PBFT, `f` becomes the
+ * most faults that the new size can tolerate, as in the paper. For an election, adding nodes resets
+ * the inputs, because no two nodes may have the same input.
  * @type {NonNullable<import('../store/algorithm-ui.js').AlgorithmUi['changesWithSize']>}
  */
 export function changesWithSize({ algorithm, n, values }, newSize) {

@@ -1,5 +1,6 @@
-// The library: algorithms in Python, one in each folder of crate/programs/library. The build finds them.
-// CONTRIBUTING.md says what a folder contains.
+// Gives access to the library of algorithms written in Python. The build collects them from
+// crate/programs/library, which has one folder per algorithm. CONTRIBUTING.md says what a folder
+// contains.
 
 import { parseParams } from '../trace/scenario.js';
 import folders from '../pkg/library.json' with { type: 'json' };
@@ -14,7 +15,7 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  */
 
-/** The scenario for a program that comes without one. */
+/** The scenario to use when a program is opened without a scenario. */
 export const DEFAULT_SCENARIO = 'v=2&alg=program&n=4';
 
 /** All algorithms of the library, as the build collected them. */

@@ -1,5 +1,5 @@
-// The logs of all nodes as a table: a row for each node, a column for each index. Entries are
-// styled as on the cards, and a line divides the groups of a partition.
+// Renders the logs of all nodes as a table, with a row for each node and a column for each index.
+// Entries are styled as on the cards, and a line separates the groups of a partition.
 
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';

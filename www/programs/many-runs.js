@@ -1,5 +1,5 @@
-// The charts that the tab "Many runs" offers for a Python program. The initial chart shows how many
-// nodes are needed to tolerate how many faulty ones.
+// Defines the charts that the "Many runs" tab offers for a Python program. The initial chart shows
+// how many nodes are needed to tolerate a given number of faulty ones.
 
 import { t } from '../i18n/index.js';
 import { settingAxis, lossAxis } from '../store/controls.js';
@@ -16,7 +16,7 @@ import { settingAxis, lossAxis } from '../store/controls.js';
 const HARDER_STRATEGIES = { crash: 'silent', random: 'equivocate' };
 
 /**
- * Returns the charts that the tab "Many runs" offers for a Python program.
+ * Returns the charts that the "Many runs" tab offers for a Python program.
  * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */

@@ -1,5 +1,5 @@
-// What the space-time diagram shows of a program: the colours of its messages, the roles of its
-// nodes, and what changes on their cards.
+// Supplies what the space-time diagram shows for a Python program: the colours of messages, the
+// roles of nodes, and the changes to their state.
 
 import { range, sort, union } from 'd3-array';
 import { messageLabel, valueStyle } from '../draw/values.js';

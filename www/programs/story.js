@@ -1,5 +1,5 @@
-// The story of a Python program's run. The page cannot know what the program's messages mean, so
-// the story covers only lies, decisions, client commands, and changes of the conventional fields
+// Builds the Story of a Python program's run. Bivouac cannot know what the program's messages mean,
+// so the Story covers only lies, decisions, client commands, and changes of the conventional fields
 // that docs/programs.md lists.
 
 import { group, range } from 'd3-array';

@@ -16,7 +16,7 @@ import { INITIAL_STATE } from './state.js';
 
 /** @import { State } from './state.js' */
 
-/** The maximum length of a link's fragment, in characters. The core accepts no longer text. */
+/** The maximum length of a link's fragment, in characters. The core rejects anything longer. */
 export const LINK_LENGTH_MAX = 1024 * 1024;
 
 /** @typedef {{ text: string, tooLong: boolean }} LinkText */
@@ -58,12 +58,12 @@ function scenarioInQuery(address) {
   return /%26/i.test(value) || text === value ? decodeValue(value) : text;
 }
 
-/** The views of the tab "Diagram". */
+/** The views of the "Diagram" tab. */
 export const DIAGRAM_VIEWS = ['blocks', 'diagram', 'spacetime'];
 
 /**
- * Returns the tick at which a link opens if it names no time. A diagram is empty at the start of a
- * run, so a link to one opens at the end.
+ * Returns the tick at which a link opens if it specifies no time. This is normally the start, but a
+ * link to a diagram opens at the end, because diagrams are empty at the start of a run.
  * @param {string} [view] the view that the link names
  */
 export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? Infinity : 0);
@@ -92,7 +92,8 @@ export function linkFragment(state, view) {
 export const withComparison = (text, compare) => withParams(text, { compare });
 
 /**
- * The inverse of `withComparison`. A text without a comparison stays exactly as it is.
+ * Splits the `compare` parameter off a scenario, which reverses `withComparison`. A text without
+ * that parameter is returned unchanged.
  * @param {string} text
  * @returns {{ text: string, compare?: string }}
  */
@@ -145,8 +146,9 @@ export function isLocalLink(link) {
  */
 
 /**
- * The URL fragment for a step of a lesson. A compressed text is always followed by the step number,
- * because it may end in punctuation, which chat tools strip from the end of a link.
+ * Returns the URL fragment for a step of a lesson. For a custom lesson, the step number is always
+ * included, because the compressed text may end in punctuation, which chat tools strip from the end
+ * of a link.
  * @param {LessonAddress} lesson
  * @returns {string} the fragment, without #
  */

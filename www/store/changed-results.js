@@ -1,5 +1,5 @@
-// Compares the ends of the runs before and after a change. If the page shows the new end without a
-// replay, it briefly highlights the decisions and badges that differ.
+// Compares the final results of the runs before and after a change. When the page jumps straight to
+// the end of the new run, it briefly highlights the decisions and badges that have changed.
 
 import { range } from 'd3-array';
 
@@ -23,7 +23,8 @@ export function resultsOf({ trace: { header }, index }) {
 }
 
 /**
- * The nodes that now decide otherwise, and the properties that have another verdict.
+ * Returns the nodes whose decision has changed, and the properties whose verdict has changed. Nodes
+ * that no longer decide at all are not included.
  * @param {Results} before
  * @param {Results} after
  * @returns {ChangedResults}

@@ -1,5 +1,5 @@
-// The type of the controls above the stage, and the controls that several algorithms share. A
-// control is plain data: views/controls.js renders it, and commands/controls.js applies its
+// Defines the type of the controls above the stage, and the controls that several algorithms share.
+// A control is plain data: views/controls.js renders it, and commands/controls.js applies its
 // changes.
 
 import { range, sort } from 'd3-array';
@@ -86,13 +86,15 @@ export const settingControl = ({ values }, key, presentation) => ({
 });
 
 /**
- * The changes that make `count` of `n` nodes faulty. Nodes that the user made faulty individually
- * stay faulty where possible, and further ones are taken from the highest ids.
+ * Returns the scenario changes that make `count` of `n` nodes faulty. Nodes that the user made
+ * faulty individually stay faulty where possible, and any further faulty nodes are those with the
+ * highest ids.
  * @param {ParsedScenario} parsed
  * @param {number} n
  * @param {number} count
- * @param {{ keepsRoles?: boolean }} [options] with `keepsRoles`, a new node is correct. Otherwise
- *   it may take over a faulty role, because `t` alone stands for the last nodes.
+ * @param {{ keepsRoles?: boolean }} [options] set `keepsRoles` to keep the same nodes faulty when
+ *   nodes are added. Without it, a new node may become faulty instead of an old one, because the
+ *   setting `t` makes the last nodes faulty
  * @returns {Changes}
  */
 export function changesForFaultyCount(parsed, n, count, { keepsRoles = false } = {}) {
@@ -115,7 +117,8 @@ export function changesForFaultyCount(parsed, n, count, { keepsRoles = false } =
 const isImportedNetwork = ({ values }) => values.edges && (!values.positions || values.names);
 
 /**
- * The controls that the page shows. An imported network has none for its size.
+ * Returns the algorithm's controls that the page shows. The control for the number of nodes is left
+ * out if the network was imported.
  * @param {import('./algorithm-ui.js').AlgorithmUi} ui
  * @param {ParsedScenario} parsed
  */
@@ -123,7 +126,8 @@ export const visibleControls = (ui, parsed) =>
   ui.controls(parsed).filter(({ name }) => name !== 'n' || !isImportedNetwork(parsed));
 
 /**
- * The steppers for the number of nodes and of faulty nodes. At least one node stays correct.
+ * Returns the stepper controls for the number of nodes and the number of faulty nodes. They always
+ * leave at least one node correct.
  * @param {ParsedScenario} parsed
  * @param {{ nodesMax: number, faultyMax?: number, keepsRoles?: boolean }} options the maximum
  *   numbers of nodes and of faulty nodes, and the option of `changesForFaultyCount`
@@ -192,7 +196,7 @@ export const delayControl = ({ values }) => ({
 export const nextSeedChanges = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
 
 /**
- * Describes a setting that the tab "Many runs" can vary along a chart axis. The axis is labelled
+ * Describes a setting that the "Many runs" tab can vary along a chart axis. The axis is labelled
  * with the UI text `runs-setting-<key>`, unless `overrides.label` is given.
  * @param {string} key
  * @param {number[]} values
@@ -207,7 +211,7 @@ export const settingAxis = (key, values, overrides) => ({
 });
 
 /**
- * Returns the chart axis along which the tab "Many runs" varies the probability that a message is
+ * Returns the chart axis along which the "Many runs" tab varies the probability that a message is
  * lost.
  */
 export const lossAxis = (values = [0, 0.1, 0.2, 0.3, 0.4]) =>

@@ -1,4 +1,5 @@
-// Selectors that relate a counterexample found by the checker to the displayed scenario.
+// Provides the selectors that relate a counterexample found by the checker to the displayed
+// scenario.
 
 import { isSameRunScenario } from '../trace/scenario.js';
 
@@ -19,8 +20,7 @@ export const scenarioBeforeCheck = (
 /**
  * Checks whether the user is looking at the violating run that the checker found.
  * @param {State} state
- * @returns {boolean} whether the displayed run is the checker's counterexample. Always false during
- *   a comparison
+ * @returns {boolean} always false while two runs are compared
  */
 export const showsCounterexample = ({ scenario, comparison, check: { report } }) =>
   !comparison && !!report?.scenario && isSameRunScenario(report.scenario, scenario);

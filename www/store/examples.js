@@ -1,7 +1,7 @@
-// The examples: ready-made scenarios that each show one idea. The build collects them from
-// crate/core/examples and the program library. A scenario is listed only if there is a UI text with
-// the key `example-<name>`, and the order of those keys in the English file is the order of the
-// list.
+// Lists the examples, which are ready-made scenarios that each show one idea. The build collects
+// them from crate/core/examples and the program library. A scenario is listed only if there is a UI
+// text with the key `example-<name>`. The examples appear in the same order as these keys in the
+// English file.
 
 import { hasTranslation, inEnglish, translationKeySuffixes, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
@@ -35,8 +35,8 @@ export const EXAMPLES = translationKeySuffixes('example-').flatMap((name) =>
 );
 
 /**
- * @type {(scenario: string) => Example | undefined} finds the example that produces the same run as
- *   a scenario
+ * Finds the example that produces the same run as a scenario.
+ * @type {(scenario: string) => Example | undefined}
  */
 export const findExample = memoizeLast((scenario) =>
   EXAMPLES.find(({ text }) => isSameRunScenario(text, scenario)),

@@ -68,7 +68,7 @@ export function messageScheduleName({ trace, index }, message) {
 /**
  * @param {RunAtPlayhead} moment
  * @param {Fault} fault
- * @returns {string} the schedule entry for the fault, in the syntax of docs/scenarios.md
+ * @returns {string} the schedule entry for the fault, in the syntax of docs/scenarios/faults.md
  */
 function formatEntry({ run, now }, fault) {
   if ('message' in fault) {
@@ -92,11 +92,11 @@ function formatEntry({ run, now }, fault) {
 const entryTexts = (entries) => entries.map(({ text }) => text);
 
 /**
- * Returns the changes that remove from a scenario's schedule the lies that the user chose for
- * individual messages. Once no such lie is left, `strategy=honest` is removed too, so that the
- * faulty nodes follow their default strategy again.
+ * Returns the scenario changes that remove the lies that the user chose for individual messages. If
+ * no such lie remains in the schedule, `strategy=honest` is removed too, so that the faulty nodes
+ * follow their default strategy again.
  * @param {ParsedScenario} parsed
- * @param {number} [node] removes only the lies of this node
+ * @param {number} [node] if given, only this node's lies are removed
  * @returns {Changes} empty if the schedule has no such lie
  */
 export function changesRemovingLies({ schedule, values, faulty }, node) {
@@ -211,7 +211,7 @@ export function toggleCrashed(moment, node) {
 }
 
 /**
- * Separates some nodes from all others.
+ * Adds a network partition that separates the nodes in `side` from all other nodes.
  * @param {RunAtPlayhead} moment
  * @param {number[]} side
  * @returns {EditedRun | null} null if they are separated already
@@ -281,7 +281,7 @@ export function isInTransit({ trace }, message, tick) {
 
 /**
  * Toggles whether a node is faulty for the whole run. Making a node honest also removes its lies.
- * The number of faults that the algorithm tolerates (`m` or `f`) does not follow.
+ * The number of faults that the algorithm tolerates (`m` or `f`) stays the same.
  * @param {RunAtPlayhead} moment
  * @param {number} node
  * @returns {EditedRun}
@@ -307,8 +307,9 @@ export function toggleFaulty({ run, scenario, parsed, now }, node) {
 }
 
 /**
- * Whether `toggleRole` applies from the playhead on. It applies to the whole run at either end, for
- * a crashed node, and for an honest one that has no message left in which it could lie.
+ * Returns true if `toggleRole` would take effect at the playhead, and false if it would apply to
+ * the whole run. It applies to the whole run if the playhead is at the start or the end, if the
+ * node has crashed, or if the node is honest and sends no more messages in which it could lie.
  * @param {RunAtPlayhead} moment
  * @param {number} node
  */
@@ -352,7 +353,7 @@ export function setInputs({ trace: { header }, index }, scenario, nodes, value, 
 }
 
 /**
- * The schedule entry for a lie.
+ * Returns the schedule entry that makes a message carry a given value, or drops the message.
  * @param {string} target the name of the message in the schedule
  * @param {string} code the code of the value to send, or `x` to send nothing
  * @returns {string}
@@ -382,11 +383,11 @@ export function setLies({ run, scenario }, node, targets, value) {
 }
 
 /**
- * Makes one message of a faulty node carry the next value. With `strategy=honest`, a return to the
- * true value leaves no entry in the schedule.
+ * Changes the value in one message of a faulty node to the next possible value. With
+ * `strategy=honest`, cycling back to the true value removes the lie from the schedule.
  * @param {RunAtPlayhead} moment
  * @param {number} message
- * @returns {EditedRun | null} null if the message is not in its sender's list of lies
+ * @returns {EditedRun | null} null if the message is not one in which its sender can lie
  */
 export function flipLie({ run, scenario, parsed }, message) {
   const { header, messages } = run.trace;
@@ -429,7 +430,8 @@ export function flipLie({ run, scenario, parsed }, message) {
  */
 
 /**
- * The messages that a node sends or withholds while it is faulty.
+ * Returns the messages that a node sends or withholds while it is faulty, grouped by round and
+ * phase, or by relay path.
  * @param {Run} run
  * @param {number} node
  * @returns {MessageGroup[]} by round, then in the order of sending

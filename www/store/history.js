@@ -1,5 +1,5 @@
-// The undo history: the scenarios that the user opened or edited, as an immutable list of steps.
-// Only the latest `STEPS_MAX` steps are kept.
+// Manages the undo history, which is an immutable list of the scenarios that the user opened or
+// edited. Only the latest `STEPS_MAX` steps are kept.
 
 import { allowsMoves } from './lesson-state.js';
 import { showsMove } from './scenario-sources.js';
@@ -40,8 +40,9 @@ export const currentStep = ({ steps, currentIndex }) => steps[currentIndex] ?? n
 export const currentStepScenario = ({ history }) => currentStep(history)?.text ?? '';
 
 /**
- * The step that Undo (-1) or Redo (1) would go to, or null. In a lesson they pass only the user's own
- * moves on the stage, so they never lead to the run of another step.
+ * Returns the step that Undo (-1) or Redo (1) would go to, or null if there is none. In a lesson,
+ * only the user's own moves on the stage can be undone or redone, so Undo never leads to the run of
+ * another lesson step.
  * @param {Pick<import('./state.js').State, 'history' | 'lesson' | 'opened'>} state
  * @param {1 | -1} direction
  * @returns {Step | null}
@@ -54,7 +55,7 @@ export function reachableStep(state, direction) {
 }
 
 /**
- * Returns the step of the undo history whose run the button "Compare" shows next to the current
+ * Returns the step of the undo history whose run the "Compare" button shows next to the current
  * run.
  * @param {History} history
  * @returns {Step | null} the undo step before the user's last change, or null if there is none or
@@ -71,8 +72,8 @@ export function comparableStep(history) {
 
 /**
  * Removes the digest (`d`) and the title from an edited scenario, because they describe the
- * original run. A title that the user typed is kept. Such a title is recognized in the undo
- * history: it did not first appear in a scenario from a link, file or example.
+ * original run. A title that the user typed is kept. To tell the two apart, this checks whether the
+ * title first appeared in the undo history with a link, a file or an example.
  * @param {History} history
  * @param {string} text
  * @returns {string}

@@ -1,5 +1,5 @@
-// The part of the state that describes the open lesson, with its selectors and the actions that a
-// lesson blocks.
+// Defines the part of the state that describes the open lesson, together with its selectors. It
+// also decides which actions a lesson blocks.
 
 import { difference, union } from 'd3-array';
 import { defaultNode } from '../trace/run.js';
@@ -67,8 +67,9 @@ export const STEP_PARTS = [
 ];
 
 /**
- * The entries of `STEP_PARTS` with which a lesson step lets the user act on nodes: `actions` allows
- * every action, `timeouts` only firing a node's timer early, and `winners` only a lottery's moves.
+ * The entries of `STEP_PARTS` that let the user act on nodes. `actions` allows every action,
+ * `timeouts` only allows firing a node's timer early, and `winners` only allows the moves of the
+ * lottery, such as choosing a winner.
  */
 export const NODE_ACTION_PARTS = ['actions', 'timeouts', 'winners'];
 
@@ -76,8 +77,8 @@ export const NODE_ACTION_PARTS = ['actions', 'timeouts', 'winners'];
 const GESTURES_BY_PART = { winners: ['winners'], actions: ['network', 'edges'] };
 
 /**
- * The default for a step that does not specify what to show. The user cannot edit the run, and the
- * program is hidden, because its comments could give away the answer.
+ * The display options of a lesson step that specifies none. The user cannot edit the run, and the
+ * program is hidden because its comments could give away the answer.
  * @type {Show}
  */
 export const DEFAULT_SHOW = {
@@ -118,7 +119,8 @@ export const DEFAULT_SHOW = {
 export const ANSWERED_PHASES = ['checking', 'playing', 'trying', 'done'];
 
 /**
- * The rules that follow from the parts that a step shows.
+ * Derives the rules of a lesson step, such as which gestures are allowed, from the elements that
+ * the step shows.
  * @param {Show} show
  * @returns {Rules}
  */
@@ -216,7 +218,7 @@ export const stepShowsPart = ({ lesson }, part) =>
 export const allowsMoves = ({ lesson }) => lesson?.rules.phases.includes(lesson.phase) ?? false;
 
 /**
- * Whether a lesson's step still waits for its answer or solution.
+ * Returns true if the user has not yet answered or solved the current step of a lesson.
  * @param {Pick<State, 'lesson'>} state
  */
 export const isTaskOpen = ({ lesson }) =>
@@ -231,8 +233,9 @@ const movableItems = (scenario, key) =>
   splitList(parseParams(scenario)[key]).map((item) => item.split('-').sort().join('-'));
 
 /**
- * How many moves a scenario leaves; negative if it needs too many. Moves are differences
- * from the step's run, so taking one back frees it.
+ * Returns how many moves the user has left in a puzzle, or a negative number if `scenario` needs
+ * too many. Each difference from the puzzle's original scenario counts as one move, so reverting a
+ * change gives the move back.
  * @param {MoveLimit} limit
  * @param {string} scenario
  */
@@ -243,8 +246,9 @@ export function movesLeft({ key, moves, scenario: original }, scenario) {
 }
 
 /**
- * Takes back the earlier move if a puzzle allows only one, so that a second guess replaces the
- * first. With more moves, the user must choose which one to take back.
+ * Returns the edited scenario with the user's previous move undone, if the puzzle allows only one
+ * move. A second guess thus replaces the first. If the puzzle allows several moves, `edited` is
+ * returned unchanged, because the user must choose which move to undo.
  * @param {MoveLimit} limit
  * @param {string} current the scenario before the new move
  * @param {string} edited the scenario after it
@@ -283,9 +287,10 @@ export function nextActionTick({ lesson, scenario, now }) {
 export const isWaiting = (state) => state.phase === 'ready' && nextActionTick(state) === state.now;
 
 /**
- * The length of a new run's timeline, and the playhead on it. A lesson step with a single run plays
- * on for the algorithm's `extraPlayTime`. If such a step opens at the last decision, it opens at
- * the end of that time, where the outcome is visible.
+ * Returns the length of a new run's timeline and the initial position of the playhead. In a lesson
+ * step with a single run, the timeline is extended by the algorithm's `extraPlayTime`. If such a
+ * step opens at the last decision, the playhead is put at the end of the extra time, where the
+ * outcome is visible.
  * @param {State} state
  * @param {Extract<Action, { type: 'ready' }>} ready
  */
@@ -307,9 +312,9 @@ export const remarkedNode = ({ lesson, now, ticks }) =>
   null;
 
 /**
- * Returns the node whose viewpoint the stage shows, or null. If a lesson step names one, it is the
- * selected node, or else the one that the step names. Faulty nodes are then skipped, and so is the
- * selection while a question is open. Otherwise the algorithm's UI decides.
+ * Returns the node whose viewpoint the stage shows, or null. Normally the algorithm's UI chooses
+ * it, but a lesson step can name a node instead. The user can then follow another node by selecting
+ * it, except while a question is open. A lesson step does not follow a faulty node.
  * @param {State} state
  * @param {Run} run
  * @returns {number | null}
@@ -323,8 +328,8 @@ export function followedNode(state, run) {
 }
 
 /**
- * Returns the options of the stage with the node that it follows written out, so that the choice no
- * longer depends on the selection or the run.
+ * Returns the stage's options with the currently followed node set explicitly, so that the stage
+ * keeps following that node when the selection or the run changes.
  * @param {State} state
  * @param {Run} run
  * @returns {State['stage']}
@@ -357,7 +362,7 @@ export const withLessonChange = (lesson, change) => ({ ...INITIAL_LESSON, ...les
 const REVEALING_ACTIONS = ['play', 'seek', 'tick'];
 
 /**
- * Whether the open lesson forbids an action. Lessons block the dialog "All settings", and block
+ * Whether the open lesson forbids an action. Lessons block the "All settings" dialog, and block
  * playing, seeking and selecting a message until the user has answered the question.
  * @param {Pick<State, 'lesson'>} state
  * @param {Action} action

@@ -1,5 +1,6 @@
-// The notices that the page shows when it opens a scenario: what is wrong with the text, whether
-// the run is the one that was shared, and why a run failed. All functions here are pure.
+// Builds the notices that the page shows when it opens a scenario. They say what is wrong with the
+// text, whether the run differs from the one that was shared, and why a run failed. All functions
+// here are pure.
 
 import { errorText, unappliedFaultText, noticeText } from '../i18n/core-texts.js';
 import { hasTranslation, t } from '../i18n/index.js';
@@ -74,8 +75,8 @@ export function noticesAfterParsing(request, preview) {
 const explainsOtherRun = (preview) => hasWrongChecksum(preview) || preview.errors.length > 0;
 
 /**
- * The notices to show after a run: its digest differs from the link's, or a scheduled fault had no
- * effect.
+ * Returns the notices to show after a run. They warn if the run's digest differs from the one in
+ * the link, or if a scheduled fault had no effect.
  * @param {Pick<RunRequest, 'from' | 'isEdited'>} request
  * @param {Preview} preview
  * @param {RunReport} report
@@ -100,8 +101,9 @@ export function noticesAfterRun({ from, isEdited }, preview, report) {
 }
 
 /**
- * The notice that a run does not have the named moment at which its link opens it.
- * @param {string} moment such as `first-lie`
+ * Returns the notice for a link that opens at a named moment, such as `at=first-lie`, which does
+ * not occur in the run.
+ * @param {string} moment
  * @param {{ momentNames?: string[] }[]} story the entries of the run's Story
  * @returns {Notice}
  */

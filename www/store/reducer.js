@@ -1,5 +1,5 @@
-// The reducer, which computes the next state for each action. It is pure: it uses no DOM, clock or
-// worker.
+// Defines the reducer, which computes the next state for each action. It is pure: it uses no DOM,
+// clock or worker.
 
 import { currentStep, withPlayhead, withStep } from './history.js';
 import { SOURCES } from './scenario-sources.js';

@@ -1,6 +1,7 @@
-// The ways in which a scenario can be opened, such as a link, an example or a control, and how the
-// page treats each. This also decides at which tick a run starts after an edit, and whether it
-// plays, unless the edit shows its new end at once (`showsEndAtOnce` in reducer.js).
+// Lists the sources from which a scenario can be opened, such as a link, an example or a control,
+// and defines how the page treats each of them. The source also determines the tick at which an
+// edited run starts, and whether it plays. Some edits override this and jump straight to the end
+// (see `showsEndAtOnce` in reducer.js).
 
 /** @import { OpenRequest, Opened, State, Target } from './state.js' */
 
@@ -85,7 +86,8 @@ export const SOURCES = {
 };
 
 /**
- * Whether the run on the page comes from a move on the stage, or from taking one back in a lesson.
+ * Returns true if the displayed run results from an edit that the user made on the stage, or from
+ * Undo or Redo in a lesson.
  * @param {Pick<State, 'opened'>} state
  */
 export const showsMove = ({ opened }) => Boolean(opened && SOURCES[opened.from].isMove);

@@ -1,4 +1,4 @@
-// The translated labels of settings and of their values.
+// Looks up the translated labels of settings and of their values.
 
 import { hasTranslation, t } from '../i18n/index.js';
 import { baseAlgorithm } from '../trace/scenario.js';

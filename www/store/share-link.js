@@ -1,4 +1,4 @@
-// Builds the link for the dialog "Share". The link has a checksum, so that the page notices when a
+// Builds the link for the "Share" dialog. The link has a checksum, so that the page notices when a
 // chat tool has truncated it, and it is compressed if that makes it much shorter.
 
 import { pack } from '../platform/packed-text.js';
@@ -23,7 +23,7 @@ const PACKED_RATIO_MAX = 0.8;
 const packCached = memoizeLast(pack);
 
 /**
- * The hash FNV-1a with 32 bits.
+ * Computes the 32-bit FNV-1a hash of a text.
  * @param {string} text
  */
 export function fnv1a(text) {
@@ -33,7 +33,8 @@ export function fnv1a(text) {
 }
 
 /**
- * The checksum of a link (parameter `c`), as four hex digits. It must match the core's.
+ * Computes the checksum of a link (parameter `c`) as four hex digits. The core must compute the
+ * same checksum.
  * @param {string} text
  */
 export const checksum = (text) => (fnv1a(decodeValue(text)) & 0xffff).toString(16).padStart(4, '0');

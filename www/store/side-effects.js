@@ -1,5 +1,6 @@
-// Tells the user what a change did besides what they asked for. The settings before and after the
-// change are compared, so no control, gesture or search has to report its own side effects.
+// Tells the user when a change affected more than they asked for. It finds these side effects by
+// comparing the settings before and after the change, so controls, gestures and searches do not
+// have to report their own.
 
 import { t, tFor } from '../i18n/index.js';
 import { parseParams } from '../trace/scenario.js';
@@ -102,10 +103,11 @@ const countRemovedEntries = ({ before, after }) =>
   before.schedule.filter(({ text }) => after.schedule.every((entry) => entry.text !== text)).length;
 
 /**
- * The one notice about all side effects of a change, with the algorithm's offer if it has one.
+ * Returns a single notice that lists all side effects of a change. If the number of faulty nodes
+ * has changed, the notice may also offer settings that tolerate them (`AlgorithmUi.offer`).
  * @param {AlgorithmUi} ui
  * @param {Change} change
- * @param {number} [count] how many entries the schedule has lost without the user asking for it
+ * @param {number} [count] the number of schedule entries that were removed as a side effect
  * @returns {Notice | null} null if there is nothing to say
  */
 export function sideEffectNotice(ui, change, count = countRemovedEntries(change)) {

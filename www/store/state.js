@@ -1,5 +1,5 @@
-// The state of the page as one immutable value: its type, its initial value, the action types and
-// some selectors. reducer.js defines what each action changes.
+// Defines the state of the page, which is one immutable value. This file has its type, its initial
+// value, the action types and some selectors. reducer.js defines what each action changes.
 //
 // The state holds only what a link contains and what several views read. Everything else is local
 // to one view.
@@ -294,14 +294,15 @@ export const longestRun = (store) =>
 export const isReplaying = ({ playing, stop }) => playing && stop?.isFastForward === true;
 
 /**
- * The tick that an edit refers to. During a quick replay that is the end, because the playhead only
- * passes the other ticks on its way there.
+ * Returns the tick at which an edit applies, which is normally the playhead. While a run is being
+ * fast-forwarded to its end, this returns the end instead.
  * @param {State} state
  */
 export const editTick = (state) => (isReplaying(state) ? state.ticks : state.now);
 
 /**
- * The undo history, in which the current step has the tick that Undo should return to.
+ * Returns the undo history with the playhead recorded in its current step, so that Undo can return
+ * to that tick.
  * @param {State} state
  */
 export const historyWithPlayhead = (state) =>
@@ -318,8 +319,8 @@ export const programSource = ({ preview }) =>
 /**
  * Returns the validated settings of the current scenario, for the controls and other views.
  * @param {Pick<State, 'phase' | 'preview'>} state
- * @returns null if the scenario is unusable or its Python program has an error. In the latter case
- *   the core has only substituted default settings
+ * @returns null if the scenario is unusable, or if its Python program has an error (the core then
+ *   reports only default settings)
  */
 export const usableSettings = ({ phase, preview }) =>
   (phase !== 'invalid' && preview?.parsed) || null;

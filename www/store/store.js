@@ -1,6 +1,6 @@
-// The store, which holds the immutable state of the page. Listeners are called at most once per
-// animation frame, however many actions were dispatched. The current run, with its large buffers,
-// is kept outside the state.
+// Implements the store, which holds the immutable state of the page. Listeners are called at most
+// once per animation frame, however many actions were dispatched. The current run, with its large
+// buffers, is kept outside the state.
 
 /** @import { State, Action } from './state.js' */
 /** @import { Run } from '../trace/run.js' */

@@ -1,5 +1,5 @@
-// Binary searches over sorted arrays, used to find what has happened up to a tick. `Groups` stores
-// one sorted list per group (such as per node) in a single typed array.
+// Provides binary searches over sorted arrays, which are used to find what has happened up to a
+// tick. `Groups` stores one sorted list per group (such as per node) in a single typed array.
 
 /** @typedef {ArrayLike<number>} Numbers */
 
@@ -78,8 +78,8 @@ export function itemsUpTo({ start, items }, group, key, limit) {
 }
 
 /**
- * The last item of `itemsUpTo`. It allocates no array, because it is called for every node in every
- * frame.
+ * Returns the last item that `itemsUpTo` would return. It does not allocate an array, because it is
+ * called for every node in every frame.
  * @param {Groups} groups
  * @param {number} group
  * @param {Numbers} key the key of each item, indexed by item

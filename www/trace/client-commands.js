@@ -1,4 +1,4 @@
-// The clients of a run, and the history of the commands that they sent, such as `put x 1`.
+// Provides queries about the clients of a run and the commands that they sent, such as `put x 1`.
 
 import { dataText, compactDataText } from './fields.js';
 import { memoizeWeak } from './memoize.js';
@@ -39,7 +39,10 @@ function operationText(operation) {
   return parts.map(compactDataText).join(' ');
 }
 
-/** @type {(run: Run) => Command[]} all client commands of a run, in the order of their requests */
+/**
+ * Returns all client commands of a run, in the order in which they were requested.
+ * @type {(run: Run) => Command[]}
+ */
 export const commandHistory = memoizeWeak(({ report: { history = [], violations } }) =>
   history.map((command, index) => {
     const violation = violations.find(({ commands }) => commands?.includes(index));

@@ -41,8 +41,8 @@ const ARRAY_TYPES = {
 };
 
 /**
- * The sentinel that marks an empty cell in a column: all bits set, or for f64 the number closest to
- * 2^64 - 1.
+ * Returns the sentinel value that marks an empty cell in a column. It has all bits set in an
+ * integer column, and is the number closest to 2^64 - 1 in an f64 column.
  * @param {Column} column
  * @returns {number}
  */
@@ -64,7 +64,8 @@ export function readCell(column, index) {
 const UTF8_DECODER = new TextDecoder();
 
 /**
- * Reads the string with index `at` from a pair of tables for strings.
+ * Reads the string with index `at`. Strings are stored in two tables, one for their offsets and one
+ * for their bytes.
  * @param {Trace['fields']} texts where each text starts and ends
  * @param {Trace['fields_utf8']} bytes the UTF-8 bytes of all strings
  * @param {number} at
@@ -107,8 +108,8 @@ export function decode(buffer) {
 export const eventKind = ({ header, events }, event) => header.kinds[events.kind[event]];
 
 /**
- * The outcome of a message, such as "delivered" or "lost". `finalOutcome` also tells whether it was
- * late.
+ * Returns the outcome that the trace records for a message, such as "delivered" or "lost". Use
+ * `finalOutcome` to also detect messages that arrived too late.
  * @param {Trace} trace
  * @param {number} id
  */

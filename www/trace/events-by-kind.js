@@ -1,4 +1,5 @@
-// The events of a trace by kind. Events are in order of time, so every list here is sorted already.
+// Groups the events of a trace by kind. The trace lists events in chronological order, so every
+// group is already sorted by time.
 
 import { groupRows } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
@@ -14,7 +15,10 @@ import { memoizeWeak } from './memoize.js';
  *   in order
  */
 
-/** @type {(trace: Trace) => EventsByKind} groups the events of a trace by kind; cached per trace */
+/**
+ * Groups the events of a trace by kind. The result is cached per trace.
+ * @type {(trace: Trace) => EventsByKind}
+ */
 export const eventsByKind = memoizeWeak(({ header, events }) => {
   const { start, items } = groupRows(events.kind, header.kinds.length);
   const messages = items.map((event) => events.message[event]);

@@ -1,5 +1,5 @@
-// Queries about the faults in a run: which nodes are faulty or crashed, which links are cut, and
-// what happened to messages in transit. Each fault is an event of the trace.
+// Answers queries about the faults in a run: which nodes are faulty or crashed, which links are
+// cut, and what happened to messages in transit. Each fault is an event of the trace.
 
 import { group } from 'd3-array';
 import { eventKind, readCell, recordedOutcome } from './decode.js';
@@ -61,7 +61,7 @@ const FAULT_KINDS = [
 ];
 
 /**
- * Builds the fault queries of a run's index.
+ * Builds the part of `run.index` that answers queries about faults.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @returns {Faults}

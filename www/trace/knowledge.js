@@ -1,5 +1,6 @@
-// Queries about what each node has received and decided up to a tick. Events are grouped by node
-// and sorted by time, with prefix sums, so each query is a binary search.
+// Answers queries about what each node has received and decided up to a tick. Events are grouped by
+// node and sorted by time, and their counts are stored as prefix sums, so a query needs only binary
+// searches.
 
 import { readCell } from './decode.js';
 import { bisectRightBy, groupItems, itemsUpTo, indexPrefixSums } from './binary-search.js';

@@ -1,4 +1,5 @@
-// Memoization for results that are needed repeatedly, such as the layout of a run in every frame.
+// Provides memoization for results that are needed repeatedly, such as the layout of a run in every
+// frame.
 
 /**
  * Memoizes a function with a cache of one entry. Arguments are compared by identity.

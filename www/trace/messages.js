@@ -1,5 +1,5 @@
-// Queries about the messages of a run: which are queued, in flight or withheld at a tick, and who
-// relayed, signed or altered them. A message is in flight while departed <= tick < arrived.
+// Answers queries about the messages of a run: which are queued, in flight or withheld at a tick,
+// and who relayed, signed or altered them. A message is in flight while departed <= tick < arrived.
 //
 // In some scenarios each node has a single messenger, who carries one message at a time and must
 // return before taking the next. Messages then wait in a queue at their sender.
@@ -34,7 +34,7 @@ import { indexIntervals, bisectRightBy, groupItems } from './binary-search.js';
  */
 
 /**
- * Builds the message queries of a run's index.
+ * Builds the part of `run.index` that answers queries about messages.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @param {Faults} faults
@@ -195,9 +195,10 @@ function indexProvenance({ header, messages, hops, signatures }, departures, inj
 }
 
 /**
- * The messages that arrived after their receiver had stopped waiting for their round, which only
- * generals do. In lockstep such an arrival is a `late` event; otherwise it comes after a `silence`
- * event. The result maps each message id to its arrival event, the earliest first.
+ * Finds the messages that arrived after their receiver had stopped waiting for them, and returns a
+ * map from each message's id to its arrival event, the earliest first. Only generals stop waiting.
+ * In lockstep, the trace records such an arrival as a `late` event. In other runs, it is an arrival
+ * that follows the receiver's `silence` event for that round.
  */
 export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
   const { node, round, message } = trace.events;

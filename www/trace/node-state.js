@@ -1,4 +1,4 @@
-// The state and the timers of a node at a moment, from the changes that the core recorded.
+// Reconstructs a node's state and timers at a given tick from the changes that the core recorded.
 
 import { group } from 'd3-array';
 import { itemsUpTo, rowsByNode } from './binary-search.js';
@@ -123,7 +123,7 @@ function replayChanges(all, past) {
 }
 
 /**
- * The changes of a node up to a tick, in order.
+ * Returns the recorded changes to a node's state and timers up to a tick, in chronological order.
  * @param {Trace} trace
  * @param {number} tick
  * @param {number} node

@@ -11,7 +11,7 @@ import { valueChanges } from './votes.js';
 /** @import { Trace } from './decode.js' */
 /** @import { Run } from './run.js' */
 
-/** How long a message normally takes to cross the screen. All times here are real time. */
+/** How long a message normally takes to cross the screen, in ms of real time. */
 export const TRANSIT_PLAY_MS = 1200;
 /** Playback is never so slow that a message takes longer than this. */
 const TRANSIT_PLAY_MS_MAX = 3600;
@@ -19,7 +19,10 @@ const TRANSIT_PLAY_MS_MAX = 3600;
 const BASE_DURATION_MS = { min: 8000, max: 90_000 };
 /** The longest playing time of a run, unless it is a program with timers. */
 const TOTAL_MS_MAX = 24_000;
-/** How long a headline stays. Playback slows down to keep the Story's entries this far apart. */
+/**
+ * How long a headline should stay visible. Playback slows down to keep the Story's entries this far
+ * apart.
+ */
 export const HEADLINE_DURATION_MS = 2000;
 /** The longest wait for the next event while no message is in flight. */
 const IDLE_WAIT_MS_MAX = 700;
@@ -42,8 +45,9 @@ export function playbackStart(trace) {
 }
 
 /**
- * The typical transit time in ticks, estimated as the longest among the first messages. For a
- * program with timers it is the setting `delay`, so that no fault changes it.
+ * Returns the typical transit time of a message in ticks, estimated as the longest transit time
+ * among the first messages. For a Python program with timers, it uses the `delay` setting instead,
+ * so that adding a fault does not change the result.
  */
 export const transitTicks = memoizeWeak((/** @type {Trace} */ trace) => {
   const { messages, header } = trace;
@@ -62,8 +66,8 @@ export const transitTicks = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * The base speed of a run, in ticks per millisecond. Renderers use it to time short effects, which
- * therefore pass more quickly where the run is fast-forwarded.
+ * Returns the base playback speed of a run, in ticks per millisecond of real time. Renderers use it
+ * to time short effects, so these effects are quicker where the run is fast-forwarded.
  */
 export const baseSpeed = memoizeWeak((/** @type {Trace} */ trace) => {
   const transit = transitTicks(trace);
@@ -105,9 +109,10 @@ function scaleToMaxTotal(times) {
 }
 
 /**
- * The scale from the ticks of a run to its playing time in ms. It begins at `playbackStart`.
- * @type {(run: Run, end: number) => import('./time-scale.js').TimeScale} `end` is the last tick that
- *   the playhead can reach
+ * Returns the scale that maps the ticks of a run to playback time in ms, starting at
+ * `playbackStart`.
+ * @type {(run: Run, end: number) => import('./time-scale.js').TimeScale} `end` is the last tick
+ *   that the playhead can reach
  */
 export const playbackScale = memoizeLast((run, end) => {
   const { trace } = run;
@@ -131,7 +136,8 @@ export const playbackScale = memoizeLast((run, end) => {
 });
 
 /**
- * Whether some node changes its value, and so its colour, too often for a quick replay.
+ * Returns true if some node changes its value so often that its colour would flash during a fast
+ * replay.
  * @param {Run} run
  */
 export function wouldFlash(run) {

@@ -1,5 +1,6 @@
-// The type `Run`, which is what views read: a finished run's trace, the index for queries about a
-// tick, the core's report, and the UI of its algorithm. Also has helpers for the network graph.
+// Defines the `Run` type, which is what views read. It combines a finished run's trace, the index
+// for queries about a tick, the core's report, and the algorithm's UI. This file also has helpers
+// for the network graph.
 
 import { range } from 'd3-array';
 

@@ -141,7 +141,8 @@ export const scenarioWith = (params) => withParams('v=2', params);
  * Sets the tick at which a scenario opens.
  * @param {string} text
  * @param {number} tick
- * @param {number} [defaultTick] where the scenario would open without `at`, which is then left out
+ * @param {number} [defaultTick] the tick at which the scenario opens without `at`. If `tick` is the
+ *   same, `at` is omitted
  * @returns {string} the scenario with its initial playhead (`at`) set to the tick
  */
 export const withStartTick = (text, tick, defaultTick = 0) =>
@@ -194,8 +195,8 @@ export function withCodeElided(text) {
 const SIZE_DEPENDENT_TYPES = ['count', 'ids_or_random', 'edges', 'values', 'literals', 'numbers'];
 
 /**
- * The keys that say how many faulty nodes an algorithm is built to tolerate, such as the m of OM(m).
- * Their defaults are computed from `t`, the number of faulty nodes.
+ * The keys that say how many faulty nodes an algorithm is built to tolerate, such as the m of
+ * OM(m). Their defaults are computed from `t`, the number of faulty nodes.
  */
 export const TOLERANCE_KEYS = PARAMS.filter(({ formula = '' }) => /\bt\b/.test(formula)).map(
   ({ key }) => key,
@@ -224,8 +225,9 @@ export function withoutSizeDependentParams(text) {
 }
 
 /**
- * The algorithm of which the page presents this one as a variant, or else the algorithm itself.
- * Variants share their button in the header and their examples, and their runs can be compared.
+ * Returns the algorithm of which `algorithm` is a variant, such as `om` for `sm`, or else
+ * `algorithm` itself. Variants share their examples and their button in the header, and their runs
+ * can be compared.
  * @param {string} [algorithm]
  */
 export const baseAlgorithm = (algorithm = '') => (algorithm === 'sm' ? 'om' : algorithm);

@@ -1,6 +1,6 @@
-// Scales that map ticks to positions on a time axis and back. There are three kinds: `events` gives
-// one step to each tick with an event, `rounds` gives one step to each round, and `time` is
-// proportional to the ticks. Each scale is piecewise linear and monotonic.
+// Provides the scales that map ticks to positions on a time axis and back. There are three kinds:
+// `events` gives one step to each tick with an event, `rounds` gives one step to each round, and
+// `time` is proportional to the ticks. Each scale is piecewise linear and monotonic.
 
 import { bisectRight } from 'd3-array';
 import { memoizeWeak } from './memoize.js';
@@ -78,9 +78,11 @@ function roundScale(spans, ticks) {
 }
 
 /**
+ * Returns the scale that maps each of `times` to the corresponding entry of `positions`, and
+ * interpolates linearly in between.
  * @param {Numbers} times
  * @param {Numbers} positions
- * @returns {TimeScale} the scale that interpolates linearly between the given points
+ * @returns {TimeScale}
  */
 export function linearScale(times, positions) {
   /**

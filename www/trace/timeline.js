@@ -1,5 +1,5 @@
-// Queries about the timeline of a run: the ticks that have events, the rounds, and the verdict of
-// each property at a tick.
+// Answers queries about the timeline of a run: which ticks have events, when the rounds take place,
+// and what the verdict on each property is at a tick.
 
 import { bisectRight, group } from 'd3-array';
 import { tickOf } from './time.js';
@@ -34,7 +34,7 @@ const OPEN_VERDICT = { verdict: 'open' };
 export const isReached = ({ ticks }, moment, tick) => Math.min(tickOf(moment), ticks) <= tick;
 
 /**
- * Builds the timeline queries of a run's index.
+ * Builds the part of `run.index` that answers queries about ticks, rounds and verdicts.
  * @param {Trace} trace
  * @returns {Timeline}
  */

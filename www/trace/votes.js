@@ -1,5 +1,5 @@
-// Queries about the value that each node holds at a tick or after a round, and about coin tosses.
-// The results are read from the trace's events; no votes are recounted here.
+// Answers queries about coin tosses, and about the value that each node holds at a tick or after a
+// round. The results are read from the trace's events; no votes are recounted here.
 
 import { bisectRight, range, rollup } from 'd3-array';
 import { groupItems, lastUpTo } from './binary-search.js';
@@ -36,13 +36,13 @@ import { memoizeWeak } from './memoize.js';
  */
 
 /**
- * @type {import('../pkg/types.js').NoProposal} the code in a trace's value columns for a Ben-Or
- *   proposal without a value
+ * The code that the trace's value columns use for a Ben-Or proposal without a value.
+ * @type {import('../pkg/types.js').NoProposal}
  */
 export const NO_PROPOSAL = 254;
 /**
- * @type {import('../pkg/types.js').Tampered} the code in a trace's value columns for a payment that
- *   a relay has forged
+ * The code that the trace's value columns use for a payment that a relay has forged.
+ * @type {import('../pkg/types.js').Tampered}
  */
 export const TAMPERED = 253;
 
@@ -62,8 +62,8 @@ export function reportedValue({ values }, value) {
 export const VALUE_LETTERS = 'abcdefgh';
 
 /**
- * The name by which views refer to a value. It is normally a letter. For a Python literal it is the
- * letter that determines the colour, a colon, and the literal: `c:(1, 2)`.
+ * Returns the name by which views refer to a value, which is normally a letter. The name of a
+ * Python literal has the form `c:(1, 2)`, where the letter before the colon determines the colour.
  * @param {{values: string[]}} header
  * @param {number | null} value the value as the trace stores it, normally an index into
  *   `header.values`
@@ -89,9 +89,9 @@ export const valueNames = (header) => header.values.map((_, i) => valueName(head
 export const literalOf = (name) => name.slice(2);
 
 /**
- * Converts a value's name, as views use it, to the way a schedule entry writes the value. For a
- * Python program that is the letter of the value's position among the run's values: `a` for the
- * first, `b` for the second.
+ * Converts a value's name to the code that stands for it in a schedule entry. For a Python program,
+ * the code depends on the value's position among the run's values: `a` for the first, `b` for the
+ * second, and so on.
  * @param {import('../pkg/types.js').Header} header
  * @param {string} name
  */
@@ -101,7 +101,8 @@ export function scheduleValueCode(header, name) {
 }
 
 /**
- * Builds the vote queries of a run's index.
+ * Builds the part of `run.index` that answers queries about the nodes' values, rounds and coin
+ * tosses.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @returns {VoteQueries}
@@ -192,7 +193,10 @@ function indexByRound(rows, table, n) {
   return (round, node) => values.get(round * n + node) ?? null;
 }
 
-/** The events in which a node that is not Byzantine takes a value; cached per run. */
+/**
+ * Returns the events in which a node that is not Byzantine adopts a value. The result is cached per
+ * run.
+ */
 export const valueChanges = memoizeWeak((/** @type {import('./run.js').Run} */ { trace, index }) =>
   eventsByKind(trace)
     .events('hold')

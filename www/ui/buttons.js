@@ -1,5 +1,5 @@
-// The buttons that most views use. Each button has a name in `data-action`, by which style sheets
-// and tests find it.
+// Renders the buttons that most views use. Each button has a name in its `data-action` attribute,
+// which style sheets and tests use to find it.
 
 import { html, nothing } from 'lit';
 

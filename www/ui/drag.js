@@ -1,14 +1,16 @@
-// The ways in which a drag ends early. They are the same on the stage, the timeline and sliders.
+// Cancels a drag early, for example when the user presses Escape. The stage, the timeline and the
+// sliders all use this module, so that they behave in the same way.
 
 /**
- * Watches the drag that is just beginning; call this on `pointerdown`. Escape stops the drag and
- * reverts it, and the key then does nothing else. Opening another scenario only stops it.
+ * Watches a drag for events that should cancel it. Call this on `pointerdown`. Pressing Escape
+ * stops the drag and reverts its changes, and no other handler receives that key press. Opening
+ * another scenario stops the drag without reverting it.
  * @param {import('../store/store.js').Store} store
  * @param {object} drag
  * @param {() => void} drag.stop makes the rest of the drag have no effect
- * @param {() => void} [drag.revert] takes back what the drag has changed so far
- * @param {import('../store/scenario-sources.js').SourceName} [drag.source] the source of the
- *   scenarios that drags of this kind open themselves
+ * @param {() => void} [drag.revert] undoes what the drag has changed so far
+ * @param {import('../store/scenario-sources.js').SourceName} [drag.source] the source name under
+ *   which the drag itself opens scenarios. These scenarios do not stop it
  */
 export function watchDrag(store, { stop, revert, source }) {
   const before = store.state();

@@ -199,7 +199,7 @@ const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, repo
 );
 
 /**
- * The description of an event, followed by the lines that programs printed with it.
+ * Describes an event, followed by any lines that Python programs printed during it.
  * @param {Run} run
  * @param {number} event
  */
@@ -213,9 +213,10 @@ export function eventTextWithOutput(run, event) {
 }
 
 /**
- * The error with which a program has ended, with its node and its time.
+ * Describes the error that ended a Python program, including the node and the time at which it
+ * occurred.
  * @param {Run} run
- * @returns {string} empty without an error
+ * @returns {string} empty if there was no error
  */
 export function programFailureText({ report, trace }) {
   const failure = report.output?.error;

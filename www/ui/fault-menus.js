@@ -1,5 +1,5 @@
-// The less common ways to edit the fault schedule, which appear in the tab "Details": a menu for a
-// node, a menu for a message, and the list of the run's faults. The main actions are in
+// Renders the less common ways to edit the fault schedule, which appear in the "Details" tab: a
+// menu for a node, a menu for a message, and the list of the run's faults. The main actions are in
 // views/stage/actions.js.
 
 import { range, sort } from 'd3-array';
@@ -100,7 +100,8 @@ export const withNote = (label, note) =>
   html`<span class="action-label">${label} <small>${t(`fault-note.${note}`)}</small></span>`;
 
 /**
- * The note for `withNote` that says when a fault would apply.
+ * Returns the `note` argument for `withNote` that says when a fault would take effect: `start`
+ * (from the start), `now`, or `sent` (when the message is sent).
  * @param {RunAtPlayhead} moment
  * @param {FaultTiming} fault
  */
@@ -111,7 +112,8 @@ export function timingNoteKey(moment, fault) {
 }
 
 /**
- * Renders the button for a fault that `apply` adds.
+ * Renders the button for a fault, with a note that says when the fault would take effect. Clicking
+ * it calls `apply`.
  * @param {Menu} menu
  * @param {FaultTiming} fault
  * @param {() => unknown} apply
@@ -151,9 +153,9 @@ function faultForm(menu, field, faultWith) {
 }
 
 /**
- * Lists the values that the user can make a message say.
+ * Lists the values that the user can put into a message.
  * @param {RunAtPlayhead} moment
- * @returns {string[]} the names of the values that a message can have
+ * @returns {string[]} the names of the values
  */
 export const sendableValues = ({ run, parsed }) => [
   ...valueNames(run.trace.header).slice(0, run.trace.header.scenario_values),
@@ -321,7 +323,8 @@ export function nodeFaultMenu(store, run, node, commands) {
 }
 
 /**
- * The buttons for a lesson step in which the user fires the nodes' timers, or chooses winners.
+ * Mounts the buttons for a lesson step in which the user fires the nodes' timers or chooses the
+ * winners of the lottery.
  * @type {Mount<Pick<Commands, 'editRun'>>}
  */
 export const lessonButtons = defineView(({ store }, commands) => ({

@@ -1,4 +1,5 @@
-// The glossary dialog, and the links to it. UI texts mark these links with square brackets.
+// Renders the glossary dialog and the links that open it. In UI texts, these links are marked with
+// square brackets.
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
@@ -25,7 +26,7 @@ export const withGlossaryLinks = (sentence, store) =>
   );
 
 /**
- * The content of the glossary dialog. It marks the term that the user asked about.
+ * Renders the content of the glossary dialog, and highlights the term that the user clicked.
  * @param {Store} store
  */
 export function glossary(store) {

@@ -1,4 +1,4 @@
-// The page's icons, drawn here because font glyphs are missing on some machines.
+// Defines the page's icons as SVG, because some machines have no font with the necessary glyphs.
 
 import { html, svg } from 'lit';
 

@@ -1,6 +1,6 @@
-// Toggle buttons with which the user chooses what a faulty node says. Each button stands for one
-// message, and shows its receiver and value. They appear at the top of the tab "Details", and in
-// the lesson task “Be the traitor”.
+// Renders the toggle buttons with which the user chooses what a faulty node says. Each button
+// represents one message, and shows its receiver and value. The buttons appear at the top of the
+// "Details" tab, and in the lesson task “Be the traitor”.
 
 import { group, sum } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -39,8 +39,8 @@ export const roundHeading = ({ index }, { round, phase }) =>
   });
 
 /**
- * Says what a group of a faulty node's messages is about: their kinds if a Python program sent
- * them, or else whose value they relay.
+ * Returns a label for a group of messages from a faulty node. The label lists the messages' kinds
+ * if a Python program sent them, and otherwise says whose value they relay.
  * @param {Run} run
  * @param {MessageGroup} group
  * @returns {string} empty if the round alone identifies the group
@@ -126,7 +126,7 @@ const splitIntoSections = memoizeLast((/** @type {Run} */ run, /** @type {number
 });
 
 /**
- * Renders the section of the tab "Details" in which the user chooses a faulty node's lies.
+ * Renders the section of the "Details" tab in which the user chooses a faulty node's lies.
  * @param {Menu} menu
  * @param {number} node
  * @param {{ title: string, pick: (title: string) => void }} sectionChoice the title of the round

@@ -1,5 +1,5 @@
-// A button with a menu below it. The menu is a popover, so the browser opens it, closes it, and
-// manages the keyboard focus.
+// Renders a button with a drop-down menu. The menu is a popover, so the browser opens it, closes
+// it, and manages the keyboard focus.
 
 import { html } from 'lit';
 

@@ -1,4 +1,4 @@
-// Translated names of runs, nodes, messages and times, for use in sentences and headings.
+// Provides translated names for runs, nodes, messages and times, for use in sentences and headings.
 
 import { sort } from 'd3-array';
 import { isolateName } from '../i18n/custom-name.js';
@@ -21,7 +21,10 @@ import { MS, SECOND } from '../trace/time.js';
 /** @import { Header } from '../pkg/types.js' */
 /** @import { Trace } from '../trace/decode.js' */
 
-/** The custom node names of a scenario, made safe for insertion into translated text. */
+/**
+ * Returns the custom node names of a scenario, escaped so that they are safe to insert into
+ * translated text.
+ */
 export const customNames = memoizeWeak((/** @type {{ names: string[] }} */ { names }) =>
   names.map(isolateName),
 );
@@ -132,7 +135,8 @@ export function timeText(tick) {
 }
 
 /**
- * Names a moment of a run: in the terms of its algorithm, or else by its time.
+ * Formats a moment of a run in the algorithm's own terms if its UI defines `timeText`, and
+ * otherwise as a time.
  * @param {import('../trace/run.js').Run} run
  * @param {number} tick
  * @param {number} [event] the event at that tick, if the text is about one
@@ -149,10 +153,11 @@ export const timeInRun = (run, tick, event) =>
 export const nodeLabel = (names, node) => names[node] || String(node);
 
 /**
- * Names the current round of a run in lockstep, as in "Round 2 of 3"; empty if there is none.
+ * Returns a label such as "Round 2 of 3" for the round at a tick. Returns an empty string if the
+ * run is not in lockstep, or its last round is over.
  * @param {import('../pkg/types.js').Header} header
  * @param {number} tick
- * @param {boolean} [isShort] true for only "Round 2"
+ * @param {boolean} [isShort] true to omit the total, as in "Round 2"
  */
 export function roundText(header, tick, isShort = false) {
   const round = lockstepRound(header, tick)?.round;

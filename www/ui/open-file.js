@@ -60,7 +60,7 @@ export const openFile = (file, store, commands) =>
     .catch(({ message }) => store.dispatch(noticeAction('E_FILE', message)));
 
 /**
- * The button that opens a file.
+ * Renders the button with which the user chooses a file to open.
  * @param {Store} store
  * @param {Commands} commands
  */

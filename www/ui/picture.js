@@ -15,7 +15,10 @@ import { svgElement, serializeSvg, patchElement, SVG_NAMESPACE, svgPen } from '.
  *   `Pen`, such as the chart of a sweep
  */
 
-/** The default size of a figure, in px. Printed 16 cm wide, a 12 px label is 7.1 pt. */
+/**
+ * The default size of a figure, in px. When it is printed 16 cm wide, a 12 px label measures 7.1
+ * pt.
+ */
 export const FIGURE_SIZE = { width: 750, height: 540 };
 /** The white margin around a figure, in px. */
 const MARGIN = 6;

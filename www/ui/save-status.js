@@ -1,4 +1,4 @@
-// The line of the dialog "Share" that reports on the file that the user has saved last.
+// Renders the status line of the "Share" dialog, which says whether the most recent file was saved.
 
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
@@ -6,7 +6,8 @@ import { t } from '../i18n/index.js';
 /** @typedef {ReturnType<typeof createSaveStatus>} SaveStatus */
 
 /**
- * Creates the status line, which lets only one file be saved at a time.
+ * Creates the status line. Its `track` method runs a save and shows the outcome, and ignores
+ * further calls until that save has finished.
  * @param {() => void} redraw
  */
 export function createSaveStatus(redraw) {

@@ -1,4 +1,4 @@
-// Controls and small templates for choosing among the values of a setting.
+// Provides controls and small templates for choosing among the values of a setting.
 
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -48,8 +48,9 @@ export const choiceControl = (parsed, key, choices) =>
   });
 
 /**
- * A drop-down control for the strategies that the algorithm declares in the core. It does not offer
- * `honest`, which has an effect only together with lies that the user chooses on the stage.
+ * Returns a drop-down control for the strategies that the algorithm declares in the core. The
+ * `honest` strategy is left out, because it is useful only together with lies that the user chooses
+ * on the stage.
  * @param {ParsedScenario} parsed
  */
 export const strategyDropDown = (parsed) =>
@@ -60,7 +61,7 @@ export const strategyDropDown = (parsed) =>
   );
 
 /**
- * A row of buttons, of which one is pressed.
+ * Renders a row of buttons, of which the one for `pressedValue` is shown as pressed.
  * @template {string} T
  * @param {string} label the accessible name of the row
  * @param {readonly T[]} values

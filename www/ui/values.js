@@ -82,8 +82,8 @@ export function valueMarkup(subject, letter) {
 export const valueText = (header, value) => valueMarkup(header, valueName(header, value));
 
 /**
- * Renders a value as the trace stores it (a number): its coloured shape, with the algorithm's word
- * for it or else its letter.
+ * Renders a value, given as the number that the trace stores. The result shows the value's coloured
+ * shape, followed by the algorithm's word for the value or else its letter.
  * @param {Header} header
  * @param {number | null} value
  */

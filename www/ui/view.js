@@ -1,9 +1,10 @@
-// The view framework. `defineView` creates a view that renders a Lit template, and re-renders it
-// when the parts of the state that it reads change. A diagram has an `svg` or a `canvas` in its
-// template, and draws on it with `paint`.
+// This is the small framework on which all views are built. `defineView` creates a view that
+// renders a Lit template, and re-renders it when the parts of the state that it reads change. A
+// diagram has an `svg` or a `canvas` in its template, and draws on it with `paint`.
 //
-// One scale factor enlarges the whole page: the build converts px in the style sheets to rem, and
-// `measurePictureArea` gives each picture its size and scale. Layout code works in unscaled px.
+// The whole page can be enlarged by a single scale factor. For this, the build converts px in the
+// style sheets to rem, and `measurePictureArea` gives each picture its size and scale. Layout code
+// works in unscaled px.
 
 import { render } from 'lit';
 import { canvasPen } from '../draw/canvas.js';
@@ -61,9 +62,10 @@ const GROUP_SELECTOR = '[role=group][tabindex]';
 const mountedViews = new WeakMap();
 
 /**
- * Finds out whether the view in an element offers a figure of its own for export.
+ * Returns the `figure` callback of the view that is mounted in an element. A view has this callback
+ * if it offers its own figure for export.
  * @param {Element} el
- * @returns {View['figure']} the `figure` callback of the view that is mounted in the element
+ * @returns {View['figure']}
  */
 export const mountedFigureCallback = (el) => mountedViews.get(el)?.figure;
 
@@ -213,7 +215,7 @@ export function measurePictureArea({ clientWidth, clientHeight }) {
 }
 
 /**
- * Where the pointer is in a picture, in the picture's own px.
+ * Returns the position of the pointer in a picture's own, unscaled coordinates.
  * @param {Element} target the element that shows the picture
  * @param {MouseEvent} event
  * @param {number} [scale] the scale at which the picture was painted
@@ -228,7 +230,7 @@ export function pointerPosition(
 }
 
 /**
- * Paints a picture in the colours of the page, and gives the target its size.
+ * Paints a picture on `target` in the page's colours, and resizes `target` to fit it.
  * @param {Element} target an `svg`, or a `canvas` for thousands of shapes
  * @param {Picture | null} picture null hides the target
  * @param {number} scale from `measurePictureArea`
@@ -268,8 +270,8 @@ export function paintCanvas(canvas, { size, draw }, scale = measurePictureArea(c
 }
 
 /**
- * The node or message of an event's target, read from the nearest `data-node` or `data-message`
- * attribute.
+ * Returns the node or message on which a DOM event occurred, according to the nearest `data-node`
+ * or `data-message` attribute.
  * @param {Pick<Event, 'target'>} event
  * @returns {Target | null}
  */
@@ -343,7 +345,7 @@ function canvasPixelRatio({ devicePixelRatio, document }) {
  * zoomed.
  * @param {Window} browserWindow
  * @param {() => void} onChange
- * @param {AbortSignal} [signal] ends the watching
+ * @param {AbortSignal} [signal] stops watching when aborted
  */
 export function watchPixelRatio(browserWindow, onChange, signal) {
   const onResolutionChange = () => {
@@ -376,9 +378,9 @@ function watchAppearance(el, onChange, signal) {
 }
 
 /**
- * Makes the handler of a form's `submit` event.
+ * Returns a handler for a form's `submit` event, which passes the text of one field to `use`.
  * @param {string} name the name of a field of the form
- * @param {(value: string) => void} use gets the text of that field
+ * @param {(value: string) => void} use
  * @returns {(event: SubmitEvent) => void}
  */
 export const withSubmittedValue = (name, use) => (event) => {

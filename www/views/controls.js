@@ -1,5 +1,5 @@
-// The row above the stage: the algorithm's controls, the button for another seed, the menu of
-// examples, and the button that opens the dialog "All settings".
+// Renders the row above the stage, which contains the algorithm's controls, the button for another
+// seed, the menu of examples, and the button that opens the "All settings" dialog.
 
 import { sort } from 'd3-array';
 import { html, nothing } from 'lit';

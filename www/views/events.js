@@ -1,5 +1,6 @@
-// A searchable list of all events of a run, with one sentence each. The list is virtualized: only
-// the visible rows are in the DOM, so even hundreds of thousands of events scroll smoothly.
+// Shows a searchable list of all events of a run, with one sentence for each. The list is
+// virtualized: only the visible rows are in the DOM, so even hundreds of thousands of events scroll
+// smoothly.
 
 import { bisectRight, range } from 'd3-array';
 import { classMap } from 'lit/directives/class-map.js';
@@ -32,7 +33,8 @@ const OVERSCAN_ROWS = 3;
 const EVENTS_PER_SEARCH_MAX = 20_000;
 
 /**
- * The height of the list, the rows to render, and the offset of the first one.
+ * Computes which rows of the virtualized list to render at a scroll position. Also returns the
+ * height of the list and the offset of the first rendered row.
  * @param {number} length
  * @param {number} scrollTop
  * @param {number} viewport the height of the visible area, in px

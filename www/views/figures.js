@@ -1,9 +1,10 @@
-// The printable figures of a run, for the dialog "Share" and the Python package. A figure depends
-// only on the run, the playhead, the selected node and the options of the stage, so a link
-// reproduces it.
+// Builds the printable figures of a run for the "Share" dialog and the Python package. A figure
+// depends only on the run, the playhead, the selected node and the stage's options, so a link can
+// reproduce it.
 //
-// Without answers, a figure is an exam question, and must have all that is needed to solve it. So
-// an algorithm lists the figures that can be questions (`Exam`), and all others are refused.
+// A figure can also be saved without its answers, as an exam question. It must then still show
+// everything needed to solve it, so this is allowed only for the figures that the algorithm lists
+// in its `Exam`.
 
 import { wrapText } from '../draw/text-layout.js';
 import { t } from '../i18n/index.js';
@@ -59,10 +60,11 @@ function figureScene(run, state) {
 }
 
 /**
- * Explains why a figure cannot be saved without answers; false if it can.
+ * Returns a sentence that explains why a figure cannot be saved as an exam question (without its
+ * answers), or false if it can be.
  * @param {Run} run
  * @param {State} state
- * @param {string} name of the figure
+ * @param {string} name the name of the figure
  */
 export const examObstacle = (run, state, name) =>
   run.ui.exam?.obstacles[name]?.(figureScene(run, state)) ?? t('exam-obstacle');
@@ -101,13 +103,13 @@ function comparisonFigure(state) {
 }
 
 /**
- * The figures that a run has, by name: `stage`, and perhaps `diagram`, `tree`, `blocks`,
- * `spacetime` and `comparison`.
+ * Returns the figures that are available for a run, by name. Every run has `stage`, and some also
+ * have `diagram`, `tree`, `blocks`, `spacetime` or `comparison`.
  * @param {Run} run
  * @param {State} state
  * @param {Commands} commands
- * @returns {Record<string, (hasAnswers: boolean) => Picture | Promise<Picture>>} a function for
- *   each figure. `hasAnswers` may be false only if there is no `examObstacle`
+ * @returns {Record<string, (hasAnswers: boolean) => Picture | Promise<Picture>>} a function that
+ *   builds each figure. Pass false for `hasAnswers` only if `examObstacle` returns false
  */
 export function availableFigures(run, state, commands) {
   /** @type {Record<string, Figure>} */

@@ -1,4 +1,5 @@
-// The button “Find a run that fails” below the stage. It loads the checker on first use.
+// Renders the "Find a run that fails" button below the stage. The checker is loaded when the button
+// is first used.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -9,8 +10,8 @@ import { defineView } from '../ui/view.js';
 /** @import { Commands } from '../store/commands/index.js' */
 
 /**
- * One button starts the checker's search for a failing run, stops it, and then opens its result. So
- * it needs little room in the bar, and the keyboard focus stays on it.
+ * Mounts the button that starts the checker's search for a failing run. The same button stops the
+ * search and later opens its result, which saves space and keeps the keyboard focus in place.
  * @type {import('../ui/view.js').Mount<{ commands: Commands }>}
  */
 export const mount = defineView(({ store, query }, { commands }) => {

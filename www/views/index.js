@@ -1,5 +1,5 @@
-// The registry of views, and the five tabs that contain them. It is used by the panel, the
-// embedding parameters, lessons and the keyboard shortcuts.
+// Lists all views of the side panel, and the five tabs that contain them. The panel, the embedding
+// parameters, lessons and the keyboard shortcuts all look up views here.
 
 import { loadTranslations, tFor } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
@@ -17,7 +17,8 @@ import * as story from './story/list.js';
 export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
 /**
- * A view whose code is loaded when it is first opened. It may use the UI texts of the group `later`.
+ * Creates a view whose code is loaded when it is first opened. The group of translations called
+ * `later` is loaded at the same time, so the view can use them.
  * @param {(state: State) => Promise<{ mount: View }>} load
  * @returns {View}
  */
@@ -49,7 +50,7 @@ export const worlds = switchView(({ lesson, comparison }) =>
 );
 
 /**
- * Returns the view for the tab "Diagram" that is specific to the current algorithm.
+ * Returns the view for the "Diagram" tab that is specific to the current algorithm.
  * @param {Pick<Store, 'run'>} store
  * @returns {View | null} the algorithm's own diagram for the current run, if it has one
  */
@@ -81,7 +82,7 @@ export const VIEWS = {
 };
 
 /**
- * The view with which a tab opens.
+ * Returns the name of the view that a tab shows when it is opened.
  * @type {(state: Pick<State, 'ui'>, tab: string) => string}
  */
 export const firstView = ({ ui }, tab) => (tab === 'diagram' && ui?.blocks ? 'blocks' : tab);
@@ -101,8 +102,8 @@ export function availableViews(store) {
 }
 
 /**
- * Returns the view that is shown when `name` is requested. A diagram that the run does not have is
- * replaced with the next one that it has.
+ * Returns the name of the view to show when `name` is requested. If the run does not have that
+ * view, this falls back to the algorithm's own diagram, and then to the space-time diagram.
  * @param {Pick<Store, 'run'>} store
  * @param {string} name
  */
@@ -119,8 +120,9 @@ export function shownView(store, name) {
 export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'story');
 
 /**
- * The last part of the translation key for the title of a tab or view. For a built-in algorithm,
- * the tab "Code" is called "Algorithm", because it has a description and no code.
+ * Returns the last part of the translation key for the title of a tab or view. This is `name`,
+ * except that `code` becomes `algorithm` for a built-in algorithm, whose tab shows a description
+ * instead of code.
  * @param {Pick<State, 'preview'>} state
  * @param {string} name
  */

@@ -1,4 +1,4 @@
-// The notices above the run, such as errors in a link or a failure of the worker.
+// Shows the notices above the run, such as errors in a link or a failure of the worker.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';

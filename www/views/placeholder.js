@@ -1,5 +1,5 @@
-// The placeholder that replaces the stage while there is no run. It shows the progress, a button to
-// continue, or the computed result of a run that is too large to simulate.
+// Renders the placeholder that replaces the stage while there is no run. It shows a progress bar, a
+// button to continue, or the computed result of a run that is too large to simulate.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -13,7 +13,8 @@ import { defineView, paint, measurePictureArea } from '../ui/view.js';
 /** @import { Mount } from '../ui/view.js' */
 
 /**
- * The note that a tab shows instead of its content if there is no run, and none is on its way.
+ * Renders the note that a tab shows when there is no run. Renders nothing while the page is
+ * starting or a run is being computed.
  * @param {State} state
  */
 export const noRunNote = ({ phase }) =>
@@ -36,8 +37,8 @@ function progressBar({ progress }, commands) {
 }
 
 /**
- * The result of a scenario that was refused only because it has too many messages, if the core can
- * compute the result without simulating.
+ * Returns the result of a scenario that has too many messages to simulate, if the core can compute
+ * that result directly. Returns null in all other cases.
  * @param {State} state
  */
 export function resultWithoutRun({ phase, preview, ui }) {

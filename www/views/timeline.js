@@ -1,5 +1,5 @@
-// The timeline: a slider for the playhead, with a mark for each entry of the story, and the
-// buttons to play, to step and to go to the end.
+// Renders the timeline, which is a slider for the playhead with a mark for each Story entry. It
+// also renders the buttons that play the run, step through it and jump to its end.
 
 import { html, svg } from 'lit';
 import { selectOptions } from '../ui/setting-fields.js';

@@ -1,5 +1,5 @@
-// The buttons "Undo" and "Redo" for the user's changes to the scenario, and the button "Compare",
-// which shows the runs before and after the last change side by side.
+// Renders the "Undo" and "Redo" buttons for the user's changes to the scenario, and the "Compare"
+// button, which shows the runs before and after the last change side by side.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';

@@ -1,4 +1,4 @@
-// The badges that show each property's verdict at the playhead.
+// Renders the badges that show each property's verdict at the playhead.
 
 import { html, nothing } from 'lit';
 import { propertyTitle, violationText, withEndReason } from '../i18n/core-texts.js';
@@ -44,9 +44,9 @@ export function reasonText(header, violation) {
 }
 
 /**
- * Some violations are a normal outcome in a run without faulty nodes. For these, returns a neutral
- * label to show instead of a red one; otherwise returns false. An algorithm opts in by defining a
- * UI text with the key `neutral.<reason>`. The verdict itself is unchanged.
+ * Returns a neutral label to show instead of a red one, for a violation that is a normal outcome in
+ * a run without faulty nodes. Returns false for any other violation. An algorithm opts in by
+ * defining a UI text with the key `neutral.<reason>`. The verdict itself does not change.
  * @param {Header} header
  * @param {Violation} violation
  * @returns {string | false}
@@ -65,7 +65,7 @@ export const definitionText = ({ name, kind, definition }) =>
   t(`property-${definition}`, { name, kind });
 
 /**
- * A plain statement about a verdict, such as “Agreement” or “A coin was spent twice”.
+ * Returns the label for a property's verdict, such as “Agreement” or “A coin was spent twice”.
  * @param {Pick<Header, 'properties' | 'settings'>} subject
  * @param {string} name the name of a property or of an error
  * @param {Verdict} verdict
@@ -98,7 +98,8 @@ function createBadge(settings, property, verdict, reason = '') {
 }
 
 /**
- * Summarizes several badges in one. A violated property takes precedence, above all the main one.
+ * Combines several badges into one. If any property is violated, the result is the badge of a
+ * violated property, preferably the main one.
  * @param {Badge[]} all
  * @returns {Pick<Badge, 'verdict' | 'label'>}
  */
@@ -114,8 +115,8 @@ export function summaryBadge(all) {
 }
 
 /**
- * The core's verdict on a property at a tick, except that a property gets no tick before there is
- * anything to judge.
+ * Returns the verdict to show for a property at a tick. This is the core's verdict, except that a
+ * property is not shown as held while there is nothing to judge yet (see `AlgorithmUi.judgedFrom`).
  * @param {Run} run
  * @param {number} tick
  * @param {string} name

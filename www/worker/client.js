@@ -1,10 +1,10 @@
-// The page's client for the core, which runs in a worker. It has methods for the common requests,
-// and `request` sends any other. The worker holds one run at a time: a new run cancels the previous
-// one, and queries refer to the latest.
+// Implements the client through which the page talks to the core, which runs in a worker. The
+// client has methods for the common requests, and `request` sends any other. The worker holds one
+// run at a time: a new run cancels the previous one, and queries refer to the latest.
 //
 // The site has two builds of the core. The small one (Cargo feature `small`) leaves out Python
 // programs, the checker and sweeps, and is used until a request needs the full one. Once the full
-// core has answered anything, it takes over from the next run on. The development server and
+// core has answered a request, it also computes all later runs. The development server and
 // embed.html have only the full core.
 
 import { SupervisedWorker } from './supervised-worker.js';

@@ -1,5 +1,5 @@
-// A pool of workers for sweeps, the checker and the questions in lessons. Requests wait in one
-// queue, and each free worker takes the next one.
+// Manages a pool of workers for sweeps, the checker and the questions in lessons. Requests wait in
+// one queue, and each free worker takes the next one.
 
 import { EngineError, stoppedError, SupervisedWorker } from './supervised-worker.js';
 import { clamp } from '../trace/clamp.js';

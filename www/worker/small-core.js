@@ -18,9 +18,10 @@ const UNPACKED_BYTES_MAX = 1024 * 1024;
 const PYTHON_ARGUMENTS = /[(%]/;
 
 /**
- * Whether the small core can run a scenario. An unknown key needs the full core, which can tell
- * whether the key is misspelt or meant for Python programs.
- * @param {{ algorithms: string[], keys: string[] }} small what the small core knows
+ * Returns true if the small core can run a scenario. A scenario with an unknown key needs the full
+ * core, because only that core can tell whether the key is misspelt or meant for Python programs.
+ * @param {{ algorithms: string[], keys: string[] }} small the algorithms and scenario keys that the
+ *   small core supports
  * @param {string} text
  * @returns {Promise<boolean>}
  */

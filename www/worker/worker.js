@@ -1,5 +1,5 @@
-// The script of a worker. Its first message is the compiled WebAssembly core, which then handles
-// all further messages.
+// This script runs in each worker. The first message that it receives contains the compiled
+// WebAssembly core, which then handles all further messages.
 
 import { compute_slice, on_message, initSync, serve } from '../pkg/bivouac_wasm.js';
 

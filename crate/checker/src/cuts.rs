@@ -64,9 +64,8 @@ pub(crate) fn long_cut_case(checker: &Checker, run: u32) -> Option<Case> {
     let [near, far] = cut_sides(n, index, &mut random);
     let victim = near[0];
 
-    let least = if serves { SERVING_DELAYS * checker.base.network.delay } else { 0 };
-    let length =
-        DEADLINE_SLOWEST * checker.scale.slowest.max(least / DEADLINE_SLOWEST).min(UNIT_MAX);
+    let min = if serves { SERVING_DELAYS * checker.base.network.delay } else { 0 };
+    let length = DEADLINE_SLOWEST * checker.scale.slowest.max(min / DEADLINE_SLOWEST).min(UNIT_MAX);
     let start = if variant.is_later { random.below(checker.scale.usual.min(UNIT_MAX)) } else { 0 };
     let end = start + length;
     let mut links = links_between(&near, &far);

@@ -90,9 +90,8 @@ impl Job {
     fn step(&mut self) -> bool {
         let checker = &self.checker;
         if let Some(shrinker) = &mut self.shrinker {
-            let most = if self.is_stopped { STOPPED_SHRINK_WORK } else { SHRINK_WORK };
-            return checker.total_steps() - self.search_work >= most
-                || shrinker.advance(checker, 1);
+            let max = if self.is_stopped { STOPPED_SHRINK_WORK } else { SHRINK_WORK };
+            return checker.total_steps() - self.search_work >= max || shrinker.advance(checker, 1);
         }
         let Some(series) = self.series.get_mut(self.index) else { return true };
         if !(self.is_stopped || series.is_over()) {

@@ -139,7 +139,7 @@ enum Split {
 /// The probability of each kind of lie, in per cent, for one part of a run. Each field is drawn
 /// from the constant array of the same name.
 #[derive(Clone, Debug, Default)]
-struct Strengths {
+struct LieRates {
     value: u64,
     field: u64,
     repeat: u64,
@@ -148,7 +148,7 @@ struct Strengths {
     replay: u64,
 }
 
-impl Strengths {
+impl LieRates {
     /// Draws the probabilities of the kinds of lie for one part of a run. In three cases out of
     /// eight only one kind is enabled, because a mix of lies may keep a run from getting far.
     fn new(random: &mut Random) -> Self {
@@ -179,7 +179,7 @@ pub(crate) struct Liars {
     /// If set, each receiver hears either a Byzantine node or that node's second copy (its twin),
     /// for the given duration. With `None`, all receivers hear both.
     split: Option<Split>,
-    strengths: Strengths,
+    rates: LieRates,
     /// If the liars all tell the same story, the value that they claim wherever they can, including
     /// in nested messages.
     claimed: Option<Data>,
@@ -223,18 +223,18 @@ impl Liars {
         let twins = case.byzantine.iter().filter(|_| has_twins).map(twin).collect();
         let says_words =
             !case.byzantine.is_empty() && Random::new(seed, &[2]).chance(WORDS_PERCENT);
-        let mut strengths = Strengths::new(&mut random);
+        let mut rates = LieRates::new(&mut random);
         // Switch off independent random lies if the liars already follow a built-in strategy, or
         // all claim the same false value.
         if case.strategy != "honest" || is_coherent {
-            strengths = Strengths::default();
+            rates = LieRates::default();
         } else if base.family() == Family::Payments {
-            strengths.value = 0;
+            rates.value = 0;
         }
         let mut known = Vec::new();
         if checker.is_program() && Random::new(seed, &[1]).chance(VOCABULARY_PERCENT) {
             known.extend(checker.vocabulary.messages().into_iter().cycle().take(SEEN_MAX));
-            strengths.replay = VOCABULARY_REPLAY;
+            rates.replay = VOCABULARY_REPLAY;
         }
         let values = scenario_values(checker);
         let proof = coherence.one_of(&[Proof::Current, Proof::Stale, Proof::Own]);
@@ -246,7 +246,7 @@ impl Liars {
             n: base.n,
             twins,
             split: splits.then_some(split),
-            strengths,
+            rates,
             claimed: is_coherent.then(|| coherence.one_of(&values)),
             proof: if is_coherent { proof } else { Proof::Current },
             echoes: is_coherent && coherence.chance(ECHO_PERCENT),
@@ -297,7 +297,7 @@ impl Liars {
         }
         let mut entries = Vec::new();
         if let Some(truth) = MessageContent::of(message.message) {
-            if !self.seen.is_empty() && self.random.chance(self.strengths.replay) {
+            if !self.seen.is_empty() && self.random.chance(self.rates.replay) {
                 let other = self.random.one_of(&self.seen);
                 entries = self.inject(message, other, 0);
             }
@@ -306,14 +306,13 @@ impl Liars {
             let delay = self.lateness();
             // Also inject a copy if the liar wants to add signatures, because altering the original
             // message cannot add any.
-            if delay > 0 || (!truth.signers.is_empty() && self.random.chance(self.strengths.repeat))
-            {
+            if delay > 0 || (!truth.signers.is_empty() && self.random.chance(self.rates.repeat)) {
                 entries.extend(self.inject(message, truth, delay));
                 entries.push(on(MessageFault::Drop));
                 return entries;
             }
             entries.extend(self.alter(&truth).map(on));
-        } else if message.view.value != NOTHING && self.random.chance(self.strengths.value) {
+        } else if message.view.value != NOTHING && self.random.chance(self.rates.value) {
             let value = Value(self.random.index(self.values.len()) as u8);
             let is_none = self.proposals && self.random.chance(NO_VALUE_PERCENT);
             let value = if is_none { NO_PROPOSAL } else { value };
@@ -348,15 +347,15 @@ impl Liars {
     fn is_withheld(&mut self, message: &Outgoing, of_twin: bool) -> bool {
         let round = if self.split == Some(Split::Round) { message.view.key.round() } else { 0 };
         let gets_twin = Random::new(self.seed, &[message.id.to.into(), round.into()]).toss_coin();
-        (self.split.is_some() && gets_twin != of_twin) || self.random.chance(self.strengths.silence)
+        (self.split.is_some() && gets_twin != of_twin) || self.random.chance(self.rates.silence)
     }
 
     fn lateness(&mut self) -> Tick {
-        if self.random.chance(self.strengths.late) { self.random.below(self.latest) } else { 0 }
+        if self.random.chance(self.rates.late) { self.random.below(self.latest) } else { 0 }
     }
 
     fn copies(&mut self) -> usize {
-        if self.random.chance(self.strengths.repeat) { self.n as usize } else { 1 }
+        if self.random.chance(self.rates.repeat) { self.n as usize } else { 1 }
     }
 
     fn alter(&mut self, truth: &MessageContent) -> Option<MessageFault> {
@@ -378,9 +377,9 @@ impl Liars {
     ) -> Vec<ScheduleEntry> {
         let mut content = self.apply_random_lies(content);
         // A liar can sign as often as it likes.
-        if !content.signers.is_empty() && self.random.chance(self.strengths.repeat) {
-            let most = if self.random.toss_coin() { self.nodes.len() } else { 2 * self.n as usize };
-            content.signers.extend(vec![beside.id.from; 1 + self.random.index(most)]);
+        if !content.signers.is_empty() && self.random.chance(self.rates.repeat) {
+            let max = if self.random.toss_coin() { self.nodes.len() } else { 2 * self.n as usize };
+            content.signers.extend(vec![beside.id.from; 1 + self.random.index(max)]);
         }
         let mut key = beside.view.key;
         if let MessageKey::Step(step) = &mut key
@@ -527,10 +526,10 @@ impl Liars {
             }
         }
         if let Some((_, data)) = content.fields.iter_mut().find(|(name, _)| name == "value") {
-            if self.random.chance(self.strengths.value) {
+            if self.random.chance(self.rates.value) {
                 self.mutate(data);
             }
-        } else if can_sign && self.random.chance(self.strengths.value) {
+        } else if can_sign && self.random.chance(self.rates.value) {
             if content.value == Data::None {
                 content.value =
                     self.pick_similar_message(&content).map_or(Data::None, |other| other.value);
@@ -560,7 +559,7 @@ impl Liars {
             let (name, data) = &content.fields[index];
             !(self.is_tag(data) || (matches!(data, Data::Text(_)) && names_kind(name)))
         });
-        let mut likely = self.strengths.field;
+        let mut likely = self.rates.field;
         while !open.is_empty() && self.random.chance(likely) {
             let index = open.swap_remove(self.random.index(open.len()));
             let is_earlier = self.random.chance(EARLIER_FIELD_PERCENT);
@@ -617,7 +616,7 @@ impl Liars {
                 self.change_members(&mut state.named);
             } else if matches!(data, Data::Name(_))
                 && !names_kind(name)
-                && self.random.chance(self.strengths.field)
+                && self.random.chance(self.rates.field)
             {
                 let mut found = Vec::new();
                 for earlier in &self.seen {

@@ -5,6 +5,9 @@
 //! A "novelty" is a kind of step of an honest node: a path through the program, or a way in which a
 //! variable changes. Steps that follow different numbers of decisions count as different kinds. A
 //! "gauge" is a number that summarises one variable of a node.
+//!
+//! A path is identified by its line numbers, so adding a comment to a program can change which runs
+//! are tried, just as another seed would.
 
 use crate::random::Random;
 use crate::{Fork, Origin};

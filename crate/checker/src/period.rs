@@ -62,7 +62,7 @@ const EARLY_MAX: u64 = 8;
 /// stale read needs one slow phase or one isolated node while other commands complete, and with
 /// frequent delays few commands do.
 const RARE_DELAYS_PERCENT: u64 = 60;
-/// The possible values of `Strengths::single`, `class` and `isolation` for a part of a run in which
+/// The possible values of `FaultRates::single`, `class` and `isolation` for a part of a run in which
 /// only few messages are delayed.
 const RARE_DELAYS: [(u64, u64, u64); 4] = [(0, 15, 0), (5, 15, 0), (0, 0, 4), (0, 10, 2)];
 
@@ -168,10 +168,10 @@ const KEEP_LIES_PERCENT: u64 = 25;
 /// [`EARLY_TIMER_PERCENT_CHOICES`].
 const KEEP_TIMERS_PERCENT: u64 = 70;
 
-/// The probability of each kind of fault, in per cent, for one part of a run. Each field is drawn
-/// from the constant array of the same name.
+/// The probability of each kind of fault, in per cent, for one part of a run. [`Self::new`] draws
+/// each of them from one of the arrays above.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Strengths {
+pub(crate) struct FaultRates {
     single: u64,
     class: u64,
     isolation: u64,
@@ -184,7 +184,7 @@ pub(crate) struct Strengths {
     spares_clients: bool,
 }
 
-impl Strengths {
+impl FaultRates {
     fn new(checker: &Checker, random: &mut Random) -> Self {
         let model = checker.model();
         let crash: &[u64] = match model.faults {
@@ -193,7 +193,7 @@ impl Strengths {
             FaultKind::Byzantine => &CRASH_BESIDE_LIES,
         };
         let mut draw = |allowed, table: &[u64]| if allowed { random.one_of(table) } else { 0 };
-        let mut strengths = Self {
+        let mut rates = Self {
             single: draw(is_unreliable(model), &SINGLE_DELAY_PERCENT_CHOICES),
             class: draw(is_unreliable(model), &GROUP_DELAY_PERCENT_CHOICES),
             isolation: draw(is_unreliable(model), &ISOLATION_PERCENT_CHOICES),
@@ -209,10 +209,10 @@ impl Strengths {
         };
         let has_clients = checker.client_count() > 0 && checker.base.n > 1;
         if has_clients && is_unreliable(model) && random.chance(RARE_DELAYS_PERCENT) {
-            (strengths.single, strengths.class, strengths.isolation) = random.one_of(&RARE_DELAYS);
-            strengths.spares_clients = true;
+            (rates.single, rates.class, rates.isolation) = random.one_of(&RARE_DELAYS);
+            rates.spares_clients = true;
         }
-        strengths
+        rates
     }
 }
 
@@ -263,7 +263,7 @@ pub(crate) struct Period {
     pub(crate) asynchronous: bool,
     /// How long a message usually takes.
     usual_delay: Tick,
-    pub(crate) strengths: Strengths,
+    pub(crate) rates: FaultRates,
     pub(crate) start: Tick,
     /// The stabilisation time (GST). From then on, only Byzantine nodes cause new faults.
     pub(crate) stable: Tick,
@@ -302,7 +302,7 @@ impl Period {
         let n = checker.base.n;
         let usual_delay = checker.base.network.delay;
         let is_unreliable = is_unreliable(checker.model());
-        let strengths = Strengths::new(checker, &mut random);
+        let rates = FaultRates::new(checker, &mut random);
         let is_slowest = random.chance(SLOWEST_UNIT_PERCENT);
         let unit = if is_slowest { checker.scale.slowest } else { checker.scale.usual };
         let is_brief = is_unreliable && random.chance(BRIEF_UNIT_PERCENT);
@@ -335,7 +335,7 @@ impl Period {
             clients: checker.client_count(),
             asynchronous: checker.model().asynchronous,
             usual_delay,
-            strengths,
+            rates,
             start,
             stable,
             longest_delay,
@@ -378,7 +378,7 @@ impl Period {
             period.partition = Partition { side: vec![fork.actor], until: period.stable };
         }
         if !earlier.iter().any(Self::has_early_timers) && random.chance(KEEP_TIMERS_PERCENT) {
-            period.strengths.early = 0;
+            period.rates.early = 0;
         }
         if random.chance(KEEP_LIES_PERCENT) {
             period.liars = before.liars.clone();
@@ -400,7 +400,7 @@ impl Period {
     /// [`ForkKind::Prolong`].
     fn prolong(&mut self, before: &Self) {
         self.seed = before.seed;
-        self.strengths = before.strengths.clone();
+        self.rates = before.rates.clone();
         self.grouping = before.grouping;
         self.longest_delay = before.longest_delay;
         self.partition = Partition::default();
@@ -413,7 +413,7 @@ impl Period {
         // Start one tick later, so that the messages that `actor` sends in its current handler
         // count as already in transit, and can be held back.
         self.start += 1;
-        self.strengths = Strengths { loss: self.strengths.loss, ..Strengths::default() };
+        self.rates = FaultRates { loss: self.rates.loss, ..FaultRates::default() };
         self.partition = Partition::default();
         self.keeps_partition = random.toss_coin();
         self.liars = Liars::new(checker, case, self.seed, lies::FROZEN_COHERENT_PERCENT);
@@ -445,7 +445,7 @@ impl Period {
     }
 
     pub(crate) fn has_early_timers(&self) -> bool {
-        self.strengths.early > 0
+        self.rates.early > 0
     }
 
     /// Draws the extra delay of `message` in ticks, on top of its usual travel time.
@@ -453,13 +453,13 @@ impl Period {
         let Outgoing { now, id: MessageId { from, to, .. }, .. } = *message;
         let is_client = |node| (self.n..self.n + self.clients).contains(&node);
         let is_between_nodes = !is_client(from) && !is_client(to);
-        if now >= self.stable || (!is_between_nodes && self.strengths.spares_clients) {
+        if now >= self.stable || (!is_between_nodes && self.rates.spares_clients) {
             return 0;
         }
         let content = content_hash(message);
         if !is_client(from)
             && self.sent.insert((from, content))
-            && self.random.chance(self.strengths.isolation)
+            && self.random.chance(self.rates.isolation)
         {
             let until = now + self.random.below(self.longest_delay);
             self.partition = Partition { side: vec![from], until };
@@ -474,9 +474,9 @@ impl Period {
         let Partition { side, until } = &self.partition;
         if is_between_nodes && now < *until && side.contains(&from) != side.contains(&to) {
             until - now
-        } else if of_class.chance(self.strengths.class) {
+        } else if of_class.chance(self.rates.class) {
             of_class.below(self.longest_delay)
-        } else if self.random.chance(self.strengths.single) {
+        } else if self.random.chance(self.rates.single) {
             self.random.below(self.longest_delay)
         } else {
             0
@@ -486,7 +486,7 @@ impl Period {
     /// Draws the fate of `message`: its extra delay in ticks, or `None` if it is lost.
     pub(crate) fn draw_delay_or_loss(&mut self, message: &Outgoing) -> Option<Tick> {
         let delay = self.draw_delay(message);
-        let is_lost = delay > 0 && self.random.chance(self.strengths.loss);
+        let is_lost = delay > 0 && self.random.chance(self.rates.loss);
         (!is_lost).then_some(delay)
     }
 
@@ -516,7 +516,7 @@ impl Period {
     /// Randomly decides to duplicate a message that is sent at `now`. The copy arrives right after
     /// the original, or much later.
     pub(crate) fn draw_duplicate(&mut self, now: Tick) -> Option<MessageFault> {
-        if now >= self.stable || !self.random.chance(self.strengths.duplicate) {
+        if now >= self.stable || !self.random.chance(self.rates.duplicate) {
             return None;
         }
         let is_late = self.asynchronous && self.random.toss_coin();
@@ -527,7 +527,7 @@ impl Period {
     /// Randomly decides to fire some node's timer early, within a round trip from `now`. Before
     /// stabilisation, clocks may run at any speed.
     pub(crate) fn draw_early_timer(&mut self, now: Tick) -> Option<ScheduleEntry> {
-        if now >= self.stable || self.early_left == 0 || !self.random.chance(self.strengths.early) {
+        if now >= self.stable || self.early_left == 0 || !self.random.chance(self.rates.early) {
             return None;
         }
         self.early_left -= 1;

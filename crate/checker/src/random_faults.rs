@@ -125,8 +125,8 @@ impl RandomFaultSource {
         let mut case = planned.unwrap_or_else(|| draw_fault_free_case(checker, origin.first));
         let mut random = Random::of_run(base.seed, origin.first, Stream::Faults);
         let mut faulty = random.shuffled(checker.possibly_faulty_nodes());
-        let most = model.t as usize;
-        let count = if random.chance(MOST_FAULTY_PERCENT) { most } else { random.index(most + 1) };
+        let max = model.t as usize;
+        let count = if random.chance(MOST_FAULTY_PERCENT) { max } else { random.index(max + 1) };
         let is_fixed = checker.is_fixed(origin.first);
         // Nodes that the check names as Byzantine need not crash, because they can stay silent.
         faulty.truncate(if is_fixed || !base.faulty.is_empty() { 0 } else { count });
@@ -173,7 +173,7 @@ impl RandomFaultSource {
         if checker.scale.has_rounds && random.chance(CHAIN_PERCENT) {
             self.chain = random.shuffled(faulty);
             self.chain.push(random.below(checker.base.n.into()) as NodeId);
-            period.strengths.crash = 0;
+            period.rates.crash = 0;
         } else if period.random.chance(ABSENT_RUNS_PERCENT) {
             let absent = faulty.into_iter().filter(|_| period.random.chance(ABSENT_PERCENT));
             crashes.extend(absent.map(|node| (0, node)));
@@ -263,8 +263,8 @@ impl RandomFaultSource {
         {
             return Some(vec![next]);
         }
-        let Period { random, strengths, .. } = &mut self.period;
-        if !random.chance(strengths.crash) {
+        let Period { random, rates, .. } = &mut self.period;
+        if !random.chance(rates.crash) {
             return None;
         }
         let reached = random.one_of(&REACHED_PERCENT_CHOICES);
@@ -313,9 +313,9 @@ impl RandomFaultSource {
         if !self.may_crash(now, node) {
             return Vec::new();
         }
-        let Period { random, strengths, .. } = &mut self.period;
-        let restarts = random.chance(strengths.restart);
-        if restarts || random.chance(strengths.crash / HANDLER_CRASH_DIVISOR) {
+        let Period { random, rates, .. } = &mut self.period;
+        let restarts = random.chance(rates.restart);
+        if restarts || random.chance(rates.crash / HANDLER_CRASH_DIVISOR) {
             return self.crash_entries(now, node, restarts);
         }
         Vec::new()

@@ -368,7 +368,7 @@ fn order_name(value: Option<&str>) -> &'static str {
 }
 
 /// Writes the header and every event, with names instead of numbers. Missing values are empty.
-/// `docs/scenarios.md` explains the last four columns.
+/// `docs/command-line.md` explains the last four columns.
 pub(crate) fn write_events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let header = "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields,held,path,subject,parent";
     let mut csv = CsvWriter::new(out);

@@ -1,5 +1,5 @@
 //! Turns an edge list, as SNAP, KONECT, networkx or a spreadsheet writes it, into the settings `n`,
-//! `edges` and `names`. `docs/scenarios.md` describes the format.
+//! `edges` and `names`. `docs/scenarios/neighbours.md` describes the format.
 //!
 //! `table` splits the file, `layout` finds the nodes in it, and `refusals` rejects what only looks
 //! like an edge list. To support another kind of file, prefer a clearer error to a further rule.

@@ -22,8 +22,6 @@ use bivouac_sim::NodeId;
 use bivouac_sim::rng::{Purpose, below, draw};
 use serde::Serialize;
 
-/// The RNG stream for the settings and the seed of an exercise.
-const EXERCISE_DRAWS: Purpose = Purpose(101);
 /// How many draws are tried for one exercise.
 const DRAWS_MAX: u64 = 1000;
 /// The maximum number of values in all ranges of an exercise together.
@@ -172,7 +170,7 @@ impl ExerciseJob {
 
     fn next_scenario(&self) -> String {
         let Some(seed) = self.seed else { return self.scenario.to_string() };
-        let bits = |counter: usize| draw(seed, EXERCISE_DRAWS, &[self.draws, counter as u64]);
+        let bits = |counter: usize| draw(seed, Purpose::EXERCISE, &[self.draws, counter as u64]);
         let drawn = self
             .scenario_with(|i| below(self.ranges[i].value_count() as u64, bits(i + 1)) as usize);
         // A seed that the author has chosen stays.

@@ -266,8 +266,8 @@ fn answer_comparison(
     let (yes, wants_few) = match (expected, value) {
         (Expected::Exactly(answer), _) => (actual.answer == answer, answer == "0"),
         (_, None) => (false, false),
-        (Expected::AtLeast(least), Some(value)) => (value >= least, false),
-        (Expected::AtMost(most), Some(value)) => (value <= most, true),
+        (Expected::AtLeast(min), Some(value)) => (value >= min, false),
+        (Expected::AtMost(max), Some(value)) => (value <= max, true),
         (Expected::Less, Some(value)) => {
             let before = evaluate(registry, checks, subject, before)?;
             let less = parse_number(&before.answer).is_some_and(|before| value < before);

@@ -329,17 +329,17 @@ core-allowed =
         ist { $length })
     .not_found = ValueError: { $value } wurde nicht gefunden
     .missing_argument = TypeError: Beim Aufruf von „{ $function }“ fehlt ein Argument: { $name }
-    .many_arguments = TypeError: „{ $function }“ akzeptiert höchstens { $most } Argumente
+    .many_arguments = TypeError: „{ $function }“ akzeptiert höchstens { $max } Argumente
     .wrong_argument = TypeError: „{ $function }“ akzeptiert das Argument { $name } nicht
     .unpack = ValueError: { $values } Werte lassen sich nicht auf { $names } Variablen verteilen
     .division = ZeroDivisionError: Division durch null
     .not_a_number = ValueError: „{ $text }“ ist keine Zahl
     .empty = ValueError: „{ $function }“ hat kein Element gefunden, das es zurückgeben könnte
     .too_large = Diese Zahl oder dieser String ist zu groß
-    .too_many_steps = Dieser Aufruf hat die Grenze von { $most } Schritten erreicht. Verwende
+    .too_many_steps = Dieser Aufruf hat die Grenze von { $max } Schritten erreicht. Verwende
         weniger Knoten oder verringere den Rechenaufwand pro Aufruf
     .too_much_memory = Dieser Knoten belegt mehr als { $megabytes } MB Speicher
-    .too_many_attributes = Ein Objekt darf höchstens { $most } Attribute haben. Verwende stattdessen
+    .too_many_attributes = Ein Objekt darf höchstens { $max } Attribute haben. Verwende stattdessen
         ein Dictionary
     .identity = Mit „is“ lassen sich Zahlen und Strings nicht vergleichen. Verwende stattdessen ==
     .changed = RuntimeError: Die Datenstruktur wurde verändert, während eine Schleife sie durchlief
@@ -390,7 +390,7 @@ core-allowed =
         Knoten nie auf, Nachrichten zu senden oder Timer zu stellen
     .run_memory = Der Lauf braucht mehr als { $megabytes } MB für Nachrichten, Variablen und
         Ausgaben. Vielleicht hören die Knoten nie auf zu senden, oder es sind zu viele Knoten
-    .not_a_node = { $found } ist kein Nachbar dieses Knotens. Die IDs reichen von 0 bis { $most }.
+    .not_a_node = { $found } ist kein Nachbar dieses Knotens. Die IDs reichen von 0 bis { $max }.
         Schreibe me.send(to, value). An alle sendest du mit me.broadcast(value)
     .not_a_command = me.reply erwartet einen Befehl, den ein Client gesendet hat, hat aber
         { $found } erhalten. Übergib in einem Lauf mit Clients den Befehl genau so, wie request(me,
@@ -402,14 +402,14 @@ core-allowed =
     .not_signed = Die Knoten { $signers } haben { $value } nicht signiert. Signaturen lassen sich
         weder fälschen noch ändern
     .value_type = Ein Knoten kann { $found } nicht als Wert annehmen, signieren oder als
-        Entscheidung verwenden. Ein Wert darf höchstens { $most } Zeichen lang sein und weder
+        Entscheidung verwenden. Ein Wert darf höchstens { $max } Zeichen lang sein und weder
         Nachrichten noch Signaturen oder NaN enthalten. Verwende für lange Daten einen Hash
-    .too_many_values = Die Knoten können in einem Lauf höchstens { $most } verschiedene Werte
+    .too_many_values = Die Knoten können in einem Lauf höchstens { $max } verschiedene Werte
         annehmen, signieren oder als Entscheidung verwenden. Speichere sonstige Daten nicht in
         me.value, sondern in einer anderen Variablen
     .decided = Dieser Knoten hat sich schon für „{ $before }“ entschieden und kann sich nicht für
         „{ $now }“ entscheiden
-    .range = „{ $name }“ erwartet eine Zahl von { $least } bis { $most }
+    .range = „{ $name }“ erwartet eine Zahl von { $min } bis { $max }
     .no_path = eine Nachricht ohne „via“, denn die Nachrichten dieses Algorithmus haben keinen Pfad
     .within_model = nur Fehler, die das Modell erlaubt. Eine Verbindung darf nur bei channels=lossy
         getrennt werden und muss später wiederhergestellt werden

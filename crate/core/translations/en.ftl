@@ -307,17 +307,17 @@ core-allowed =
     .no_index = IndexError: index { $index } is out of range (the length is { $length })
     .not_found = ValueError: { $value } was not found
     .missing_argument = TypeError: “{ $function }” is missing a required argument: { $name }
-    .many_arguments = TypeError: “{ $function }” takes at most { $most } arguments
+    .many_arguments = TypeError: “{ $function }” takes at most { $max } arguments
     .wrong_argument = TypeError: “{ $function }” does not accept the argument { $name }
     .unpack = ValueError: cannot unpack { $values } values into { $names } variables
     .division = ZeroDivisionError: division by zero
     .not_a_number = ValueError: “{ $text }” is not a number
     .empty = ValueError: “{ $function }” found no item to return
     .too_large = this number or string is too large
-    .too_many_steps = this call has reached the limit of { $most } steps. Use fewer nodes, or do
+    .too_many_steps = this call has reached the limit of { $max } steps. Use fewer nodes, or do
         less work in each call
     .too_much_memory = this node uses more than { $megabytes } MB of memory
-    .too_many_attributes = an object may have at most { $most } attributes. Use a dictionary instead
+    .too_many_attributes = an object may have at most { $max } attributes. Use a dictionary instead
     .identity = “is” cannot be used to compare numbers or strings. Use == instead
     .changed = RuntimeError: the collection changed while a loop was iterating over it
     .assertion = AssertionError: { $form ->
@@ -363,7 +363,7 @@ core-allowed =
         sending messages or setting timers
     .run_memory = the run needs more than { $megabytes } MB for messages, variables and output.
         Perhaps the nodes never stop sending, or there are too many nodes
-    .not_a_node = { $found } is not a neighbour of this node. Ids range from 0 to { $most }. Write
+    .not_a_node = { $found } is not a neighbour of this node. Ids range from 0 to { $max }. Write
         me.send(to, value), or me.broadcast(value) to send to all nodes
     .not_a_command = me.reply expects a command that a client has sent, but got { $found }. In a run
         with clients, pass it the command exactly as request(me, command) received it
@@ -372,13 +372,13 @@ core-allowed =
         { $found }. Choose a small enough unit and use round()
     .not_signed = nodes { $signers } have not signed { $value }. Signatures cannot be forged or
         altered
-    .value_type = a node cannot hold, decide or sign { $found }. A value can have at most { $most }
+    .value_type = a node cannot hold, decide or sign { $found }. A value can have at most { $max }
         characters and must not contain a message, a signature or NaN. For long data, use a hash
         instead
-    .too_many_values = nodes can hold, decide and sign at most { $most } different values in a run.
+    .too_many_values = nodes can hold, decide and sign at most { $max } different values in a run.
         Store any other data in a variable other than me.value
     .decided = this node has already decided “{ $before }” and cannot decide “{ $now }”
-    .range = “{ $name }” requires a number from { $least } to { $most }
+    .range = “{ $name }” requires a number from { $min } to { $max }
     .no_path = a message without “via”, because messages in this algorithm have no path
     .within_model = only faults that the model allows. Cutting a link requires channels=lossy, and
         the link must be restored later

@@ -164,15 +164,15 @@ impl Arguments {
     }
 }
 
-/// Truncates `text` after `most` characters, and marks the cut with an ellipsis.
-pub fn shortened(mut text: String, most: usize) -> String {
-    if let Some((end, _)) = text.char_indices().nth(most) {
+/// Truncates `text` after `max` characters, and marks the cut with an ellipsis.
+pub fn shortened(mut text: String, max: usize) -> String {
+    if let Some((end, _)) = text.char_indices().nth(max) {
         text.replace_range(end.., "…");
     }
     text
 }
 
-/// Shortens `text` to about `most` characters, and keeps the places where it first differs from
+/// Shortens `text` to about `max` characters, and keeps the places where it first differs from
 /// each of `others`. An ellipsis replaces each omitted part. Use it for values that a user has to
 /// compare, which [`shortened`] could cut to the same text.
 ///
@@ -181,11 +181,11 @@ pub fn shortened(mut text: String, most: usize) -> String {
 pub fn shortened_at_differences(
     text: &str,
     others: impl IntoIterator<Item = impl AsRef<str>>,
-    most: usize,
+    max: usize,
 ) -> String {
     const OTHERS_MAX: usize = 16;
     const PLACES_MAX: usize = 3;
-    if text.chars().nth(most).is_none() {
+    if text.chars().nth(max).is_none() {
         return text.into();
     }
     let others = others.into_iter().take(OTHERS_MAX).filter(|other| other.as_ref() != text);
@@ -195,9 +195,9 @@ pub fn shortened_at_differences(
     places.dedup();
     places.truncate(PLACES_MAX);
     // The beginning of the text and each place get an equal share of the characters.
-    let share = most / (places.len() + 1);
-    if places.iter().all(|place| place + share / 2 < most) {
-        return shortened(text.into(), most);
+    let share = max / (places.len() + 1);
+    if places.iter().all(|place| place + share / 2 < max) {
+        return shortened(text.into(), max);
     }
     let mut result = String::new();
     for (index, letter) in text.chars().enumerate() {

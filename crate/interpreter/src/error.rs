@@ -213,7 +213,7 @@ pub enum Problem {
         /// The name of the function that was called.
         function: String,
         /// The maximum number of arguments that the function takes.
-        most: usize,
+        max: usize,
     },
     /// A call has a keyword argument that the function does not take, or that was already given.
     WrongArgument {
@@ -246,7 +246,7 @@ pub enum Problem {
     /// A single call by the host, such as one handler, takes too many steps.
     TooManySteps {
         /// The maximum number of steps per call.
-        most: u32,
+        max: u32,
     },
     /// A node keeps too much data between calls.
     TooMuchMemory {
@@ -256,7 +256,7 @@ pub enum Problem {
     /// An object gets too many attributes.
     TooManyAttributes {
         /// The maximum number of attributes.
-        most: u32,
+        max: u32,
     },
     /// An exception that no other variant describes, such as one from `raise`.
     Exception {
@@ -447,19 +447,19 @@ pub enum Problem {
         /// The receiver that the program gave.
         found: String,
         /// The largest valid node id.
-        most: u32,
+        max: u32,
     },
     /// A value that a node holds, decides or signs has an unsupported type, or is too long.
     ValueType {
         /// The value that the program gave.
         found: String,
         /// The maximum length of a value, in characters.
-        most: u32,
+        max: u32,
     },
     /// A run has too many different values.
     TooManyValues {
         /// The maximum number of different values.
-        most: u32,
+        max: u32,
     },
     /// The signature is forged.
     NotSigned {
@@ -480,9 +480,9 @@ pub enum Problem {
         /// The name of the function or argument that the number is for.
         name: String,
         /// The smallest allowed value.
-        least: u32,
+        min: u32,
         /// The largest allowed value.
-        most: u32,
+        max: u32,
     },
 }
 
@@ -554,8 +554,8 @@ impl Problem {
             Self::MissingArgument { function, name } => {
                 type_error(format!("{function}() missing required argument: '{name}'"))
             }
-            Self::ManyArguments { function, most } => {
-                type_error(format!("{function}() takes at most {most} arguments"))
+            Self::ManyArguments { function, max } => {
+                type_error(format!("{function}() takes at most {max} arguments"))
             }
             Self::WrongArgument { function, name } => {
                 type_error(format!("{function}() got an unexpected keyword argument '{name}'"))

@@ -99,7 +99,7 @@ fn clamp_count(int: i64) -> usize {
 #[cold]
 #[inline(never)]
 fn too_many_steps() -> Box<Error> {
-    Problem::TooManySteps { most: STEPS_MAX as u32 }.into()
+    Problem::TooManySteps { max: STEPS_MAX as u32 }.into()
 }
 
 #[cold]

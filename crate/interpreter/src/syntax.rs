@@ -92,11 +92,11 @@ impl Program {
         let mut lines = BTreeMap::<u32, Mentions>::new();
         for Statement { location, kind } in self.functions.iter().flat_map(statements) {
             let mentions = lines.entry(location.line).or_default();
-            let most = if matches!(kind, StatementKind::If(..)) { 1 } else { usize::MAX };
+            let max = if matches!(kind, StatementKind::If(..)) { 1 } else { usize::MAX };
             for target in targets(kind) {
                 self.add_names(target, &mut mentions.changed);
             }
-            for expression in expressions(kind).into_iter().take(most) {
+            for expression in expressions(kind).into_iter().take(max) {
                 self.add_names(expression, &mut mentions.all);
                 visit(expression, &mut |part| {
                     if let Some(collection) = mutated_receiver(part) {

@@ -95,12 +95,12 @@ impl ValueTable {
     fn add(&mut self, data: &Data) -> Result<Value, Problem> {
         let found = || labels::sanitize(&data.to_string(), 40);
         let key = canonical_key(data)
-            .ok_or_else(|| Problem::ValueType { found: found(), most: LENGTH_MAX as u32 })?;
+            .ok_or_else(|| Problem::ValueType { found: found(), max: LENGTH_MAX as u32 })?;
         if let Some(&value) = self.by_key.get(&key) {
             return Ok(value);
         }
         if self.values.len() == DISTINCT_VALUES_MAX {
-            return Err(Problem::TooManyValues { most: DISTINCT_VALUES_MAX as u32 });
+            return Err(Problem::TooManyValues { max: DISTINCT_VALUES_MAX as u32 });
         }
         let value = Value(self.count());
         self.values.push(data.clone());

@@ -23,9 +23,9 @@ const P2PSIMPY_REGIONS: [&str; 3] = ["Ohio", "Ireland", "Tokyo"];
 
 /// The round-trip times between the three regions as measured in 2020, in row-major order.
 const P2PSIMPY_LATENCIES: [Latency; 9] = {
-    let ohio = Latency::InverseGamma { shape: 5.5409, least: 0.333_305, scale: 0.987_249 };
-    let ireland = Latency::InverseGamma { shape: 6.436_046, least: 0.831_275, scale: 1.086_192 };
-    let tokyo = Latency::InverseGamma { shape: 11.104_508, least: 0.337_194, scale: 2.0259 };
+    let ohio = Latency::InverseGamma { shape: 5.5409, min: 0.333_305, scale: 0.987_249 };
+    let ireland = Latency::InverseGamma { shape: 6.436_046, min: 0.831_275, scale: 1.086_192 };
+    let tokyo = Latency::InverseGamma { shape: 11.104_508, min: 0.337_194, scale: 2.0259 };
     let ohio_ireland = Latency::Normal { mean: 73.6995, sd: 1.1958 };
     let ohio_tokyo = Latency::Normal { mean: 156.009, sd: 0.0947 };
     let ireland_tokyo = Latency::Normal { mean: 131.0275, sd: 0.2583 };

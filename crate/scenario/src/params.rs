@@ -1,5 +1,6 @@
 //! The parameter table, which describes every key of a scenario. It is the single source for the
-//! parser, the canonical text, the page's settings editor, the CLI's help and `docs/scenarios.md`.
+//! parser, the canonical text, the page's settings editor, the CLI's help and the tables in
+//! `docs/scenarios/settings.md`.
 //! Each protocol declares its own parameters, and [`ParamTable`] merges them with the shared ones.
 
 pub mod groups;

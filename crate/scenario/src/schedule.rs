@@ -1,5 +1,6 @@
 //! Parses, validates and writes the text of the fault schedule. An entry starts with a verb, and
-//! keywords label its numbers, as in `drop-0-to-1-msg-3`. `docs/scenarios.md` lists all forms.
+//! keywords label its numbers, as in `drop-0-to-1-msg-3`. `docs/scenarios/faults.md` lists all
+//! forms.
 
 use crate::allowed::Allowed;
 use crate::param_types::{ParamValue, parse_id, parse_int};

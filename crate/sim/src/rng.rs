@@ -10,13 +10,16 @@ use rand::{Rng, SeedableRng, TryRng};
 use std::convert::Infallible;
 
 /// What a random number is used for, such as jitter or a coin toss. Draws with different purposes
-/// are independent. A protocol may declare more, with numbers that no other purpose uses.
+/// are independent. All purposes are listed here, so that no number is used twice. Never change a
+/// number, because that would change existing runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Purpose(pub u64);
+pub struct Purpose(u64);
 
 impl Purpose {
     /// Draws the number of Byzantine nodes, for the setting `t=random`.
     pub const FAULTY_COUNT: Self = Self(1);
+    /// Draws the commander's order, for the setting `order=random`.
+    pub const COMMANDER_ORDER: Self = Self(2);
     /// Draws what a Byzantine node sends.
     pub const LIE: Self = Self(3);
     /// Draws the random variation in a message's travel time.
@@ -29,8 +32,12 @@ impl Purpose {
     pub const CLIENT_LINKS: Self = Self(7);
     /// Draws the input value of a node.
     pub const INPUT: Self = Self(8);
+    /// Draws the fixed order in which nodes vote.
+    pub const TURN_ORDER: Self = Self(9);
     /// Draws a node's coin tosses.
     pub const COIN: Self = Self(10);
+    /// Draws the value with which a node breaks a tie.
+    pub const TIE_BREAK: Self = Self(11);
     /// Draws which messages a receiver misses in a phase.
     pub const MISS: Self = Self(12);
     /// Derives the seed of each run of a sweep.
@@ -45,10 +52,29 @@ impl Purpose {
     pub const VALIDATION: Self = Self(18);
     /// Draws the periods in which a node is offline.
     pub const CHURN: Self = Self(19);
+    /// Draws the nodes with which a node gossips.
+    pub const GOSSIP: Self = Self(20);
     /// Draws when a node's timers expire for the first time.
     pub const TIMER: Self = Self(21);
+    /// Draws the amounts and hashes of payments.
+    pub const PAYMENT: Self = Self(22);
+    /// Draws the time until a miner wins, or the winners of a slot.
+    pub const LOTTERY: Self = Self(23);
+    /// Draws the numbers of a program's `random` module.
+    pub const PROGRAM: Self = Self(26);
+    /// Draws the neighbours whose votes a node counts.
+    pub const SAMPLE: Self = Self(27);
+    /// Draws the node of each turn, for the setting `update=random`.
+    pub const RANDOM_TURN: Self = Self(28);
+    /// Draws when and where the client of a replicated log makes a request.
+    pub const LOG_REQUEST: Self = Self(40);
+    /// Draws a client's commands: the pause before each, the node that it asks first, and the
+    /// operation.
+    pub const COMMAND: Self = Self(41);
     /// Draws the choices of the checker's random search.
     pub const SEARCH: Self = Self(100);
+    /// Draws the settings and the seed of an exercise.
+    pub const EXERCISE: Self = Self(101);
 }
 
 /// Returns 64 uniformly random bits that depend only on `seed`, `purpose` and `counters`. Use
@@ -59,7 +85,7 @@ pub fn draw(seed: u64, purpose: Purpose, counters: &[u64]) -> u64 {
 
 /// Begins a random draw by hashing `seed` and `purpose`. The caller then mixes in the counters that
 /// identify the occasion, such as a round and a node id.
-pub(crate) fn start_draw(seed: u64, purpose: Purpose) -> DrawState {
+pub fn start_draw(seed: u64, purpose: Purpose) -> DrawState {
     DrawState::new(seed, purpose.0)
 }
 

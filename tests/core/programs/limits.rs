@@ -4,7 +4,7 @@
 use bivouac_interpreter::{Budget, Error, Machine, Problem, Program};
 
 /// The limit that docs/programs.md states.
-const TOO_MANY_STEPS: Problem = Problem::TooManySteps { most: 100_000 };
+const TOO_MANY_STEPS: Problem = Problem::TooManySteps { max: 100_000 };
 
 fn run(program: &str, calls: u32) -> Result<(), Error> {
     let mut machine =
@@ -176,7 +176,7 @@ fn limits_cannot_be_caught() {
     }
     ends_with(
         &guarded("class A: pass", "[setattr(A, str(i), 0) for i in range(2000)]"),
-        &Problem::TooManyAttributes { most: 256 },
+        &Problem::TooManyAttributes { max: 256 },
     );
     ends_with(
         &guarded("d = {(0,) * 20000: 0}", "[d.copy() for i in range(9000)]"),

@@ -1,4 +1,5 @@
-// Explains why a node of Ben-Or holds its value: the proposals that it counted, and what followed.
+// Explains why a node in Ben-Or's algorithm holds its value, by describing the proposals that it
+// counted and what it did as a result.
 
 import { bisectLeft, range } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -11,8 +12,9 @@ import { groupByValue, lastEvent, liesText } from '../../views/details/reason.js
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * Explains a node's value by the round in which it decided, or else by the last round in which it
- * adopted a value or tossed a coin.
+ * Explains why a node holds its value at a tick. The text describes the round in which the node
+ * decided or, if it has not decided yet, the last round in which it adopted a value or tossed a
+ * coin.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

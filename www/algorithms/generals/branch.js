@@ -1,7 +1,7 @@
-// The branch of the tree of reports that the user has selected. OM(m) is a recursion, so a branch is
-// a smaller run: the last general of its path commands those who are not on the path (Lamport,
-// Shostak and Pease 1982, section 3, step 2). The tree opens that branch, and the table on the stage
-// highlights its column.
+// Works out which branch of the tree of reports the user has selected. OM(m) is recursive, so each
+// branch is a smaller run, in which the last general on the branch's path commands the generals
+// that are not on the path (Lamport, Shostak and Pease 1982, section 3, step 2). The tree expands
+// the selected branch, and the table on the stage highlights its column.
 
 import { range } from 'd3-array';
 import { COMMANDER, hasTree, usesFlatMajority } from './orders.js';
@@ -16,7 +16,7 @@ import { COMMANDER, hasTree, usesFlatMajority } from './orders.js';
  */
 
 /**
- * The name of a branch in a link, such as `0-6-1`.
+ * Returns the name by which a link refers to a branch, such as `0-6-1`.
  * @param {number[]} path
  */
 export const branchName = (path) => path.join('-');
@@ -25,7 +25,7 @@ export const branchName = (path) => path.join('-');
 export const beginsWith = (path, prefix) => prefix.every((node, i) => node === path[i]);
 
 /**
- * Whether the user can select branches.
+ * Whether the user can select branches in the tree of reports.
  * @param {Scene} scene
  */
 export const hasBranches = (scene) => hasTree(scene) && !usesFlatMajority(scene);
@@ -40,9 +40,10 @@ function parseBranch({ trace: { header } }, name) {
 }
 
 /**
- * The branch that the user has selected, or else that of the general whom a lesson's remark names.
+ * Returns the branch that the user has selected. If there is none and a lesson's remark names a
+ * general, returns that general's branch.
  * @param {Scene} scene
- * @returns {Branch | null} null for the whole run
+ * @returns {Branch | null} null if no branch is selected
  */
 export function selectedBranch(scene) {
   const { options, followedNode, storyNode, focus } = scene;
@@ -53,7 +54,9 @@ export function selectedBranch(scene) {
 }
 
 /**
- * The selected branch, if a general's tree has it. Nobody hears what it has passed on itself.
+ * Returns the selected branch if it occurs in a general's tree of reports, and otherwise null. A
+ * branch is missing if the general is on its path, because an order is never relayed back to a
+ * general that has already passed it on.
  * @param {Scene} scene
  * @param {number} node
  */
@@ -63,8 +66,9 @@ export function branchInTree(scene, node) {
 }
 
 /**
- * A scene in which a general's tree has an open branch, even if the user has selected none: that of
- * the selected message, or else the first traitor's, or else the first.
+ * Returns a copy of the scene in which a branch of the general's tree is expanded. If the user has
+ * not selected one, it uses the branch of the selected message, of the first traitor, or of the
+ * first other lieutenant, in that order of preference.
  * @param {Scene} scene
  * @param {number} node
  * @returns {Scene}

@@ -1,5 +1,5 @@
-// The controls for the generals: how many there are, who is a traitor, what traitors say, whether
-// messages are signed, and the decision rule.
+// Defines the controls for the generals: how many there are, who is a traitor, what traitors say,
+// whether messages are signed, and the decision rule.
 
 import { t } from '../../i18n/index.js';
 import {
@@ -177,8 +177,9 @@ const hasReliableMessages = ({ scenario, schedule, faulty }) =>
   schedule.every(({ lie }) => lie && faulty.includes(lie.from));
 
 /**
- * If there are more traitors than m, offers the smallest change with which Theorem 1 or 2 of
- * Lamport, Shostak and Pease (1982) applies: m = t, and for oral messages n ≥ 3t + 1.
+ * Suggests new settings if there are more traitors than the depth m. The suggestion is the smallest
+ * change that makes Theorem 1 or 2 of Lamport, Shostak and Pease (1982) apply: m = t, and for oral
+ * messages n ≥ 3t + 1.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['offer']>}
  */
 export function offer(parsed) {

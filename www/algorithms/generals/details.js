@@ -1,5 +1,5 @@
-// The generals' additions to the tab "Details": the reason for a decision, the reports that a
-// lieutenant received, the table of all lieutenants, and a message's relay path.
+// Adds information about the generals to the "Details" tab: the reason for a decision, the reports
+// that a lieutenant received, the table of all lieutenants, and a message's relay path.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';

@@ -1,4 +1,4 @@
-// The exam question of the generals: given all messages, what do the lieutenants decide?
+// Defines the exam question for the generals: given all messages, what do the lieutenants decide?
 
 import { t } from '../../i18n/index.js';
 import { isSigned } from './orders.js';

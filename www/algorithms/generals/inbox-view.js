@@ -1,6 +1,6 @@
-// Shows the messages that one general received, and how it decides: as a table, or in OM(m) with
-// m > 1 as a tree of relayed orders. It appears in the tab "Details". Lessons with a small army show
-// the table next to the stage.
+// Shows the messages that one general received and how it decides. They are shown as a table or, in
+// OM(m) with m > 1, as a tree of relayed orders. The view appears in the "Details" tab, and lessons
+// with a small army also show the table next to the stage.
 
 import { range } from 'd3-array';
 import { html, noChange, nothing } from 'lit';
@@ -142,7 +142,7 @@ export function inboxContent(scene, node, tree, height) {
 }
 
 /**
- * The symbols of a tree, for its legend.
+ * Returns the legend entries for a tree of reports.
  * @param {Scene} scene
  * @param {ReportTree} tree
  */

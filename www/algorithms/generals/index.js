@@ -1,7 +1,7 @@
 // The UI of the Byzantine generals, for OM(m), SM(m) and the Python program of the two generals
 // problem. stage/ draws the generals as a ring of camps, and follow/ shows a large army from the
-// viewpoint of one lieutenant. graph/ draws the messages of each round, and report-tree.js draws the
-// relayed orders that one general received.
+// viewpoint of one lieutenant. graph/ draws the messages of each round, and report-tree.js draws
+// the relayed orders that one general received.
 
 import { t } from '../../i18n/index.js';
 import { describeValues } from '../../views/stage/frame.js';

@@ -1,5 +1,5 @@
-// The charts that the tab "Many runs" offers for the generals. The initial chart shows how many
-// generals are needed to tolerate how many traitors.
+// Defines the charts that the "Many runs" tab offers for the generals. The initial chart shows how
+// many generals are needed to tolerate a given number of traitors.
 
 import { t } from '../../i18n/index.js';
 import { settingAxis, lossAxis } from '../../store/controls.js';
@@ -8,7 +8,7 @@ import { settingAxis, lossAxis } from '../../store/controls.js';
 /** @import { ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
- * Returns the charts that the tab "Many runs" offers for OM(m), SM(m) or the two generals problem.
+ * Returns the charts that the "Many runs" tab offers for OM(m), SM(m) or the two generals problem.
  * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */

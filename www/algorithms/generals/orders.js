@@ -11,7 +11,7 @@ import { eventsByKind } from '../../trace/events-by-kind.js';
 
 /** The commander's node id. */
 export const COMMANDER = 0;
-/** It takes this many loyal generals to violate agreement or validity. */
+/** The smallest number of loyal generals with which agreement or validity can be violated. */
 export const LOYAL_MIN = 2;
 
 /**
@@ -68,9 +68,9 @@ const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * Returns the order that a general holds at a tick, as an index into `header.values`: its decision,
- * or before that the order that it gave or received. Null if it has none yet, and for a traitorous
- * commander, which has no true order.
+ * Returns the order that a general holds at a tick, as an index into `header.values`. This is its
+ * decision or, until it decides, the order that it gave or received. Returns null if the general
+ * has no order yet or is a traitorous commander, which has no true order.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -105,14 +105,14 @@ export const messagesTo = ({ trace, index }, tick, node) =>
   Array.from(index.arrivals(tick, node), (event) => trace.events.message[event]);
 
 /**
- * The name of a general that the scenario does not name: "Commander", or "General" and its id.
+ * Returns a general's default name: "Commander", or "General" followed by its id.
  * @param {number} id
  */
 export const roleName = (id) =>
   id === COMMANDER ? t('generals-node-name.label') : t('node-general', { name: String(id) });
 
 /**
- * Says in a few words why a message is marked as false; false if it is not marked.
+ * Returns a few words on why a message is marked as false, or `false` if it is not marked.
  * @param {Pick<Run, 'index'>} run
  * @param {number} id
  * @returns {string | false}

@@ -1,4 +1,4 @@
-// Explains a general's decision for the tab "Details". The votes and majorities of OM(m) come from
+// Explains a general's decision for the "Details" tab. The votes and majorities of OM(m) come from
 // the core, and are not recomputed here.
 
 import { capitalize, formatList, t } from '../../i18n/index.js';

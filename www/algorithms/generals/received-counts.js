@@ -1,6 +1,6 @@
-// A table of the orders that each lieutenant has received, and of its decision under two rules: one
-// majority over all messages (flat), and the recursive majorities of OM(m). The core can compute
-// the table without sending messages, even for a scenario that is too large to run.
+// Renders a table of the orders that each lieutenant has received, and of its decision under two
+// rules: one majority over all messages (flat), and the recursive majorities of OM(m). The core can
+// compute the table without sending messages, even for a scenario that is too large to run.
 
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';

@@ -60,9 +60,10 @@ export const shownLevels = ({ levels }, height) =>
   );
 
 /**
- * A tree whose majorities are still to be worked out, except those of its first branches.
+ * Returns a copy of a tree with its majorities hidden, so that the user can work them out.
  * @param {ReportTree} tree
- * @param {number} [known] the number of these branches
+ * @param {number} [known] the number of top-level branches, counted from the first, whose
+ *   majorities stay visible
  * @returns {ReportTree}
  */
 export const hideMajorities = (tree, known = 0) => ({
@@ -158,7 +159,8 @@ function measureTree(tree, height, branch) {
  * Returns the tree of the relayed orders that a general received, as a picture.
  * @param {Scene} scene
  * @param {ReportTree} tree
- * @param {Size & { isFigure?: boolean }} maxSize a figure is neither scrolled nor clicked
+ * @param {Size & { isFigure?: boolean }} maxSize `isFigure` is true for a static figure, which
+ *   cannot be scrolled or clicked
  * @returns {Picture}
  */
 export function treePicture(scene, tree, maxSize) {

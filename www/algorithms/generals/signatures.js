@@ -14,14 +14,14 @@ import { sentValue } from '../../trace/votes.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * The word for an order, or only its letter.
+ * Returns the word for an order, or only its letter if `isSpelledOut` is false.
  * @param {string} value
  */
 export const orderName = (value, isSpelledOut = true) =>
   isSpelledOut ? t(`value-${value}.inline`) : valueStyle(value).letter;
 
 /**
- * A message in the notation of the paper, such as `attack:0:2`, with markup for `coloredText`.
+ * Formats a message in the paper's notation, such as `attack:0:2`, with markup for `coloredText`.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} id
  */
@@ -36,7 +36,10 @@ export const chainText = ({ trace, index }, id, value = sentValue(trace, id)) =>
 export const forgedSigner = (trace, id) =>
   /** @type {number | undefined} */ (new Map(readMessageFields(trace, id)).get('forged_signer'));
 
-/** The events in which a general rejects a forgery. Other rejected messages came too early. */
+/**
+ * Returns the events in which a general rejects a forged message. It omits the messages that were
+ * rejected for arriving too early.
+ */
 export const forgeryEvents = memoizeWeak((/** @type {Trace} */ trace) =>
   eventsByKind(trace)
     .events('reject')
@@ -44,8 +47,9 @@ export const forgeryEvents = memoizeWeak((/** @type {Trace} */ trace) =>
 );
 
 /**
- * The fate of a message as a picture shows it, such as `delivered` or `rejected`. An exam figure
- * hides which messages are false, so there a rejected forgery is shown as delivered.
+ * Returns the outcome to draw for a message, such as `delivered` or `rejected`. In an exam figure,
+ * a rejected forgery is shown as delivered, because the figure must not reveal which messages are
+ * false.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} id
  */
@@ -78,9 +82,15 @@ function createEventQuery(selectEvents) {
     (groups(trace).get(node) ?? []).filter((event) => trace.events.time[event] <= tick);
 }
 
-/** The events in which a lieutenant adds an order to V. Their causes are the arrivals. */
+/**
+ * Returns the events up to a tick in which a lieutenant adds an order to its set V. The cause of
+ * each event is the arrival of that order.
+ */
 export const additionsAt = createEventQuery((trace) => eventsByKind(trace).events('add_order'));
-/** The events in which a message reaches a lieutenant, whether or not it counts. */
+/**
+ * Returns the events up to a tick in which a message reaches a lieutenant, including late and
+ * rejected messages.
+ */
 export const inboxAt = createEventQuery((trace) =>
   eventsByKind(trace).events('arrive', 'late', 'reject'),
 );
@@ -96,7 +106,8 @@ export const ordersAt = (trace, tick, node) =>
     .sort();
 
 /**
- * Writes a set of orders as `V = {attack, retreat}`, or else as `V = {A, R}`.
+ * Formats a set of orders as `V = {attack, retreat}`, or as `V = {A, R}` if `isSpelledOut` is
+ * false.
  * @param {string[]} orders
  */
 export const orderSetText = (orders, isSpelledOut = true) =>

@@ -1,4 +1,4 @@
-// The Story of a run of the generals, the status line, and the wording of event descriptions.
+// Builds the Story, the status line and the event descriptions for a run of the generals.
 
 import { group, sort } from 'd3-array';
 import { t, tFor } from '../../i18n/index.js';
@@ -80,8 +80,8 @@ const roundsWithMessages = memoizeWeak(
 );
 
 /**
- * How many of the lieutenants that are loyal and running at a tick have decided, or that the
- * current round has no messages.
+ * Returns the status line, which says how many of the loyal, running lieutenants have decided by a
+ * tick. In a round without messages, it says that instead.
  * @type {NonNullable<AlgorithmUi['status']>}
  */
 export function status(run, tick) {
@@ -94,8 +94,8 @@ export function status(run, tick) {
 }
 
 /**
- * In OM(m) and SM(m), an event about a message has the round of that message, and a decision
- * belongs to the last round.
+ * Returns the round to which an event of OM(m) or SM(m) belongs. An event about a message belongs
+ * to that message's round, and a decision belongs to the last round.
  * @type {NonNullable<AlgorithmUi['roundOf']>}
  */
 export function roundOf(run, event) {
@@ -108,7 +108,8 @@ export function roundOf(run, event) {
 }
 
 /**
- * Names a moment by its round. An event has its own, because two rounds share the tick between them.
+ * Describes a moment by its round number. If an event is given, the event's own round is used,
+ * because the tick at which one round ends is also the start of the next.
  * @type {NonNullable<AlgorithmUi['timeText']>}
  */
 export function timeText(run, tick, event) {
@@ -386,8 +387,8 @@ function classifyCommander(run, decision) {
 }
 
 /**
- * The wording of an event about a relayed message, which quotes the whole chain of generals that
- * passed the order on.
+ * Returns the wording and arguments for describing an event. For a relayed message, the description
+ * quotes the whole chain of generals that passed the order on.
  * @type {NonNullable<AlgorithmUi['eventWording']>}
  */
 export function event(run, { node, message, letter }) {

@@ -1,5 +1,6 @@
-// The blanks and the picture of the tree that a lesson lets the user work out (lessons/tasks/tree.js).
-// The answers are the votes and the decision that the core has recorded.
+// Builds the exercise in which the user works out the majorities in a tree of reports
+// (lessons/tasks/tree.js). The correct answers are the votes and the decision that the core has
+// recorded.
 
 import { range } from 'd3-array';
 import { capitalize, t } from '../../i18n/index.js';
@@ -89,7 +90,8 @@ function majorityBlank(scene, kind, { node, votes, result }) {
 }
 
 /**
- * Makes the exercise from the end of a run of OM(2), or says why that would not be a fair question.
+ * Builds the exercise from the final state of a run of OM(2). If the run would not make a fair
+ * question, returns a text that says why.
  * @param {Scene} scene
  * @param {number} node the lieutenant whose tree is shown
  * @returns {TreeExercise | string}

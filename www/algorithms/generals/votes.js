@@ -22,7 +22,7 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
     /** Counts the votes that a general has up to a tick, as `[retreat, attack]`. */
     tally,
     /** The most votes that any general counts for one order during the run. */
-    most: Math.max(...range(n).flatMap((node) => tally(ticks, node))),
+    max: Math.max(...range(n).flatMap((node) => tally(ticks, node))),
     /**
      * The individual votes of a general up to a tick. A missing message counts with the default
      * value.

@@ -1,4 +1,4 @@
-// The controls above the stage of gossip.
+// Defines the controls above the stage for gossip.
 
 import { lossControl, sizeControls } from '../../store/controls.js';
 import { choiceControl } from '../../ui/setting-fields.js';

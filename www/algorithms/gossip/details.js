@@ -1,5 +1,5 @@
-// What gossip adds to the tab "Details": the payments that a node has stored, and the payments in a
-// message. The lottery uses these additions too.
+// Adds information about gossip to the "Details" tab: the payments that a node has stored, and the
+// payments in a message. The lottery uses this module too.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -35,7 +35,7 @@ function paymentsFact({ run }, id) {
 }
 
 /**
- * The additions to a node's card in the tab "Details", for gossip and the lottery.
+ * Returns what gossip and the lottery add to a node's card in the "Details" tab.
  * @param {Context} context
  * @param {number} node
  * @param {(context: Context, node: number) => string} explainNode explains the node's state; not
@@ -68,10 +68,10 @@ export function nodeDetails(context, node, explainNode, role) {
 }
 
 /**
- * The additions to a message's card in the tab "Details", for gossip and the lottery.
+ * Returns what gossip and the lottery add to a message's card in the "Details" tab.
  * @param {Context} context
  * @param {number} id
- * @param {unknown} [content] the fact that says what the message contains
+ * @param {unknown} [content] the row of the card that says what the message contains
  */
 export function messageDetails(context, id, content = paymentsFact(context, id)) {
   const { trace } = context.run;

@@ -1,5 +1,5 @@
-// The UI of gossip: nodes pass payments on to each other. The stage is in stage/, and the diagram in
-// table/. The lottery builds on this folder.
+// The UI of gossip, in which nodes pass payments on to each other. The stage is in stage/, and the
+// diagram is in table/. The lottery builds on this folder.
 
 import { t } from '../../i18n/index.js';
 import { controls } from './controls.js';

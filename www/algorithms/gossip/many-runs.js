@@ -1,11 +1,11 @@
-// The charts that the tab "Many runs" offers for gossip. The initial chart shows how long a payment
-// takes to spread.
+// Defines the charts that the "Many runs" tab offers for gossip. The initial chart shows how long a
+// payment takes to spread.
 
 import { t } from '../../i18n/index.js';
 import { settingAxis, lossAxis } from '../../store/controls.js';
 
 /**
- * Returns the charts that the tab "Many runs" offers for gossip.
+ * Returns the charts that the "Many runs" tab offers for gossip.
  * @returns {import('../../store/algorithm-ui.js').ManyRuns}
  */
 export const manyRuns = () => ({

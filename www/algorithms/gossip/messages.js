@@ -1,5 +1,6 @@
-// The types of messages in a network, and their contents. Some carry payments or blocks. The
-// others are control messages: they ask for payments, announce them, or keep connections alive.
+// Looks up the type and contents of messages in a gossip network. Some messages carry payments or
+// blocks. The others are control messages, which request or announce payments, or keep connections
+// alive.
 
 import { range } from 'd3-array';
 import { readCell } from '../../trace/decode.js';

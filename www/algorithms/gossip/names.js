@@ -1,4 +1,4 @@
-// The names of payments and of their versions, and their amounts.
+// Formats the names, versions and amounts of payments for display.
 
 import { formatNumber, t } from '../../i18n/index.js';
 import { letterLabel } from '../../ui/values.js';

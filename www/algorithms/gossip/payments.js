@@ -1,6 +1,6 @@
-// Queries about the payments that clients made, and about which version each node has stored: since
-// when, from whom, and in which order. A node keeps the first version that it receives, so each
-// query is a binary search in lists of events that are built once.
+// Queries about the payments that clients made, and about the version that each node has stored:
+// when it arrived, from whom, and in which order. A node keeps the first version that it receives,
+// so each query is a binary search in a precomputed list of events.
 
 import { bisectRight, range, sum } from 'd3-array';
 import { readCell } from '../../trace/decode.js';
@@ -18,8 +18,8 @@ import { TAMPERED } from '../../trace/votes.js';
 /** @import { Groups } from '../../trace/binary-search.js' */
 
 /**
- * The codes of a payment's versions: the first, the conflicting second, one that a relay has
- * altered, and none.
+ * The codes for the versions of a payment: `a` is the original, `b` conflicts with it, `tampered`
+ * was altered by a relaying node, and `none` means no version.
  * @type {Readonly<Record<'a' | 'b' | 'tampered' | 'none', number>>}
  */
 export const VERSION = Object.freeze({

@@ -1,4 +1,4 @@
-// Queries about the payments and the network of a run. They are prepared once for each run.
+// Provides the queries about the payments and the network of a run, and builds them once per run.
 
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';

@@ -1,4 +1,4 @@
-// Explains why a node of gossip has its version of a payment.
+// Explains how a node in a gossip run got its version of a payment.
 
 import { t } from '../../i18n/index.js';
 import { nodePhrase, timeText } from '../../ui/names.js';

@@ -1,5 +1,5 @@
-// The Story of a gossip run, and the buttons below the Story that open a consensus algorithm to
-// decide between two conflicting versions of a payment.
+// Builds the Story of a gossip run. Also renders the buttons below the Story, which open a
+// consensus algorithm to decide between two conflicting versions of a payment.
 
 import { sum } from 'd3-array';
 import { html } from 'lit';
@@ -20,7 +20,7 @@ import { gossipQueries } from './queries.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
-/** The events in which a node keeps a forged payment. */
+/** Returns the events in which a node stores a forged payment. */
 export const storedForgeries = memoizeWeak((/** @type {Run['trace']} */ trace) =>
   eventsByKind(trace)
     .events('store')
@@ -28,8 +28,8 @@ export const storedForgeries = memoizeWeak((/** @type {Run['trace']} */ trace) =
 );
 
 /**
- * Story entries for the first payment, the first that reaches nobody, the first forgery that a node
- * stores, and the first that a node rejects.
+ * Returns the Story entries for the first payment, the first payment that reaches no node, the
+ * first forgery that a node stores, and the first forgery that a node rejects.
  * @param {Run} run
  */
 export function paymentEntries(run) {
@@ -138,8 +138,9 @@ const GOSSIP_KEYS = ['gossip', 'fanout', 'ttl', 'signatures', 'until'];
 const FAULT_KEYS = ['t', 'faulty', 'strategy', 'schedule'];
 
 /**
- * A lottery of honest miners with the network, the client and the seed of a gossip scenario. It
- * spreads the payments anew, so its miners may hold other versions than the nodes did.
+ * Converts a gossip scenario into a lottery of honest miners with the same network, client and
+ * seed. The lottery spreads the payments again, so a miner may end up with a different version than
+ * it had in the gossip run.
  * @param {string} scenario
  */
 export const asLottery = (scenario) =>

@@ -1,6 +1,6 @@
-// The blocks of a run as a tree, with queries for each node's chain tip at a tick and for the
-// confirmation depth of a payment. Blocks are identified by their position in the order of mining.
-// The genesis block is not in the trace's tables, and has the position -1.
+// Arranges the blocks of a run in a tree, with queries for each node's chain tip at a tick and for
+// the confirmation depth of a payment. Blocks are identified by their position in the order of
+// mining. The genesis block is not in the trace's tables, and has the position -1.
 
 import { bisectRight, group, range, sort } from 'd3-array';
 import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';

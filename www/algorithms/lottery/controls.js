@@ -1,4 +1,4 @@
-// The controls above the stage of a lottery: its miners, its attacker and its timing.
+// Defines the controls above the stage for a lottery, which set its miners, attacker and timing.
 
 import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -29,8 +29,8 @@ const ATTACK_BLOCKS_MIN = 20;
 const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 
 /**
- * The faulty miners' combined share of the mining power. A scenario gives this directly, or lists
- * each miner's power, or gives all miners equal power.
+ * Returns the faulty miners' combined share of the hash power. A scenario can state this share
+ * directly or list each miner's hash power; otherwise all miners are equal.
  * @param {ParsedScenario} parsed
  * @returns {string}
  */
@@ -48,7 +48,8 @@ export function attackerPower({ n, faulty, values }) {
 const listsPowers = ({ power }) => splitList(power).length > 1;
 
 /**
- * A `power` of one number is the attackers' share, so it is removed with the last of them.
+ * Removes the `power` setting when the last attacker is removed, unless it lists each miner's hash
+ * power. A single number is the attackers' share, and means nothing without them.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithFaulty']>}
  */
 export const changesWithFaulty = ({ values }, count) =>

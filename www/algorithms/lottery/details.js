@@ -1,5 +1,5 @@
-// The lottery's additions to gossip's details and event descriptions: the merchant, and the names
-// of blocks.
+// Extends gossip's details and event descriptions for the lottery, by adding the merchant and the
+// names of blocks.
 
 import { t } from '../../i18n/index.js';
 import { messageKind } from '../../trace/fields.js';
@@ -19,7 +19,8 @@ import { explainChain } from './reason.js';
 const ABOUT_BLOCK = ['win', 'mine', 'head', 'reorganise', 'block', 'block_request'];
 
 /**
- * The name of the block with an id, such as 5a; empty if there is no such block.
+ * Returns the display name for a block id, such as 5a, or an empty string if there is no such
+ * block.
  * @param {Run} run
  * @param {number} id
  */

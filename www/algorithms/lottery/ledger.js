@@ -1,6 +1,6 @@
-// The merchant's ledger: for every payment, how many confirmations it has, and whether goods were
-// shipped and are still paid for. Only version A of a payment pays the merchant. The core records
-// the sales in the trace.
+// Builds the merchant's ledger, which says for each payment how many confirmations it has, whether
+// the goods were shipped, and whether they are still paid for. Only version A of a payment pays the
+// merchant. The core records the sales in the trace.
 
 import { group } from 'd3-array';
 import { eventsByKind } from '../../trace/events-by-kind.js';
@@ -84,8 +84,9 @@ const buildLedger = memoizeWeak((trace) => {
 });
 
 /**
- * Finality demands nothing until an honest miner has confirmed a block, and "no double spend"
- * nothing until the merchant has shipped. Returns these two ticks; cached per run.
+ * Returns the tick from which each property can be judged: finality once an honest miner has
+ * confirmed a block, and "no double spend" once the merchant has shipped. Before that, the property
+ * holds trivially. The result is cached per run.
  * @type {(run: import('../../trace/run.js').Run) => Record<string, number>}
  */
 export const judgedFrom = memoizeWeak(({ trace, index: { faults } }) => {

@@ -1,5 +1,5 @@
-// The charts that the tab "Many runs" offers for the lottery. With an attacker, the initial chart
-// plots the attack's success against the attacker's mining power.
+// Defines the charts that the "Many runs" tab offers for the lottery. If there is an attacker, the
+// initial chart plots the attack's success against the attacker's hash power.
 
 import { bisectLeft, group } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
@@ -35,12 +35,12 @@ const USUAL_CONFIRMATIONS = 6;
 function confirmationsAxis(power, safeCount) {
   const needed = Math.max(safeCount ?? Infinity, USUAL_CONFIRMATIONS);
   const values = CONFIRMATION_CHOICES.slice(0, bisectLeft(CONFIRMATION_CHOICES, needed) + 1);
-  const most = Math.max(...values);
+  const max = Math.max(...values);
   const kind = safeCount ? 'safe' : power < 0.5 ? 'beyond' : 'never';
   return settingAxis('confirmations', values, {
     note: t(`runs-confirmations.${kind}`, {
       power: formatPercent(power),
-      count: safeCount ?? most,
+      count: safeCount ?? max,
     }),
   });
 }
@@ -57,7 +57,7 @@ function hasEvenPowers({ faulty, values }) {
 }
 
 /**
- * Returns the charts that the tab "Many runs" offers for a lottery, depending on its attacker.
+ * Returns the charts that the "Many runs" tab offers for a lottery, depending on its attacker.
  * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */

@@ -29,7 +29,10 @@ import { chainOf, GENESIS_POSITION } from './chain.js';
 
 const MILLION = 1e6;
 
-/** @type {(run: Run) => Miners} builds the queries about a run's miners; cached per run */
+/**
+ * Builds the queries about a run's miners. The result is cached per run.
+ * @type {(run: Run) => Miners}
+ */
 export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   const { n, clients } = trace.header;
   const { powers, tips } = trace;

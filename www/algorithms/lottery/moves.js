@@ -1,4 +1,5 @@
-// The user's moves in a lottery: letting a miner win a block, and publishing a secret chain.
+// Implements the user's moves in a lottery: making a miner win a block, and publishing a secret
+// chain.
 
 import { html, nothing } from 'lit';
 import { capitalize, t } from '../../i18n/index.js';
@@ -33,10 +34,16 @@ export function secretChainOwner({ run, now }) {
   );
 }
 
-/** @type {(node: number) => Edit} the edit that lets a miner win a block */
+/**
+ * Returns the edit that makes a miner win a block.
+ * @type {(node: number) => Edit}
+ */
 export const win = (node) => (moment) => addFault(moment, { kind: 'win', node });
 
-/** @type {Edit} publishes the secret chain */
+/**
+ * Edits the run so that the secret chain is published at the playhead.
+ * @type {Edit}
+ */
 export function publish(moment) {
   const node = secretChainOwner(moment);
   return node === undefined ? null : addFault(moment, { kind: 'publish', node });
@@ -46,8 +53,9 @@ export function publish(moment) {
 const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?.text ?? '');
 
 /**
- * After a win, playback pauses once the block has arrived wherever it was passed on without delay.
- * A secret block goes nowhere, so playback pauses at once.
+ * Returns the tick at which to pause after the user has made a miner win. This is when the block
+ * has reached every miner to which it was relayed without interruption. A secret block is not sent,
+ * so playback then pauses at once.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['pauseAfter']>}
  */
 export function pauseAfter(run, { kind, tick }) {
@@ -66,7 +74,7 @@ export function pauseAfter(run, { kind, tick }) {
 }
 
 /**
- * The buttons for a selected miner.
+ * Renders the "win" and "publish" buttons for the selected miner.
  * @param {Menu} menu
  * @param {number} node
  */
@@ -79,8 +87,8 @@ export const minerMoveButtons = (menu, node) =>
   ];
 
 /**
- * The buttons for a lesson step in which the user chooses the winners. They stay in place and keep
- * the focus while they cannot be used.
+ * Renders the buttons for a lesson step in which the user chooses the winners. A button that cannot
+ * be used is only marked as disabled, so that it stays in place and keeps the focus.
  * @param {Menu} menu
  */
 export function winnerButtons(menu) {

@@ -73,7 +73,7 @@ function paymentText(run, chain, tick, node, followed) {
 }
 
 /**
- * Explains a miner's chain and its view of the merchant's payment, for the tab "Details".
+ * Explains a miner's chain and its view of the merchant's payment, for the "Details" tab.
  * @param {import('../../views/details/parts.js').Context} context
  * @param {number} node
  */

@@ -1,4 +1,5 @@
-// The Story of a lottery: blocks, forks, secret chains, and what happens to the merchant.
+// Builds the Story of a lottery, which covers blocks, forks, secret chains, and what happens to the
+// merchant.
 
 import { group, rollup, sort, sum } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
@@ -36,8 +37,8 @@ const allEntries = defineStory((run) => ({
 }));
 
 /**
- * The story of a lottery; cached per run. An entry that would repeat another one of its tick has no
- * text. It is left out, but links can still name its moment.
+ * Returns the Story of a lottery, cached per run. Entries that would repeat another entry at the
+ * same tick are left out, but links can still refer to their moments by name.
  * @type {(run: Run) => Entry[]}
  */
 export const story = memoizeWeak((run) => {
@@ -54,7 +55,8 @@ export const status = (run, tick) =>
   t('story-status', { height: chainOf(run).heightOf(minersOf(run).publicTip(tick)) });
 
 /**
- * In a run with payments, the blocks after the last event of the Story pass quickly.
+ * Speeds up playback once the outcome of a run with payments is known, so that the remaining blocks
+ * pass quickly.
  * @type {import('../../store/algorithm-ui.js').SpeedAt}
  */
 export function speedAt(run, tick) {

@@ -1,5 +1,5 @@
-// The block tree without the miners as a printable figure, and its exam question: which blocks are
-// stale?
+// Draws the block tree without the miners as a printable figure, and defines its exam question:
+// which blocks are stale?
 
 import { sum } from 'd3-array';
 import { t } from '../../i18n/index.js';

@@ -1,5 +1,5 @@
-// The actions on a node in a vote among neighbours: changing its initial value or its edges. Each
-// change produces a new scenario, so it can be undone and shared.
+// Implements the user's actions on a node in a vote among neighbours: changing its initial value or
+// its edges. Each change produces a new scenario, so it can be undone and shared.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -19,7 +19,7 @@ import { isSmallVote } from './stage-choice.js';
  * Returns the edit that adds or removes the edge between one node and each of some others. The new
  * scenario lists all edges and all node positions, so that no node moves on the stage.
  * @param {Pick<RunAtPlayhead, 'run' | 'scenario'>} moment
- * @param {number[]} nodes the first node is toggled against each of the others
+ * @param {number[]} nodes the node, followed by the nodes at the other ends of the edges
  * @returns {EditedRun | null} null if there is only one node
  */
 export function toggleEdges({ run, scenario }, [node, ...peers]) {
@@ -39,7 +39,8 @@ export function toggleEdges({ run, scenario }, [node, ...peers]) {
 }
 
 /**
- * Returns the edit that makes a node start with the next value; the first follows the last.
+ * Returns the edit that changes a node's initial value to the next one, wrapping around after the
+ * last.
  * @param {Pick<RunAtPlayhead, 'run' | 'scenario'>} moment
  * @param {number} node
  */
@@ -49,7 +50,8 @@ export function nextInput({ run, scenario }, node) {
 }
 
 /**
- * What pressing a node does if a lesson allows only one kind of move, by the setting that it changes.
+ * The edits that clicking a node makes when a lesson allows only one kind of move. Each key is the
+ * setting that the move changes.
  * @type {Record<string, (moment: RunAtPlayhead, node: number) => EditedRun>}
  */
 export const NODE_MOVES = {

@@ -1,4 +1,5 @@
-// The controls above a vote: the nodes, the liars among them, and how the nodes hear each other.
+// Defines the controls above the stage for a vote: the nodes, the liars among them, and how the
+// nodes communicate.
 
 import { t } from '../../i18n/index.js';
 import { sizeControls, integerStrings } from '../../store/controls.js';
@@ -133,7 +134,9 @@ export const strategyControl = (parsed) => ({
 });
 
 /**
- * The first liars among neighbours tell different neighbours different things, as in the lesson.
+ * Adjusts the strategy when the number of liars among neighbours changes. Unless the scenario names
+ * a strategy, the first liars get `split`, as in the lesson, so they send different values to
+ * different neighbours. Removing the last liar removes the strategy.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithFaulty']>}
  */
 export function changesWithFaulty({ algorithm, faulty, given }, count) {
@@ -143,8 +146,9 @@ export function changesWithFaulty({ algorithm, faulty, given }, count) {
 }
 
 /**
- * The strategy and placement of the liars that the control or a chart adds to a vote without any.
- * They stand at random, because the last nodes of a grid are on its border, where they do less harm.
+ * Returns the settings with which a control or a chart adds liars to a vote that has none. The
+ * liars are placed at random, because the last nodes of a grid are on its border, where they do
+ * less harm.
  * @param {ParsedScenario} parsed
  */
 export const firstLiars = (parsed) => ({ ...changesWithFaulty(parsed, 1), faulty: 'random' });

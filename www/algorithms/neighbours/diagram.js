@@ -1,5 +1,5 @@
-// The diagram of a vote: the table of nodes by rounds, with the rounds that are still to come. A
-// click on a cell goes to the end of its round, and selects its node.
+// Shows the diagram of a vote: a table of each node's value in each round, including the rounds
+// that are still to come. Clicking a cell jumps to the end of its round and selects its node.
 
 import { range } from 'd3-array';
 import { html } from 'lit';
@@ -109,8 +109,10 @@ export function noteText(run, width) {
 
 /**
  * Returns the table of each node's value by round, up to the current tick, as a printable figure.
- * If there are too many rounds it shows the latest. An exam question needs the network too, so it
- * is the stage at tick 0 with empty rows. It omits names, because its rules refer to ids.
+ * If there are too many rounds, it shows the latest ones.
+ *
+ * For an exam question, it returns the stage at tick 0 with an empty table instead, because the
+ * student needs to see the network. That figure omits names, because the rules refer to node ids.
  * @param {Scene} scene
  */
 export function figure(scene) {

@@ -1,5 +1,5 @@
-// The exam question of a majority vote: given the network, the inputs and the rules, which values
-// do the nodes hold after each round?
+// Defines the exam question for a majority vote: given the network, the inputs and the rules, which
+// values do the nodes hold after each round?
 
 import { sort } from 'd3-array';
 import { t } from '../../i18n/index.js';

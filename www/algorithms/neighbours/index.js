@@ -1,5 +1,5 @@
-// The UI of the majority vote among neighbours. It also serves the majority among all nodes, which
-// is the case in which everybody is a neighbour. Ben-Or's UI extends it.
+// The UI of the majority vote among neighbours. It is also used for the majority vote among all
+// nodes, which is the special case in which every node is a neighbour. Ben-Or's UI extends it.
 
 import { t } from '../../i18n/index.js';
 import { joinSentences } from '../../ui/events.js';

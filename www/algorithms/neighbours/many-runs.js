@@ -1,7 +1,7 @@
-// The charts that the tab "Many runs" offers for votes. The initial chart shows whether agreement
-// lasts despite liars, or, if the nodes decide by themselves, how many rounds they need. For a
-// sampled vote without liars, it shows the chance that A wins: from the listed initial values, or
-// else for each starting share.
+// Defines the charts that the "Many runs" tab offers for votes. The initial chart shows whether
+// agreement lasts despite liars or, if the nodes decide by themselves, how many rounds they need.
+// For a sampled vote without liars, it shows the probability that A wins, either for the scenario's
+// list of initial values or, if there is no list, for each initial share of A.
 
 import { mean, range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -92,7 +92,7 @@ function chanceChart({ n, values }) {
 }
 
 /**
- * Returns the charts that the tab "Many runs" offers for a majority vote.
+ * Returns the charts that the "Many runs" tab offers for a majority vote.
  * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */

@@ -1,5 +1,5 @@
-// Explains a node's value in a vote, for the tab "Details": the votes that it counted, and the
-// result. Both are read from the trace.
+// Explains a node's value in a vote for the "Details" tab, by describing the votes that it counted
+// and the result. Both are read from the trace.
 
 import { groups } from 'd3-array';
 import { formatList, t } from '../../i18n/index.js';
@@ -66,8 +66,8 @@ function countedText(run, node, turn) {
 }
 
 /**
- * Explains a node's value by the last round in which it counted votes. If the trace has no
- * messages, it records only the rounds in which the node's value changed.
+ * Explains a node's value by describing the last round in which it counted votes. A trace without
+ * messages records only the rounds in which the value changed, so the last of those is used.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -90,8 +90,8 @@ export function explainValue(run, tick, node) {
 }
 
 /**
- * Says for a screen reader what the stage shows around a node: its neighbours, and the votes that
- * rest at it.
+ * Describes a node's surroundings for screen readers: its neighbours, and the votes that it has
+ * received and would count now.
  * @param {Run} run a vote without `sample`, whose trace has messages
  * @param {number} tick
  * @param {number} node

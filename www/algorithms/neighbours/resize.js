@@ -1,4 +1,5 @@
-// What added nodes start with in a vote, and where they stand in a network that the user has drawn.
+// Chooses the initial values of nodes that are added to a vote, and their positions if the user has
+// drawn the network.
 
 import { cross, maxIndex, min, range } from 'd3-array';
 import { distanceBetween } from '../../draw/points.js';

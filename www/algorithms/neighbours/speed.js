@@ -1,5 +1,5 @@
-// The playback speed of a vote: turns in which a node changes its value play slowly, and the others
-// quickly.
+// Sets the playback speed of a vote. Turns in which a node changes its value play slowly, and the
+// others play quickly.
 
 import { bisectRight } from 'd3-array';
 import { memoizeWeak } from '../../trace/memoize.js';

@@ -1,9 +1,9 @@
-// Chooses the pictures of a vote by its size: discs with their votes (stage/), plain discs, or a
-// field of squares or dots (field/).
+// Chooses how to draw a vote, depending on its size: as discs with their votes (stage/), as plain
+// discs, or as a field of squares or dots (field/).
 
 /** @import { Run } from '../../trace/run.js' */
 
-/** With more nodes than this, single votes and edges are too small to read or to touch. */
+/** With more nodes than this, individual votes and edges are too small to read or to click. */
 export const SMALL_VOTE_MAX = 60;
 /**
  * The maximum number of nodes to draw as discs with edges. With more, the edges would hide the
@@ -21,7 +21,8 @@ const NETWORK_MAX = { nodes: 2000, edges: 20_000 };
 export const hasLocalRounds = ({ trace }) => trace.header.algorithm === 'ben-or';
 
 /**
- * Whether the stage explains single votes, and lets the user edit edges.
+ * Whether a vote is small enough for the stage to show individual votes and let the user edit
+ * edges.
  * @param {Pick<Run, 'trace'>} run
  */
 export const isSmallVote = ({ trace: { header } }) => header.n <= SMALL_VOTE_MAX;
@@ -35,7 +36,7 @@ export const isDrawnAsField = ({ trace: { header } }) =>
   header.n > (header.settings.graph === 'grid' ? SMALL_VOTE_MAX : DISCS_MAX);
 
 /**
- * Whether a field has a force layout with edges, instead of squares in the order of their ids.
+ * Whether a large vote is drawn as a force layout with edges, instead of as squares ordered by id.
  * @param {Pick<Run, 'trace'>} run
  */
 export function isDrawnAsNetwork(run) {

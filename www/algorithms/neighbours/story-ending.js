@@ -1,4 +1,5 @@
-// Sentences for the end of a vote's Story, about the choices of the model on which the result depends.
+// Provides the closing sentences of a vote's Story, which point out how the result depends on the
+// model's assumptions.
 
 import { mode } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -8,8 +9,9 @@ import { valueText } from '../../ui/values.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * For a sampled vote that has ended in agreement: says so if a rarer value has won. Its verdicts do
- * not, because there every starting value is valid.
+ * Returns a sentence if a sampled vote agreed on a value that was not the most common one at the
+ * start. The verdicts do not point this out, because any initial value is a valid result of a
+ * sampled vote.
  * @param {Run} run
  */
 export function rarerWinnerText({ trace: { header }, index: { votes } }) {
@@ -25,8 +27,8 @@ export function rarerWinnerText({ trace: { header }, index: { votes } }) {
 }
 
 /**
- * On a ring, two different votes are always a tie. So agreement there can be the work of the tie
- * rule, and not of majorities.
+ * Returns a sentence that explains agreement on a ring. A node's two neighbours either agree or
+ * tie, so agreement may be due to the tie-breaking rule rather than to majorities.
  * @param {Run} run
  */
 export function ringText({ trace: { header } }) {
@@ -36,8 +38,8 @@ export function ringText({ trace: { header } }) {
 }
 
 /**
- * For a vote that has ended in agreement: says that the observer has stopped it despite faulty
- * nodes.
+ * Returns a sentence that warns that the observer ended the run as soon as the nodes agreed,
+ * although faulty nodes might have undone the agreement later.
  * @param {Run} run
  */
 export const observerText = ({ trace: { header }, report }) =>

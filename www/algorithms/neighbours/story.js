@@ -1,4 +1,4 @@
-// The story of a vote, its status line, and the wording of its events.
+// Builds the Story, the status line and the event descriptions for a vote.
 
 import { t, tFor } from '../../i18n/index.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';

@@ -1,7 +1,9 @@
-// Draws the table of a vote, with a column for each node and a row with the nodes' values after
-// each round. The table also says whether the run ends in agreement, in a fixed point or in a
-// cycle. The stage shows only the latest rounds, and the tab "Diagram" shows more. Beside a network
-// the table stands upright. Rows and columns are named as if it lay, and `pointAt` transposes them.
+// Draws the table of a vote, with a column for each node and a row for the nodes' values after each
+// round. The table also says whether the run ends in agreement, in a fixed point or in a cycle. The
+// stage shows only the latest rounds, and the "Diagram" tab shows more.
+//
+// Beside a network, the table can be transposed ("upright"). In the code, rows and columns always
+// refer to the untransposed table, and `pointAt` swaps the coordinates.
 
 import { range, sort } from 'd3-array';
 import { drawCross, addRect, addRoundedRect } from '../../draw/glyphs.js';
@@ -42,7 +44,7 @@ export const COUNTS_WIDTH = 90;
 /** The height of a line of the note below the table, in px. */
 export const NOTE_LINE_HEIGHT = 17;
 /**
- * The room for the labels of the rows, in px.
+ * The width of the row labels, in px.
  * @param {number} roundCount
  */
 export const labelWidth = (roundCount) => (roundCount < 100 ? 70 : 96);
@@ -71,8 +73,8 @@ const LETTER_WIDTH_MIN = 10;
 const SKIPPED_WIDTH_MAX = 14;
 
 /**
- * Whether the table marks the rounds in which chance gave a node no turn. A trace without messages
- * cannot tell, because it omits the turns that change nothing.
+ * Whether the table marks the rounds in which a node was never picked for a turn. This needs a
+ * trace with messages, because other traces omit the turns that change nothing.
  * @param {Pick<Scene, 'trace'>} run
  */
 export const marksSkippedNodes = ({ trace: { header } }) =>
@@ -121,9 +123,9 @@ function layOutUpright(scene, { width, height }) {
 }
 
 /**
- * Lays out the table on the stage: upright beside the network if that fits. Otherwise it lies under the
- * network, or beside it if the stage is flat.
- * `networkArea` is the size that remains for the network.
+ * Lays out the table on the stage. If possible, it is transposed and placed beside the network.
+ * Otherwise it goes below the network, or beside it if the stage is very wide. `networkArea` is the
+ * size that remains for the network.
  * @param {Scene} scene
  * @param {Size} size
  * @returns {Table & { networkArea: Size }}
@@ -165,10 +167,11 @@ function finishedRounds({ run, index, now }, node) {
 }
 
 /**
- * Returns the number of the newest round that the table of rounds shows as finished.
+ * Returns the latest round that at least one of the given nodes has finished. The table shows this
+ * as its newest finished round.
  * @param {Scene} scene
  * @param {number[]} [nodes]
- * @returns {number} the latest round that one of the nodes has finished
+ * @returns {number}
  */
 export const currentRound = (scene, nodes = range(scene.trace.header.n)) =>
   Math.max(...nodes.map((node) => finishedRounds(scene, node)));

@@ -1,6 +1,7 @@
-// What the pointer can change in a vote among neighbours. In a large vote, drawn as one square per
-// node, dragging paints initial values. In a small network, it adds or removes an edge. A click on
-// the selected node changes its initial value, and a click on an edge offers to remove it.
+// Defines the click and drag targets in a vote among neighbours. In a large vote, which is drawn as
+// one square per node, dragging paints initial values. In a small network, dragging adds or removes
+// an edge. Clicking the selected node changes its initial value, and clicking an edge offers to
+// remove it.
 
 import { distanceToSegment, distanceToPath } from '../../draw/arrow.js';
 import { distanceBetween, ORIGIN } from '../../draw/points.js';
@@ -80,8 +81,8 @@ function startConnecting({ nodes, outline }, from) {
 }
 
 /**
- * The target that changes the selected node's initial value. There is none if it would cover other
- * nodes.
+ * Returns the click target that changes the selected node's initial value. The list is empty if the
+ * target would cover other nodes.
  * @param {Frame} frame
  * @returns {StageTarget[]}
  */
@@ -103,7 +104,7 @@ export function inputTargets({ trace, selection, layout: { nodes, outline } }) {
 }
 
 /**
- * The nodes, if a lesson makes pressing one a move.
+ * Returns a click target for each node if a lesson lets the user make a move by clicking a node.
  * @param {Frame} frame
  * @returns {StageTarget[]}
  */
@@ -121,7 +122,8 @@ export function moveTargets({ gestures: [gesture], layout: { nodes, outline } })
 }
 
 /**
- * The field as a surface to paint on, if the user has chosen a value to paint with.
+ * Returns the drag target for painting initial values on the field, if the user has chosen a value
+ * to paint with.
  * @param {FieldFrame} frame
  * @returns {StageTarget[]}
  */
@@ -138,7 +140,8 @@ export function brushTargets({ trace, layout, brush }) {
 }
 
 /**
- * The nodes from which an edge can be dragged, and the edges.
+ * Returns the targets for editing edges. The user can drag an edge from any node, or click an
+ * existing edge.
  * @param {Frame} frame
  * @returns {StageTarget[]}
  */

@@ -1,5 +1,5 @@
-// The toolbar below a vote among neighbours. It explains the drags of targets.js, chooses the value
-// of the brush, and offers to remove the edge that was clicked.
+// Renders the toolbar below a vote among neighbours. It explains what dragging does (see
+// targets.js), lets the user choose the value to paint with, and offers to remove a clicked edge.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';

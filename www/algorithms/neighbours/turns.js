@@ -52,8 +52,8 @@ export function countFinishedRounds({ index: { votes }, report: { limit } }, tic
 }
 
 /**
- * Names a moment by its round and turn. Returns null for a vote with timed faults, whose moments
- * stay in milliseconds, as in its schedule.
+ * Describes a moment by its round and turn. Returns null for a vote with timed faults, so that
+ * times are shown in milliseconds, as in the schedule.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['timeText']>}
  */
 export function turnText(run, tick) {
@@ -104,14 +104,16 @@ const arrivalsByLink = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * The votes that a node would count at a tick: the latest of each neighbour. If all vote at once, a
- * count uses them up. They then remain only in the tick of the count, and at the end of a run that
- * is stuck in a fixed point. Beside values that have changed, they would make a cycle look stable.
+ * Returns the votes that a node would count at a tick, which are the latest from each neighbour.
+ *
+ * If all nodes vote at once, counting consumes the votes. They are then returned only at the tick
+ * of the count, or at the end of a run that is stuck in a fixed point. Showing them later, next to
+ * values that have since changed, would make a cycle look stable.
  * @param {Run} run a vote without `sample`, whose trace has messages
  * @param {number} tick
  * @param {number} node
  * @returns {{ own: number | null, messageFrom: (sender: number) => number }} the node's own value,
- *   and the id of a neighbour's message, or -1
+ *   and a function that gives the id of a neighbour's message, or -1 if there is none
  */
 export function votesToCount(run, tick, node) {
   const { header, messages } = run.trace;
@@ -130,14 +132,14 @@ export function votesToCount(run, tick, node) {
 }
 
 /**
- * How often each neighbour was drawn, by its id.
+ * Counts how often each neighbour was sampled. Returns a map from node id to count.
  * @param {number[]} asked
  */
 export const countDraws = (asked) => rollup(asked, ({ length }) => length, Number);
 
 /**
- * Why a counted vote differs from its sender's current value: `lie`, `altered`, `late` or
- * `outdated`. Null if it has no flaw.
+ * Returns the reason why a counted vote may differ from its sender's current value: `lie`,
+ * `altered`, `late` or `outdated`. Returns null if there is nothing wrong with the vote.
  * @param {Run} run
  * @param {Turn} turn
  * @param {number} id a message
@@ -209,14 +211,14 @@ export function lastSentValues(run, tick, node) {
 }
 
 /**
- * One symbol for several values: the only one, or else `MIXED_VALUES_SYMBOL`.
+ * Returns the value if the list has only one, or `MIXED_VALUES_SYMBOL` if it has several.
  * @param {string[]} values
  */
 export const symbolFor = (values) => (values.length > 1 ? MIXED_VALUES_SYMBOL : values.at(0));
 
 /**
- * Returns what a liar shows on the stage, where it has room for two values: the values that it last
- * sent, or `MIXED_VALUES_SYMBOL` if they were more.
+ * Returns the values to show on a liar: the one or two values that it last sent, or
+ * `MIXED_VALUES_SYMBOL` if it sent more than two.
  * @param {{ run: Run, now: number }} scene
  * @param {number} node
  */

@@ -1,4 +1,4 @@
-// The section of the dialog "Share" that generates an `<iframe>` for embedding the current run or
+// The section of the "Share" dialog that generates an `<iframe>` for embedding the current run or
 // lesson in another page.
 
 import { html, nothing } from 'lit';
@@ -43,7 +43,7 @@ const embedHtml = ({ address, link, title, sandbox }) => `<iframe src="${escapeX
 <p><a href="${escapeXml(link)}">${escapeXml(title)}</a></p>`;
 
 /**
- * Creates the section of the dialog "Share" that generates the HTML for an iframe.
+ * Creates the section of the "Share" dialog that generates the HTML for an iframe.
  * @param {Store} store
  * @param {() => void} redraw
  * @param {(text: string, label: string, id: string) => unknown} copyField shows a text to copy

@@ -1,4 +1,4 @@
-// The section of the dialog "Share" that saves files: figures, the events as CSV, the scenario and
+// The section of the "Share" dialog that saves files: figures, the events as CSV, the scenario and
 // the program.
 
 import { html, nothing } from 'lit';
@@ -105,7 +105,7 @@ function textFiles(store) {
 const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sandboxed') : '');
 
 /**
- * Creates the section of the dialog "Share" that saves figures and other files.
+ * Creates the section of the "Share" dialog that saves figures and other files.
  * @param {Store} store
  * @param {Commands} commands
  * @param {import('../../ui/save-status.js').SaveStatus} status

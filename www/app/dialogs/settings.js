@@ -1,6 +1,6 @@
-// The dialog "All settings": a field for each setting that the core declares, the scenario as text,
-// and the cost of running it. The fields and the text area edit the same working copy of the
-// scenario, which is kept exactly as the user typed it until the user runs it.
+// The "All settings" dialog shows a field for each setting that the core declares, the scenario as
+// text, and the cost of running it. The fields and the text area edit the same working copy of the
+// scenario, which is kept exactly as typed until the user runs it.
 
 import { group } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -146,7 +146,7 @@ const problemLines = ({ errors, notices }) => [
 ];
 
 /**
- * Creates the dialog "All settings". The caller invokes `onOpen` when the dialog opens, and `body`
+ * Creates the "All settings" dialog. The caller invokes `onOpen` when the dialog opens, and `body`
  * to render it.
  * @param {Store} store
  * @param {{ commands: Commands }} services

@@ -1,6 +1,6 @@
-// The dialog "Share": the link to the current run and playhead, its QR code, file exports, HTML
-// for embedding, and a lesson as homework. The link is copied to the clipboard when the dialog opens,
-// if the browser allows it.
+// The "Share" dialog offers a link to the current run and playhead, its QR code, file exports, HTML
+// for embedding, and the open lesson as a homework package. The link is copied to the clipboard
+// when the dialog opens, if the browser allows it.
 
 import { generate } from 'lean-qr';
 import { toSvgDataURL } from 'lean-qr/extras/svg';
@@ -74,7 +74,7 @@ const section = (
   <summary data-action=${name}>${t(`share-part.${name}`)}</summary>${content}</details>`;
 
 /**
- * Creates the dialog "Share". `onOpen` is called when it opens, and `body` renders it.
+ * Creates the "Share" dialog. `onOpen` is called when it opens, and `body` renders it.
  * @param {Store} store
  * @param {{ href: () => string, commands: import('../../store/commands/index.js').Commands }} services
  * @param {() => void} redraw

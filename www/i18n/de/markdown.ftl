@@ -1,9 +1,9 @@
 ### Mistakes in the text of a lesson.
 
 lesson-problem-long = Diese Lektion ist { $got } Zeichen lang, erlaubt sind aber höchstens
-    { $most }.
+    { $max }.
 lesson-problem-deep-list = Diese Liste oder dieses Zitat ist zu tief verschachtelt. Die Markierung
-    steht in Spalte { $got }, erlaubt ist aber höchstens Spalte { $most }.
+    steht in Spalte { $got }, erlaubt ist aber höchstens Spalte { $max }.
 lesson-problem-not-closed = Dieser Teil ist nicht abgeschlossen. Beende ihn mit { $fence } in einer
     eigenen Zeile.
 lesson-problem-indented = Schreibe ::: an den Anfang der Zeile. Ein Teil kann nicht in einer Liste
@@ -20,14 +20,14 @@ lesson-problem-formula = Die Formel „{ $got }“ konnte nicht gelesen werden (
     .syntax = Syntaxfehler
     .command = Eine Formel darf { $command } nicht enthalten. Du kannst LaTeX-Formeln verwenden.
         Ausgenommen sind Befehlsdefinitionen, Links, Labels, Bilder und einige seltene Befehle.
-    .characters = Diese Formel hat { $got } Zeichen. Erlaubt sind höchstens { $most }.
+    .characters = Diese Formel hat { $got } Zeichen. Erlaubt sind höchstens { $max }.
     .depth = Die geschweiften Klammern in dieser Formel sind { $got } Ebenen tief verschachtelt,
-        erlaubt sind aber höchstens { $most }.
+        erlaubt sind aber höchstens { $max }.
 lesson-problem-large-run = Dieser Lauf ist zu groß für eine Lektion. Verwende weniger Teilnehmer.
 lesson-problem-large-text = Der Text enthält { $got } { lesson-problem-unit }, erlaubt sind aber
-    höchstens { $most }. Lange Szenarien und Bilder zählen nicht mit.
+    höchstens { $max }. Lange Szenarien und Bilder zählen nicht mit.
 lesson-problem-large-paragraph = Dieser Absatz enthält { $got } { lesson-problem-unit }, erlaubt
-    sind aber höchstens { $most }. Teile ihn mit einer Leerzeile.
+    sind aber höchstens { $max }. Teile ihn mit einer Leerzeile.
 lesson-problem-unit =
     { $unit ->
         [characters] Zeichen
@@ -37,6 +37,6 @@ lesson-problem-unit =
     }
 
 lesson-picture-not-shown = { $description } (Dieses Bild kann nicht angezeigt werden. Erlaubt sind
-    PNG, JPEG, GIF und WebP mit insgesamt höchstens { $most } Pixeln, wobei jedes Einzelbild einer
+    PNG, JPEG, GIF und WebP mit insgesamt höchstens { $max } Pixeln, wobei jedes Einzelbild einer
     Animation zählt.)
 lesson-line = Zeile { $line }

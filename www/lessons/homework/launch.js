@@ -1,10 +1,11 @@
-// The script of a package's launch page, which package.js copies into the zip as it is. It frames the
-// lesson, and passes the lesson's messages on to the learning management system (LMS), by the
-// run-time API of SCORM 1.2.
+// The script for the launch page of a SCORM package; package.js copies it into the zip unchanged.
+// It shows the lesson in an iframe, and forwards the lesson's messages to the learning management
+// system (LMS) through the SCORM 1.2 run-time API.
 //
-// That API cannot tell whether a value has arrived. Moodle reports success even if its server is
-// down, and never sends a value again unless it has changed. So this script holds values back while
-// the server does not answer, and keeps a copy of the progress in the browser for the next visit.
+// That API cannot tell whether a value has reached the server. Moodle reports success even if its
+// server is down, and never resends a value unless it has changed. This script therefore holds
+// values back while the server does not answer, and keeps a copy of the progress in the browser for
+// the next visit.
 
 /**
  * @typedef {object} Api each function answers with a string, which is "true" after a success

@@ -1,5 +1,5 @@
-// Packs a lesson as homework: a zip in the format SCORM 1.2, with a manifest, a launch page, and the
-// whole of Bivouac as embed.html.
+// Packages a lesson as homework. The result is a SCORM 1.2 zip file that contains a manifest, a
+// launch page, and all of Bivouac as embed.html.
 
 import { strToU8, zipSync } from 'fflate/browser';
 import { escapeXml } from '../../draw/svg.js';

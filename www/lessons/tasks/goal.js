@@ -1,5 +1,6 @@
-// A goal: the user changes settings, writes a line of a program, or acts on the nodes, until the core
-// answers a question about the run with yes. Lies, puzzles and chosen winners build on it.
+// Implements the goal task, in which the user changes settings, writes a line of a program, or acts
+// on the nodes until the run meets a condition that the core checks. The tasks in lies.js,
+// puzzle.js and winners.js build on it.
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
@@ -216,7 +217,8 @@ export async function changeSettings({ want }, control, changes, judge = atOnce)
  * run keeps playing meanwhile.
  * @param {Goal} task
  * @param {LessonController} control
- * @param {Record<string, string>} [settings] the moves, if controls continue from them
+ * @param {Record<string, string>} [settings] the user's moves as scenario settings, for tasks whose
+ *   controls show them
  * @param {Judge} [judge]
  */
 export async function judgeMove({ want }, control, settings = {}, judge = afterTheRun) {
@@ -322,9 +324,10 @@ const settingControls = (task, control) =>
     });
 
 /**
- * Renders what the user should do next.
+ * Renders the status of a goal task: a waiting note, a progress bar, or why the last attempt
+ * failed.
  * @param {LessonController} control
- * @param {string} [advice] the sentence that is shown after a try that has missed the goal
+ * @param {string} [advice] the sentence to show after a failed attempt
  */
 export function goalStatus({ store, state }, advice = t('lesson-not-yet')) {
   const { phase, problem, settings } = state();

@@ -1,5 +1,6 @@
-// The kinds of task that a step of a lesson can have. Each has a file in this folder, which says how
-// it is parsed, shown, judged and revealed. No other file asks which kind a task is.
+// Lists the kinds of task that a lesson step can have. Each kind has a file in this folder that
+// defines how it is parsed, shown, judged and revealed. No other code depends on the kind of a
+// task.
 
 import { goal } from './goal.js';
 import { lies } from './lies.js';
@@ -13,7 +14,8 @@ import { worksheet } from './worksheet.js';
 /** @import { TaskKind } from './kind.js' */
 
 /**
- * A directive is read by the first kind that accepts it.
+ * All kinds of task. The order matters, because a directive is parsed by the first kind that
+ * accepts it.
  * @type {TaskKind<any>[]}
  */
 export const TASK_KINDS = [question, tree, worksheet, trial, lies, puzzle, winners, goal];

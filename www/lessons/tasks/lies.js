@@ -1,5 +1,6 @@
-// The task "Be the traitor": a goal in which the user chooses the traitors' lies. Each button toggles
-// one message between a lie and the truth, whereas the tab "Details" offers more choices.
+// Implements the "Be the traitor" task, a goal in which the user chooses the traitors' lies. Each
+// button toggles one message between a lie and the truth, whereas the "Details" tab offers more
+// choices.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -50,6 +51,7 @@ export const lies = {
     if (parsed?.cost.band !== 'draw') report(step.runLine, t('lesson-problem-large-run'));
     await goal.checkScenario(task, step, core, report);
   },
+  /** If the stage has a label for each message, opens at the end, where a click flips a label. */
   onOpen(task, { store, allow, jumpToEnd }) {
     if (!hasLabelForEachLie(store, task)) return;
     allow({ phases: ANSWERED_PHASES, gestures: ['lies'], editTick: Infinity });

@@ -1,5 +1,5 @@
-// A puzzle: a goal in which the user arranges the start of a vote with a limited number of moves, and
-// then plays it.
+// Implements the puzzle task, a goal in which the user has a limited number of moves to set up a
+// vote, and then plays the run.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -48,7 +48,7 @@ export const puzzle = {
     const isSmallVote = parsed?.algorithm === 'neighbours' && parsed.n <= NODES_MAX;
     const setsOnlyKey = Object.keys(parseParams(solution)).join() === key;
     if (!['inputs', 'edges', 'faulty'].includes(key) || !isSmallVote)
-      report(line, t('lesson-problem-puzzle', { most: NODES_MAX }));
+      report(line, t('lesson-problem-puzzle', { max: NODES_MAX }));
     else if (!setsOnlyKey || movesLeft({ key, moves, scenario }, solution) < 0)
       report(line, t('lesson-problem-moves', { key, moves }));
   },

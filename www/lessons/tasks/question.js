@@ -1,4 +1,5 @@
-// A question: the user picks an answer or types a number, and then learns what is right.
+// Implements the question task, in which the user picks an answer or types a number, and then sees
+// the correct answer.
 
 import { least } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -175,10 +176,10 @@ async function checkAnswer(task, scenario, core) {
 }
 
 /**
- * Records the user's guess, and plays the step's run. The run starts at once, because the correct
- * answer may have to wait for a download or a search. If that answer comes with another run, such as
- * a counterexample, that one plays next. The verdict waits for the end of the run only if the user
- * was asked to predict that very run.
+ * Records the user's guess, and plays the step's run. The run starts at once, because finding the
+ * correct answer may require a download or a search. If the answer comes with a run of its own,
+ * such as a counterexample, that run plays next. The verdict is held back until the run ends only
+ * if the question asked the user to predict this run.
  * @param {Question} task
  * @param {LessonController} control
  * @param {string | null} guess null if the presenter reveals the answer without a guess

@@ -26,8 +26,8 @@ export const answerButton = (label, { value, isChosen, isRight, note }, choose) 
     @click=${choose}><span dir="auto">${label}</span>${note ? html` <small>${note}</small>` : nothing}</button></li>`;
 
 /**
- * Renders the outcome of a task, with a tick if the user was right. A wrong guess gets no warning,
- * because the lesson has asked for it.
+ * Renders the outcome of a task, with a check mark if the user was right. A wrong answer gets no
+ * warning sign, because the lesson invited the user to guess.
  * @param {boolean} isRight
  * @param {unknown} heading
  * @param {unknown} body
@@ -44,8 +44,8 @@ export const checkingProgress = (text = t('lesson-checking')) =>
   html`<label class="working">${text}<progress></progress></label>`;
 
 /**
- * Renders the prompt to watch the run, and after its end a progress bar if the answer is still
- * being computed.
+ * Renders the prompt to watch the run. Once the run has ended, it renders a progress bar instead,
+ * for the time until the answer is computed.
  * @param {import('../controller.js').LessonController} control
  */
 export function watchPart({ store, jumpToEnd }) {

@@ -1,5 +1,6 @@
-// The tree of OM(2) as a worksheet with buttons: the user takes the majority of one branch after the
-// other, and then decides. algorithms/generals/tree-exercise.js supplies the blanks and the picture.
+// Implements a worksheet on the tree of reports in OM(2). The user picks the majority of each
+// branch in turn, and then the decision. algorithms/generals/tree-exercise.js supplies the blanks
+// and the picture.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -88,10 +89,12 @@ function positionOf(lesson) {
 }
 
 /**
- * Judges a choice for the current blank. A wrong one is explained, until the user takes the right one.
+ * Checks the user's choice for the current blank. After a wrong choice, an explanation is shown
+ * until the user picks the right answer.
  * @param {TreeTask} task
  * @param {LessonController} control
- * @param {string | null} guess null if a presenter reveals the answer, or goes on after that
+ * @param {string | null} guess null if a presenter reveals the answer, or continues after revealing
+ *   it
  */
 export function fillBlank(task, control, guess) {
   const lesson = control.state();
@@ -185,7 +188,7 @@ function outcome(task, control) {
 }
 
 /**
- * The picture of the current blank.
+ * Returns the picture of the tree, with the branch for the current blank expanded.
  * @param {TreeTask} task
  * @param {LessonController} control
  * @param {Size} size
@@ -242,7 +245,7 @@ export const tree = {
     const { parsed } = await core.preview(scenario);
     const isSuitable =
       parsed?.values.rule === 'recursive' && parsed.m === 2 && parsed.n <= GENERALS_MAX;
-    if (!isSuitable) return report(line, t('worksheet-no-tree', { most: GENERALS_MAX }));
+    if (!isSuitable) return report(line, t('worksheet-no-tree', { max: GENERALS_MAX }));
     const [run] = await core.computeRuns([scenario]);
     const exercise = makeExercise(node, run);
     if (typeof exercise === 'string') report(line, exercise);

@@ -1,4 +1,5 @@
-// A trial: the user tries every choice on all side-by-side runs of the step.
+// Implements the trial task, in which the user tries each choice in turn and sees its effect on all
+// of the step's side-by-side runs.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';

@@ -1,4 +1,5 @@
-// Answers that the user types, in a question or in a worksheet: how they are read, and their field.
+// Parses the answers that the user types in a question or a worksheet, and renders their input
+// field.
 
 import { cross } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -25,7 +26,8 @@ const readingsOf = (text) =>
 /**
  * Reads a typed number, such as 0.208, 0,208, 26/125, 20.8 % or 3,609.
  * @param {string} text
- * @param {AnswerKind | 'number'} kind a `number` is the answer to a question, whose unit is unknown
+ * @param {AnswerKind | 'number'} kind `number` is for the answer to a question, whose unit is
+ *   unknown
  * @returns {number[]} all numbers of that kind that the text can mean; empty if it is unreadable
  */
 export function readNumbers(text, kind) {
@@ -57,7 +59,7 @@ export const readLetters = (text) => text.replace(/[\s,]/g, '').toUpperCase();
  */
 
 /**
- * Renders the field for an answer, which the element `lesson-question` labels.
+ * Renders the input field for an answer. Its label is the element with the id `lesson-question`.
  * @param {LessonController} control
  * @param {Field} field
  */

@@ -1,5 +1,6 @@
-// A goal in which the user chooses the winners of a lottery, block by block. It takes several moves,
-// so none of them is reported as a failed try, and playback waits for none.
+// Implements a goal task in which the user chooses the winners of a lottery, block by block.
+// Reaching the goal takes several moves, so a single move is never reported as a failed attempt,
+// and playback does not wait for the next one.
 
 import { goal } from './goal.js';
 import { taskText } from './templates.js';

@@ -1,5 +1,6 @@
-// A worksheet: the user works out a list of blanks by hand, and types each answer. The core supplies
-// the solutions, which lessons/exercise.js has put into the state before the task is shown.
+// Implements the worksheet task, in which the user works out a list of blanks by hand and types
+// each answer. The core computes the solutions, and lessons/exercise.js puts them into the state
+// before the task is shown.
 
 import { html, nothing } from 'lit';
 import { formatList, formatNumber, t } from '../../i18n/index.js';
@@ -58,7 +59,7 @@ function record({ blanks }, { state, update, finish, progress }, change) {
 }
 
 /**
- * Answers the current blank.
+ * Records the answer for the current blank.
  * @param {Worksheet} task
  * @param {LessonController} control
  * @param {string | null} text null if a presenter reveals the answer

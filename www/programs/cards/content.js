@@ -44,8 +44,8 @@ const LEADER_ROLES = ['leader', 'primary', 'coordinator'];
  */
 const SPECIAL_FIELDS = ['role', 'value', 'log', 'committed', 'quorum'];
 /**
- * A node's card shows at most this many tallies, which are fields that collect other nodes'
- * answers, such as votes.
+ * The maximum number of tallies on a node's card. A tally is a field that collects answers from
+ * other nodes, such as votes.
  */
 export const TALLIES_MAX = 2;
 /**
@@ -79,9 +79,10 @@ const findEpoch = (fields) =>
   ) ?? null;
 
 /**
+ * Returns the data if it is the letter of one of the run's values, and otherwise null.
  * @param {Trace} trace
  * @param {Data | undefined} data
- * @returns {string | null} the data if it is the letter of a value
+ * @returns {string | null}
  */
 export const asValueLetter = ({ header }, data) =>
   typeof data === 'string' && data.length === 1 && header.values.includes(data) ? data : null;
@@ -253,14 +254,17 @@ const fitsGridRow = (data) =>
   Array.isArray(data) &&
   [data, ...data.map(compactDataText)].every(({ length }) => length <= ROW_SIZE_MAX);
 
-/** @type {(items: Data[]) => number} the width in px of a column that can show each of the items */
+/**
+ * Returns the width in px that a column needs for the widest of the items.
+ * @type {(items: Data[]) => number}
+ */
 export const columnWidth = (items) =>
   6 + (max(items, (item) => estimateTextWidth(compactDataText(item), FONT_SIZE_MIN, 700)) ?? 0);
 
 /**
- * Arranges the fields that are tables (lists of lists) or lists throughout a run in one grid, with
- * the tables first. Positions are labelled as nodes if there is always one for each node, and
- * otherwise by their index.
+ * Arranges the list and table (list of lists) fields of a card in one grid, with the tables first.
+ * A field is included only if it keeps that shape throughout the run. Positions are labelled with
+ * node names if there is always one per node, and otherwise with their index.
  */
 export const cardGrid = memoizeWeak((/** @type {Trace} */ trace) => {
   /** @type {(all: Data[][]) => boolean} */

@@ -1,6 +1,6 @@
-// Lays out the cards that show the nodes' states on an ellipse, in two rows or in two columns,
-// whichever lets them show the most. Node ids increase clockwise. The route of a message curves
-// around any cards between its sender and its receiver.
+// Arranges the node cards on an ellipse, in two rows or in two columns, whichever lets the cards
+// show the most detail. Node ids increase clockwise. The route of a message curves around any cards
+// between its sender and its receiver.
 
 import { angleBetween, pointsOnUnitCircle, pointAround, pointBetween } from '../../draw/points.js';
 import { boxAround, boxCenter, overlaps } from '../../draw/text-layout.js';
@@ -44,8 +44,8 @@ const MEDIUM_CARD = {
 const SMALL_CARD = { ...MEDIUM_CARD, width: 140, gap: { x: 36, y: 20 } };
 const TINY_CARD = { ...MEDIUM_CARD, width: 112, gap: { x: 16, y: 14 } };
 /**
- * The height in px that a card gives to a count of votes or similar answers: `full` with a row that
- * shows each node's answer, and `short` without.
+ * The height in px of a tally (a count of votes or similar answers) on a card. The `full` form
+ * includes a row with each node's answer, and the `short` form does not.
  */
 export const TALLY_HEIGHT = { full: 38, short: 17 };
 /**

@@ -1,5 +1,5 @@
-// Draws the messages between cards: an arrow, and on it a label with the kind and the main fields.
-// A message whose label does not fit is drawn as an envelope. A cross marks a loss.
+// Draws the messages between cards. Each is an arrow with a label that shows the message's kind and
+// main fields, or with an envelope if the label does not fit. A cross marks a lost message.
 
 import { addPath, drawArrow } from '../../draw/arrow.js';
 import { drawCross, addRoundedRect } from '../../draw/glyphs.js';
@@ -141,8 +141,8 @@ function uncoveredRouteSpan(scene, layout, id) {
 }
 
 /**
- * How far along its route a message is drawn, from 0 to 1. It crosses the part that is free of
- * cards at constant speed, unless a partition stops it.
+ * Returns how far along its route a message is drawn, from 0 to 1. The message moves at constant
+ * speed along the part of the route that no card covers, unless a partition stops it.
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @param {number} id

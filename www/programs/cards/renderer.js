@@ -1,5 +1,5 @@
-// The renderer of programs with few nodes: each node is a card with its state, and each message is a
-// label with its kind.
+// The renderer for programs with few nodes. It draws each node as a card that shows its state, and
+// each message as a label that shows its kind.
 
 import { addPath } from '../../draw/arrow.js';
 import { addRoundedRect } from '../../draw/glyphs.js';

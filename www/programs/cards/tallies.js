@@ -1,5 +1,5 @@
-// Draws what a node has collected from the others, such as votes: one chip for each node, and above
-// them how many there are and how many it needs.
+// Draws the answers that a node has collected from the others, such as votes. There is one chip for
+// each node, and a line above the chips says how many answers the node has and how many it needs.
 
 import { addRoundedRect } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';

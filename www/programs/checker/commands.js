@@ -1,5 +1,6 @@
-// Checks the algorithm on the page, or grades the program of an assignment, and opens the
-// counterexample. The core does both exactly as for `bivouac check` and `bivouac grade`.
+// Commands that run the checker on the displayed algorithm or grade an assignment's program, and
+// that open the counterexample. The core uses the same code as for `bivouac check` and
+// `bivouac grade`.
 
 import { sum } from 'd3-array';
 import { requestErrorText } from '../../i18n/core-texts.js';

@@ -22,8 +22,8 @@ import { programSource } from '../../store/state.js';
 
 /**
  * Matches a program's first line if it is a `# bivouac:` comment, which tells the checker which
- * faults to try. The page parses this line itself, so that the menus above the editor follow the
- * typing without waiting for the core.
+ * faults to try. The line is parsed in JavaScript, so that the menus above the editor update as the
+ * user types, without waiting for the core.
  */
 export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
 
@@ -124,8 +124,8 @@ export function scenarioToCheck(state) {
 }
 
 /**
- * Whether the search is about the user's own experiment: it tries the user's faulty nodes before
- * any others, and the run that it finds is an ordinary run.
+ * Whether the search for a failing run starts from the user's own setup. Such a search tries the
+ * user's faulty nodes before any others, and opens what it finds as an ordinary run.
  * @param {State} state
  */
 export const keepsExperiment = (state) => Boolean(state.ui?.searchKeeps) && !programSource(state);
@@ -157,18 +157,19 @@ export const isCheckResultCurrent = (state) =>
   state.check.text !== '' && isSameRunScenario(state.check.text, scenarioToCheck(state));
 
 /**
- * Lets the checker continue with new random runs if its last search for this scenario was
- * inconclusive.
+ * Returns the number of the random run at which the next check starts. This is 0 unless the last
+ * search for this scenario was inconclusive, in which case the next one continues where it left
+ * off.
  * @param {State} state
- * @returns {number} the number of the run at which the next check starts: 0, or where an undecided
- *   check left off
+ * @returns {number}
  */
 export const nextSearchRunNumber = (state) =>
   (isCheckResultCurrent(state) && state.check.report?.next_run) || 0;
 
 /**
- * Whether a search has found no failure with the user's faulty nodes, so that it goes on with as
- * many of its own choice.
+ * Whether the search should continue with faulty nodes of its own choice, because it found no
+ * failure with the ones that the user chose. It may then use as many faulty nodes as the user did,
+ * or one if the user chose none.
  * @param {State} state
  */
 export const shouldTryOtherFaulty = (state) =>

@@ -81,10 +81,11 @@ function headline({ result, heading, runs, unjudged }) {
 }
 
 /**
- * The sentences that limit what a search without a finding shows.
+ * Returns the warnings to show with a check's result: that the search found nothing but had no
+ * faulty nodes, and that some runs could not be judged.
  * @param {CheckReport} report
- * @param {boolean} [addsFaulty] true if the search adds faulty nodes by itself, so that the
- *   result need not explain how
+ * @param {boolean} [addsFaulty] true if the search goes on to add faulty nodes by itself, in which
+ *   case the first warning is omitted
  */
 const warningsText = ({ result, model, unjudged }, addsFaulty = false) =>
   joinSentences(
@@ -118,8 +119,8 @@ export const buttonText = (state, start) =>
   t(state.check.isBusy ? 'check-stop' : nextSearchRunNumber(state) ? 'check-go-on' : start);
 
 /**
- * The result of "Find a run that fails": a summary that fits into the bar below the stage, and the
- * sentences that explain it.
+ * Returns the result of "Find a run that fails": a summary that fits into the bar below the stage,
+ * and the sentences that explain it.
  * @param {State} state
  * @returns {{ summary: unknown, sentences: string } | null} null while a search is running, or if
  *   the result is for another scenario

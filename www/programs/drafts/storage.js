@@ -1,4 +1,4 @@
-// Saves the programs that the user types into the editor in the browser's storage. Each saved
+// Uses the browser's storage to save the programs that the user types into the editor. Each saved
 // program is called a draft.
 
 import { tryOrNull } from '../../platform/browser.js';

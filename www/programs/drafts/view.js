@@ -1,5 +1,5 @@
-// Shows the user's programs: the list of drafts, and a warning about those that the browser did
-// not store. Both offer each program as a file.
+// Shows the list of the user's saved programs (drafts), and a warning if the browser failed to
+// store any of them. Both let the user download a program as a file.
 
 import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';

@@ -1,5 +1,5 @@
-// The API that Python programs can use, as one list for completion and the reference. A test
-// compares it with the core, and with the type stubs in the Python package.
+// Lists the API that Python programs can use, for code completion and for the reference below the
+// editor. A test compares the list with the core, and with the type stubs in the Python package.
 
 import { t } from '../../i18n/index.js';
 

@@ -1,4 +1,4 @@
-// Completion and help for `me.`, `message.` and the handlers.
+// Provides code completion and help texts for `me.`, `message.` and the handlers.
 
 import { syntaxTree } from '@codemirror/language';
 import { t } from '../../i18n/index.js';

@@ -1,5 +1,6 @@
-// The program editor: CodeMirror with Python support, loaded only when the tab "Code" is opened. It
-// lives in a shadow root, where its styles comply with the page's content security policy.
+// The program editor, which is CodeMirror with Python support. It is loaded only when the "Code"
+// tab is opened. It lives in a shadow root, where its styles comply with the page's content
+// security policy.
 
 import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';

@@ -1,4 +1,4 @@
-// The reference below the editor: the API that a program can use, and the meaning of the settings
+// Renders the reference below the editor, which describes the API for programs and the settings
 // that tell the checker which faults to try.
 
 import { html } from 'lit';

@@ -1,4 +1,4 @@
-// What a program did: its error, what it printed, and the variables of a node.
+// Renders the output of a program: its errors, what it printed, and the variables of a node.
 
 import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -85,8 +85,8 @@ export function runtimeErrorBox({ node, ms, error }, { trace: { header } }, stor
 const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
 
 /**
- * Renders a node's variables, the program's own first. The values are those at the end of a tick.
- * `me.round` is omitted, because rounds without messages can pass within one tick.
+ * Renders a node's variables as they are at the end of a tick, with those that the program defines
+ * first. `me.round` is omitted, because several rounds without messages can pass within one tick.
  * @param {ProgramCall} call
  * @param {Run} run
  */
@@ -100,7 +100,7 @@ export function variableList({ node, variables: all }, run) {
 }
 
 /**
- * What the program has printed up to the playhead.
+ * Renders what the program has printed up to the playhead.
  * @param {State} state
  * @param {Run} run
  */

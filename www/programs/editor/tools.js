@@ -1,5 +1,5 @@
-// The area above the editor: the task, the menus for the faults that the checker tries, the buttons
-// "Run" and "Check", and the check's result.
+// Renders the area above the editor: the task, the menus for the faults that the checker tries, the
+// "Run" and "Check" buttons, and the check's result.
 
 import { html, nothing } from 'lit';
 import { algorithmTitle } from '../../i18n/core-texts.js';
@@ -24,7 +24,7 @@ import { modelRow } from './model.js';
 /** @import { Editor } from './editor.js' */
 
 /**
- * Renders the section "How it works" for a Python program. For one of our own programs, it cites
+ * Renders the "How it works" section for a Python program. For one of our own programs, it cites
  * the papers listed in that program's library folder.
  * @param {Store} store
  * @param {ViewServices} services

@@ -1,5 +1,5 @@
-// The tab "Code" of a program: the editor, the lines that ran last, and the variables of the node
-// that ran them.
+// The "Code" tab for a Python program. It shows the editor, marks the lines that ran last, and
+// lists the variables of the node that ran them.
 
 import { html, nothing } from 'lit';
 import { violationText } from '../../i18n/core-texts.js';

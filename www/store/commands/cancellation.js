@@ -1,4 +1,4 @@
-// Helpers for cancellable asynchronous work in which only the most recent call matters.
+// Provides helpers for cancellable asynchronous work in which only the most recent call matters.
 
 /**
  * @template {any[]} A

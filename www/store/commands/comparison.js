@@ -25,9 +25,9 @@ const comparisonResult = (comparison, message) => ({
 });
 
 /**
- * When the current run of a side-by-side comparison changes, checks that the earlier run can still
- * be compared with it: the earlier scenario must be valid and use the same algorithm or a
- * variant. Otherwise the result has no comparison, and a notice with the reason.
+ * Checks that the earlier run of a side-by-side comparison can still be compared after the current
+ * run has changed. The earlier scenario must be valid, and must use the same algorithm or a variant
+ * of it. If it does not, the comparison is dropped and the result has a notice that explains why.
  * @param {Pick<Client, 'parse'>} client
  * @param {Comparison | null} comparison
  * @param {Preview} currentPreview

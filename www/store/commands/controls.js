@@ -1,5 +1,6 @@
-// Applies the change of a control above the stage, and opens the resulting run. A setting that the
-// change makes invalid or useless is removed, and a notice says so (see side-effects.js).
+// Applies a change that the user made with a control above the stage, and opens the resulting run.
+// If the change makes another setting invalid or useless, that setting is removed and a notice says
+// so (see side-effects.js).
 
 import { range } from 'd3-array';
 import { splitList, parseParams, withParams } from '../../trace/scenario.js';

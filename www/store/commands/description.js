@@ -1,10 +1,10 @@
-// Loads the core's description of all algorithms and settings. The dialog "All settings" and the
-// view "How it works" need it.
+// Loads the core's description of all algorithms and settings. The "All settings" dialog and the
+// "How it works" view need it.
 
 /**
- * Creates the command `loadDescription`. Also prefetches the description whenever the worker has
- * finished with a scenario, which may have switched it to the full WebAssembly module with more
- * settings.
+ * Creates the `loadDescription` command. The description is also prefetched each time the worker
+ * finishes a scenario, because the worker may have switched to the full WebAssembly module, which
+ * has more settings.
  * @param {import('../store.js').Store} store
  * @param {import('../../worker/client.js').Client} client
  */

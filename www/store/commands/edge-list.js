@@ -1,4 +1,5 @@
-// Runs the current algorithm on the network of an edge list. This module is loaded on demand.
+// Runs the current algorithm on a network that was imported from an edge list. This module is
+// loaded on demand.
 
 import { errorText, toTranslationArguments } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
@@ -11,7 +12,9 @@ import {
 import { currentStepScenario } from '../history.js';
 
 /**
- * Replaces the network, and removes the settings about the old nodes. An error keeps the old run.
+ * Replaces the scenario's network with the one from an edge list, removes the settings that refer
+ * to the old nodes, and opens the result. If there is an error, the old run is kept and a notice is
+ * shown.
  * @param {import('../../pkg/bivouac_wasm.js').Answers['edge_list']} list
  * @param {import('../store.js').Store} store
  * @param {import('../../worker/client.js').Client} client

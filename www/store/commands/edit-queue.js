@@ -10,7 +10,7 @@
 /** @typedef {ReturnType<typeof createEditQueue>} EditQueue */
 
 /**
- * Creates the edit queue around the commands that open runs.
+ * Creates the edit queue, which wraps the commands that open runs.
  * @param {ReturnType<typeof createRunCommands>} runCommands
  */
 export function createEditQueue(runCommands) {

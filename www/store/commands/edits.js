@@ -1,5 +1,5 @@
-// The commands for editing the run on the stage, for undo and redo, and for comparing the runs
-// before and after a change. They all wait for earlier edits (see edit-queue.js).
+// Provides the commands for editing the run on the stage, for undo and redo, and for comparing the
+// runs before and after a change. They all wait for earlier edits (see edit-queue.js).
 
 import {
   comparableStep,
@@ -19,7 +19,7 @@ import { editTick, isScenarioError, noticeAction } from '../state.js';
 /** @import { Client } from '../../worker/client.js' */
 
 /**
- * The displayed run with its scenario and the playhead, as the input for an edit.
+ * Returns what an edit needs as its input: the displayed run, its scenario and the playhead.
  * @param {Pick<Store, 'state' | 'run'>} store
  * @returns {RunAtPlayhead | null} null if there is no run
  */

@@ -1,6 +1,6 @@
-// The commands of the page. A view dispatches an action for an instant change, such as a selection,
-// and calls a command for asynchronous work, which usually needs the core in a worker. Commands
-// dispatch their results to the store. A new run, check or query cancels the previous one.
+// Assembles the commands of the page. A view dispatches an action for an instant change, such as a
+// selection, and calls a command for asynchronous work, which usually needs the core in a worker.
+// Commands dispatch their results to the store. A new run, check or query cancels the previous one.
 
 import { createChangeControl } from './controls.js';
 import { createDescribe } from './description.js';

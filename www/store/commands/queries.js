@@ -1,4 +1,4 @@
-// Queries to the core about the displayed run, for details that are not in its trace.
+// Asks the core for details about the displayed run that are not in its trace.
 
 import { latestOnly } from './cancellation.js';
 import { sleep } from '../../platform/browser.js';

@@ -1,5 +1,5 @@
-// Types and building blocks for the tab "Details", which describes one node or message on a card:
-// facts (a label with a value), sections and links.
+// Provides the types and building blocks of the "Details" tab, which describes one node or message
+// on a card. A card consists of facts (a label with a value), sections and links.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -31,9 +31,9 @@ import { defaultNode } from '../../trace/run.js';
  */
 
 /**
- * Returns the node that the tab "Details" describes: the one whose viewpoint a lesson shows, or
- * else the selected node or the receiver of the selected message. Without a selection it is the
- * node that the stage follows, or an honest one.
+ * Returns the node that the "Details" tab describes. This is normally the selected node, or the
+ * receiver of the selected message. Without a selection, it is the node that the stage follows, or
+ * else the default node. In a lesson, the followed node takes precedence over the selection.
  * @param {Parameters<typeof followedNode>[0]} state
  * @param {Run} run
  */
@@ -74,7 +74,7 @@ export const section = (title, ...content) =>
 export const note = (text) => (text ? html`<p class="small quiet note">${text}</p>` : null);
 
 /**
- * Returns the subtitle that names a message's round in the tab "Details", or no subtitle if the run
+ * Returns the subtitle that names a message's round in the "Details" tab, or no subtitle if the run
  * has no rounds.
  * @param {Context} context
  * @param {number} id

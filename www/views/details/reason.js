@@ -1,5 +1,5 @@
-// Shared building blocks for the "reason" at the top of the tab "Details": a few sentences that
-// explain why a node has its value. A reason uses the markup of `coloredText`, and states only
+// Provides the building blocks for the "reason" at the top of the "Details" tab: a few sentences
+// that explain why a node has its value. A reason uses the markup of `coloredText`, and states only
 // facts that are in the trace.
 
 import { groups, sort } from 'd3-array';
@@ -47,7 +47,8 @@ export function votesText(header, votes, namesOf = nodesPhrase) {
 }
 
 /**
- * Says who has lied in some messages, and whose messages a fault has altered or injected.
+ * Returns sentences that name the senders who lied in the given messages, and the senders whose
+ * messages were altered or injected by a fault.
  * @param {Run} run
  * @param {number[]} ids
  */
@@ -70,8 +71,8 @@ export function liesText({ trace: { header, messages }, index }, ids) {
 }
 
 /**
- * A node's last event up to a tick that has one of the given kinds, such as `hold`, `toss` or
- * `decide`.
+ * Returns a node's most recent event up to `tick` that is of one of the given kinds, such as
+ * `hold`, `toss` or `decide`.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -99,8 +100,9 @@ function causeText(run, id) {
 }
 
 /**
- * Explains the value of a node that runs a Python program. The trace shows when the node got the
- * value and which event it was handling, but not the program's logic.
+ * Explains why a node that runs a Python program has its value. The explanation says only when the
+ * node got the value and which event it was handling, because the trace does not record the
+ * program's logic.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

@@ -1,5 +1,6 @@
-// The tab "Details": a card for one node, or for the selected message. It shows the information
-// that every trace has, and the algorithm's UI adds its own (`AlgorithmUi.details`).
+// Renders the "Details" tab, which shows a card for one node or for the selected message. The card
+// has the information that every trace contains, and the algorithm's UI can add more
+// (`AlgorithmUi.details`).
 
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';

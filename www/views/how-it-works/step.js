@@ -1,6 +1,6 @@
-// Finds the step of the algorithm that the view "How it works" highlights at a tick. That is the
-// step of the last event that belongs to any step, unless a step with a higher `weight` occurred
-// shortly before. The core declares each algorithm's steps.
+// Finds the step of the algorithm that the "How it works" view highlights at a tick. The core
+// declares each algorithm's steps. The step of the most recent matching event is highlighted,
+// unless a step with a higher `weight` occurred shortly before.
 
 import { bisectRight } from 'd3-array';
 import { eventKind, readCell } from '../../trace/decode.js';

@@ -1,5 +1,5 @@
-// The "How it works" view: what the algorithm promises, under which conditions, its steps and its
-// sources. It highlights the step that the run is at.
+// Renders the "How it works" view, which lists the algorithm's steps, guarantees, assumptions and
+// sources. The step that the run has reached is highlighted.
 
 import { html, nothing } from 'lit';
 import { translationKeySuffixes, t } from '../../i18n/index.js';

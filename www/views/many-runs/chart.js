@@ -1,5 +1,6 @@
-// The chart of a sweep: points against one setting, or a heat map against two. It also shows the
-// theoretical formula and the fault-tolerance bound, if the core provides them.
+// Draws the chart of a sweep: a series of points if the sweep varies one setting, or a heat map if
+// it varies two. The chart also shows the theoretical formula and the fault-tolerance bound, if the
+// core provides them.
 
 import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html } from 'lit';
@@ -107,7 +108,7 @@ function boundSegments(cells) {
 }
 
 /**
- * The vertical Plot scale for the results of a sweep.
+ * Returns the Observable Plot scale for the vertical axis, which shows the results of a sweep.
  * @param {Plan} plan
  * @param {number[]} results the number that the chart shows for each combination of settings
  * @returns {ScaleOptions}
@@ -172,9 +173,9 @@ function pointChartOptions(plan, cells) {
 }
 
 /**
- * Returns the symbol that the chart shows instead of a number for one combination of settings. With
- * more faulty nodes than the algorithm tolerates, runs without a violation get "?" rather than a
- * check mark, because the lies that were tried may just have been harmless.
+ * Returns the symbol that the chart shows instead of a number for one combination of settings. For
+ * example, a check mark means that the property held in every run. It becomes "?" if there are more
+ * faulty nodes than the algorithm tolerates, because other lies might have caused a violation.
  * @param {Pick<Cell, 'runs' | 'value'>} cell
  * @returns {string | null} null if the cell shows its number
  */
@@ -323,7 +324,8 @@ export function chartFigure(plan, results) {
  * @param {Plan} plan
  * @param {(RunSet | undefined)[]} results the runs for each combination of settings
  * @param {number} selectedIndex the index in `results` of the combination that the user selected
- * @param {((index: number) => void) | null} choose null if the chart is only to be read
+ * @param {((index: number) => void) | null} choose called when the user selects a combination; null
+ *   for a read-only chart
  */
 export function chart(plan, results, selectedIndex, choose) {
   const { axes } = plan;

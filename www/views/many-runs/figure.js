@@ -1,6 +1,6 @@
-// Renders a chart with Observable Plot, and lays a radio button over each point, cell or bar. The
-// browser then handles pointer, keyboard and screen reader, and the focus survives redrawing the
-// chart.
+// Renders a chart with Observable Plot, and places a radio button over each point, cell or bar. The
+// buttons make the chart work with a pointer, a keyboard and a screen reader, and they keep the
+// focus when the chart is redrawn.
 
 import { plot } from '@observablehq/plot';
 import { html } from 'lit';
@@ -84,8 +84,8 @@ export function discreteScale(labels, label, places = [...labels.keys()]) {
 }
 
 /**
- * Estimates the width of a label on a chart's axis. The unit is the axis's length divided by
- * `count`.
+ * Estimates the width of a label on a chart's axis, measured in steps of that axis. For example, 2
+ * means that the label is twice as wide as an average step.
  * @param {string} text
  * @param {number} count the number of steps on the axis
  * @returns {number}
@@ -108,9 +108,9 @@ export function stepWidth(scale, step) {
 /**
  * Renders a chart with a grid of radio buttons over it.
  * @param {PlotOptions} options
- * @param {string} name of the group of radio buttons
+ * @param {string} name the name of the radio group
  * @param {string} label
- * @param {Choice[][]} rows from the bottom to the top
+ * @param {Choice[][]} rows the choices, row by row from bottom to top
  */
 export function selectableChart(options, name, label, rows) {
   const chart = plot({ ...CHART_DIMENSIONS, ...options });

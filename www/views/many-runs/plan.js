@@ -1,4 +1,4 @@
-// Plans the sweep for the tab "Many runs", from the charts that the algorithm's UI offers and the
+// Plans the sweep for the "Many runs" tab, from the charts that the algorithm's UI offers and the
 // user's choice among them.
 
 import { range, sort } from 'd3-array';
@@ -36,8 +36,8 @@ const DURATION_KEYS = [...LIMIT_KEYS, 'stable', 'deadline'];
 const SINGLE_RUN_KEYS = ['c', 'seed', ...paramKeysWithRole('label')];
 
 /**
- * The quantities that the chart can show. `name=value` means the fraction of runs with that value,
- * and a plain name means the mean.
+ * Lists the quantities that the chart can show. An entry such as `agreement=held` stands for the
+ * fraction of runs with that result, and a plain name stands for the mean of that measure.
  * @param {ManyRuns} offer
  * @param {ParsedScenario} parsed
  */
@@ -188,8 +188,8 @@ function findStageCell(axes, sweepText, stageText, parsed) {
 
 /**
  * Builds the sweep for a scenario and the user's choice of chart, together with the data for the
- * chart's caption. `stageCell` is the point that the chart frames, because it is the scenario on the
- * stage. If there is no such point, it is -1, and `stageSweep` measures that scenario separately.
+ * chart's caption. In the result, `stageCell` is the index of the point that matches the scenario
+ * on the stage. If no point matches, it is -1, and `stageSweep` measures that scenario separately.
  * @param {string} scenario
  * @param {ParsedScenario} parsed
  * @param {ManyRuns} offer

@@ -1,5 +1,5 @@
 // Shows runs of one scenario with different seeds: a summary, and the individual runs as squares or
-// a histogram. Clicking a square or bar opens a run. The tab "Many runs" shows this for the
+// a histogram. Clicking a square or bar opens a run. The "Many runs" tab shows this for the
 // selected point of its chart, and lessons show it for questions about many runs.
 
 import { extent, range } from 'd3-array';
@@ -152,9 +152,9 @@ function summary(runs) {
 const RUN_DISPLAYS = { squares: runSquares, bars: histogram, same: singleRunLink };
 
 /**
- * Chooses how to display runs that differ only in their seed: as one square each if the chart shows
- * a fraction of runs, as a histogram if their results are varying numbers or many winners,
- * or as a single link if all results are the same.
+ * Chooses how to display runs that differ only in their seed. If the chart shows a fraction of
+ * runs, each run is normally a square. Otherwise, or if there are too many winners to show as
+ * squares, the runs form a histogram, or a single link if they all have the same result.
  * @param {RunSet} runs
  * @returns {keyof typeof RUN_DISPLAYS}
  */

@@ -1,5 +1,5 @@
-// Texts and number formatting for the tab "Many runs". A "fact" is what a sweep records about each
-// run: a property or a measure.
+// Formats the texts and numbers of the "Many runs" tab. In this module, a "fact" is what a sweep
+// records about each run: either a property or a measure.
 
 import { propertyTitle } from '../../i18n/core-texts.js';
 import {
@@ -55,8 +55,8 @@ export function resultText(fact, value) {
  * Returns the name of the quantity that a sweep's chart shows, such as a property or the number of
  * messages.
  * @param {string} fact
- * @param {string | null} [marked] if the chart shows the fraction of runs with a certain result,
- *   such as `held`, that result
+ * @param {string | null} [marked] the result that is counted, such as `held`, if the chart shows a
+ *   fraction of runs
  */
 export const quantityName = (fact, marked) =>
   !marked || marked === 'held' ? factName(fact) : resultText(fact, marked);
@@ -85,8 +85,8 @@ export function cellName(axes, position) {
 }
 
 /**
- * The caption under a chart: the settings in which its runs differ from the displayed run, and the
- * limits that can cut them off.
+ * Returns the caption below a chart. It lists the settings in which the chart's runs differ from
+ * the displayed run, and the limits that can end them early.
  * @param {import('./plan.js').Plan} plan
  */
 export function settingsText(plan) {
@@ -119,26 +119,25 @@ export function statisticValue({ statistic, share, mean, marked }) {
 }
 
 /**
- * Counts the runs for one combination of settings that a mean cannot include.
+ * Counts the runs whose result is not a number, and which are therefore left out of the mean.
  * @param {RunSet} runs
- * @returns {number} how many runs have a result that is not a number
+ * @returns {number}
  */
 export const nonNumericCount = ({ values }) =>
   values.filter((value) => isNaN(Number(value))).length;
 
 /**
- * Counts the runs for one combination of settings whose result is `open`.
+ * Counts the runs that were cut off before their result was known (their result is `open`).
  * @param {RunSet} runs
- * @returns {number} how many runs were cut off before their result was known; 0 unless the
- *   statistic is a fraction
+ * @returns {number} always 0 unless the chart shows a fraction of runs
  */
 export const inconclusiveRunCount = ({ share, values, marked }) =>
   share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
 
 /**
- * Whether a fraction leaves out the runs of `inconclusiveRunCount`. That is the case for the winner
- * of a vote, because an open run may never get a winner. Other fractions include them, and so are
- * lower bounds.
+ * Returns true if runs that were cut off without a result are left out when a fraction is computed.
+ * This applies only to the winner of a vote, because such a run might never have a winner. All
+ * other fractions count these runs in the total, so they are lower bounds.
  * @param {{ fact: string }} runs
  */
 export const omitsInconclusiveRuns = ({ fact }) => fact === 'winner';

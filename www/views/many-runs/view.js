@@ -1,4 +1,4 @@
-// The tab "Many runs" charts a property or a measurement against one or two settings, and shows the
+// The "Many runs" tab charts a property or a measurement against one or two settings, and shows the
 // individual runs of the selected point. The sweep starts automatically, and restarts when the
 // scenario changes. A lesson can show the chart alone.
 

@@ -1,5 +1,6 @@
-// The messages in the space-time diagram. Each is an arrow in the colour of its value. Lies and
-// altered messages are dashed, lost messages end in a cross, and withheld ones are dotted.
+// Draws the messages in the space-time diagram. Each message is an arrow in the colour of its
+// value. Lies and altered messages are dashed, lost messages end in a cross, and withheld messages
+// are dotted.
 
 import { sort } from 'd3-array';
 import { drawArrow } from '../../draw/arrow.js';
@@ -62,7 +63,8 @@ const UNDELIVERED_END = { lost: 0.3, other: 0.9, withheld: 0.82 };
 const PARALLEL_ARROW_GAP = 5;
 
 /**
- * Estimates, without listing them, how many arrows the visible part of the space-time diagram has.
+ * Estimates the number of arrows in the visible part of the space-time diagram, without building a
+ * list of the messages.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @returns {number} roughly how many messages are in flight during the visible window
@@ -142,8 +144,8 @@ export const isUnfinished = ({ header, messages }, id) =>
   header.outcomes[messages.outcome[id]] === 'cut' && messages.arrived[id] >= header.ticks;
 
 /**
- * Why a message was not delivered in time, such as `lost`. Null if it was delivered or withheld, or is
- * still in flight when the run ends.
+ * Returns the reason why a message was not delivered in time, such as `lost`. Returns null if the
+ * message was delivered, was withheld, or is still in flight when the run ends.
  * @param {Trace} trace
  * @param {number} id
  * @returns {string | null}
@@ -338,9 +340,9 @@ export function drawWithheld(pen, scene, layout) {
 }
 
 /**
- * Labels the message arrows that matter most: those that the steps of the checker's counterexample
- * mention, or else those of the selected node or message. In a counterexample, other messages are
- * also labelled with their kind where there is room.
+ * Labels the most important arrows: the messages that the checker's counterexample mentions or,
+ * without a counterexample, those of the selected node or message. In a counterexample, the other
+ * messages are also labelled with their kind if there is room.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout

@@ -1,5 +1,5 @@
-// Draws the space-time diagram: a lifeline for each node, a band for each phase or round, and an
-// arrow for each message. It also finds what is at a point of it.
+// Draws the space-time diagram, which has a lifeline for each node, a band for each phase or round,
+// and an arrow for each message. This module also finds the node or message under the pointer.
 
 import { least, range } from 'd3-array';
 import { distanceToSegment } from '../../draw/arrow.js';
@@ -369,7 +369,7 @@ function drawFooter(pen, scene, layout, ids) {
 }
 
 /**
- * The node or the message at a point.
+ * Returns the node or message at a point of the diagram, or null if there is none.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @param {Point} point

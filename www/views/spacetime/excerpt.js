@@ -31,7 +31,7 @@ const SLIDE_FRACTION = 0.25;
  * @param {number} now
  * @param {number | null} node
  * @param {number} maxPhases the maximum number of phases
- * @returns {Excerpt | undefined} none if the run has no phases
+ * @returns {Excerpt | undefined} undefined if the run has no phases
  */
 export function chooseExcerpt(run, now, node, maxPhases) {
   const all = findPhases(run).filter(({ ids }) => ids?.some((id) => !isUnfinished(run.trace, id)));

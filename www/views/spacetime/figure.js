@@ -1,5 +1,5 @@
-// The space-time diagram as a printable figure. It is laid out for the whole run and drawn up to
-// the playhead, with a time axis and a legend.
+// Builds the space-time diagram as a printable figure, with a time axis and a legend. The figure is
+// laid out for the whole run, but drawn only up to the playhead.
 
 import { drawValueSymbol } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
@@ -71,8 +71,8 @@ const arrowSymbol = (value) => (/** @type {Pen} */ pen) => {
 };
 
 /**
- * The space-time figure of a scene.
- * @param {Scene} scene its run must have messages
+ * Returns the space-time diagram of a scene as a printable figure.
+ * @param {Scene} scene a scene whose run has messages
  * @returns {Picture}
  */
 export function spacetimeFigure(scene) {

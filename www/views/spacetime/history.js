@@ -34,7 +34,7 @@ const CORNER_RADIUS = 4;
 const TEXT_WIDTH_MIN = 28;
 
 /**
- * Measures the bars that represent a client's commands in the space-time diagram.
+ * Returns half the thickness of the bars that represent a client's commands.
  * @param {SpacetimeLayout} layout
  * @returns {number} how far a command bar extends on each side of its lifeline, in px
  */

@@ -1,6 +1,7 @@
-// The layout of the space-time diagram, in which each node has a strip (lane) with its lifeline.
-// Time runs from left to right in a wide picture, and downward otherwise. Positions are therefore
-// given *along* time and *across* the lanes, in px. Only the visible window of the run is laid out.
+// Computes the layout of the space-time diagram, in which each node has a strip (lane) that
+// contains its lifeline. Time runs from left to right in a wide picture, and downward otherwise, so
+// positions are given in px *along* time and *across* the lanes. Only the visible window of the run
+// is laid out.
 
 import { stretchScale, cachedTimeScale } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
@@ -28,9 +29,9 @@ import { findPhases } from './phases.js';
 /** The maximum zoom, as a power of two. */
 export const ZOOM_EXPONENT_MAX = 7;
 /**
- * The length in px of one unit of the time axis, without zoom. The unit is one event, one round,
- * or, if the axis is proportional to time, the whole run, which then is twice as long as the
- * visible window.
+ * The length in px of one unit of the time axis before zooming, for each kind of time scale. A unit
+ * is one event or one round. On a scale that is proportional to time, the unit is the whole run,
+ * which is drawn twice as long as the visible window.
  * @type {Record<TimeScaleKind, (window: number) => number>}
  */
 export const UNIT_LENGTH = { events: () => 15, rounds: () => 300, time: (window) => 2 * window };
@@ -96,8 +97,8 @@ function sidewaysAxes(run, size, foot) {
 }
 
 /**
- * Lays out the visible window of the diagram. The result converts between ticks, nodes and
- * positions.
+ * Lays out the visible window of the diagram. The returned layout has functions that convert ticks
+ * and nodes to positions, and positions back to ticks.
  * @param {Run} run
  * @param {Size} size
  * @param {LayoutRequest} request
@@ -170,7 +171,7 @@ export const pointAt = ({ isSideways }, along, across) =>
   isSideways ? { x: along, y: across } : { x: across, y: along };
 
 /**
- * The inverse of `pointAt`.
+ * Converts x and y to a position along time and across the lanes. This is the inverse of `pointAt`.
  * @param {SpacetimeLayout} layout
  * @param {Point} point
  */
@@ -178,7 +179,7 @@ export const toDiagramCoordinates = ({ isSideways }, { x, y }) =>
   isSideways ? { along: x, across: y } : { along: y, across: x };
 
 /**
- * The box that covers a span along time and a span across the lanes.
+ * Returns the box that covers one range along the time axis and another across the lanes.
  * @param {SpacetimeLayout} layout
  * @param {Span} along
  * @param {Span} across

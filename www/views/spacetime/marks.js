@@ -1,6 +1,6 @@
-// The marks on the lifelines of the space-time diagram: values, coin tosses and decisions; the vote
-// counts (tallies) and captions that the algorithm's UI supplies; and the numbers of a
-// counterexample's steps.
+// Draws the marks on the lifelines of the space-time diagram. These are values, coin tosses and
+// decisions, the vote counts (tallies) and captions that the algorithm's UI supplies, and the step
+// numbers of a counterexample.
 
 import { drawValueSymbol, addRect, addRoundedRect, drawCenteredText } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';

@@ -89,7 +89,10 @@ export const hasSeveralEpochs = memoizeWeak(
     new Set(messageKinds(run).flatMap(({ epoch }) => epoch ?? [])).size > 1,
 );
 
-/** @type {(run: Run) => Phase[]} the phases of a run, sorted by time */
+/**
+ * Returns the phases of a run, sorted by time.
+ * @type {(run: Run) => Phase[]}
+ */
 export const findPhases = memoizeWeak((run) => {
   const byName = group(messageKinds(run), ({ kind, epoch }) =>
     hasSeveralEpochs(run) && epoch !== null ? `${kind} ${epoch}` : kind,
@@ -102,7 +105,8 @@ export const findPhases = memoizeWeak((run) => {
 });
 
 /**
- * The shaded bands of the diagram: the phases of a run, or else its rounds.
+ * Returns the periods that the diagram draws as shaded bands: the run's phases, or its rounds if it
+ * has no phases.
  * @type {(run: Run) => Phase[]}
  */
 export const shadedBands = memoizeWeak((run) => {

@@ -1,5 +1,6 @@
-// A renderer that shows the space-time diagram on the stage. It draws only what has happened up to
-// the playhead. If the run is too long for the stage, the window scrolls with the playhead.
+// Defines the renderer that shows the space-time diagram on the stage. It draws only what has
+// happened up to the playhead. If the run is too long for the stage, the window scrolls with the
+// playhead.
 
 import { range, sort } from 'd3-array';
 import { drawCross } from '../../draw/glyphs.js';
@@ -109,8 +110,8 @@ function layOut({ run }, size) {
 }
 
 /**
- * Lays out the whole run for a figure. If it is too long for the width, time runs downward on a
- * portrait page.
+ * Lays out the space-time diagram of a whole run for a printable figure. If the run is too long to
+ * fit the width, the figure gets a portrait format in which time runs downward.
  * @param {Scene} scene
  * @param {number} width
  */

@@ -1,5 +1,5 @@
-// The input of the space-time diagram, and the interface through which an algorithm's UI extends
-// it.
+// Defines the data that the space-time diagram draws, and the interface through which an
+// algorithm's UI extends the diagram.
 
 /** @import { Target } from '../../store/state.js' */
 /** @import { Trace } from '../../trace/decode.js' */
@@ -63,16 +63,18 @@ export const spacetimeFormat = (run) =>
   };
 
 /**
- * Lists what the space-time diagram highlights because the user points at it or has selected it.
+ * Lists the nodes or messages that the space-time diagram highlights, because they are selected or
+ * under the pointer.
  * @param {SpacetimeScene} scene
  * @param {Target['kind']} kind
- * @returns {number[]} the nodes or messages that are selected or under the pointer
+ * @returns {number[]} their ids
  */
 export const focusedIds = ({ selection, hover }, kind) =>
   [selection, hover].flatMap((target) => (target?.kind === kind ? target.id : []));
 
 /**
- * The last tick to draw: the end of the window, but on the stage no later than the playhead.
+ * Returns the last tick that the diagram draws. This is the end of the visible window, except that
+ * on the stage nothing after the playhead is drawn.
  * @param {SpacetimeScene} scene
  * @param {{ until: number }} layout
  * @returns {number}

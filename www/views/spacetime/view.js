@@ -1,6 +1,6 @@
-// The space-time view in the panel. The canvas stays in place while a long empty element scrolls
-// under it, so that a run of any length scrolls like a page. For a counterexample, the steps are
-// listed next to the diagram.
+// Shows the space-time diagram in the side panel. The canvas stays in place while a long empty
+// element scrolls under it, so that a run of any length scrolls like a page. For a counterexample,
+// the steps are listed next to the diagram.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -49,7 +49,7 @@ const VISIBLE_RANGE = { start: 0.08, end: 0.85 };
 const WIDTH_MIN = 40;
 
 /**
- * Collects what the space-time diagram draws from the store.
+ * Builds the scene for the space-time diagram from the run and the current state.
  * @param {Store} store
  * @param {Run} run
  * @returns {SpacetimeScene}
@@ -267,10 +267,10 @@ export const mount = defineView((host) => {
 });
 
 /**
- * The message that was sent before or after the selected one, or after the playhead if none is
- * selected.
+ * Returns the message that was sent just after (`step` is 1) or just before (`step` is -1) the
+ * selected message. If no message is selected, the search starts at the playhead.
  * @param {SpacetimeScene} scene
- * @param {number} step  1 or -1
+ * @param {number} step
  * @returns {number | null}
  */
 export function nextMessage({ trace: { messages }, index, selection, now }, step) {

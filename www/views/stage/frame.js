@@ -1,6 +1,6 @@
-// One frame of the stage, for any renderer: layout, drawing, and descriptions of the nodes for
-// screen readers. To draw a frame, call `buildScene` (scene.js), `layOut`, `buildFrame` and
-// `drawFrame`.
+// Lays out and draws one frame of the stage with any renderer, and describes the nodes for screen
+// readers. To draw a frame, call `buildScene` (scene.js), `layOut`, `buildFrame` and `drawFrame`,
+// in that order.
 
 import { drawCross, addSlash } from '../../draw/glyphs.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
@@ -26,8 +26,8 @@ import { drawTargets } from './targets.js';
 let spacetimeRenderer;
 
 /**
- * Downloads the renderer for scenes with `isSpacetime`. Only Python programs and some lessons have
- * such scenes, and they call this when they are loaded.
+ * Downloads the renderer that shows the space-time diagram on the stage. Only Python programs and
+ * some lessons need it, so their modules call this function when they are loaded.
  */
 export async function loadSpacetimeRenderer() {
   ({ spacetimeRenderer } = await import('../spacetime/renderer.js'));
@@ -44,7 +44,9 @@ export function layOut(scene, size) {
   return { renderer, layout: renderer.layOut(scene, size) };
 }
 
-/** Returns a version of `layOut` that reuses a run's last layout until one of its inputs changes. */
+/**
+ * Returns a version of `layOut` that reuses a run's last layout until one of its inputs changes.
+ */
 export function createLayoutCache() {
   /** @type {WeakMap<Scene['run'], Arrangement & { key: string }>} */
   const cache = new WeakMap();

@@ -1,6 +1,7 @@
-// Legends for pictures. The stage's legend explains only symbols that occur in the run. It also has
-// captions for anything that is too numerous to draw individually. Entries are listed by priority:
-// on the screen the last ones are omitted if they do not fit, and a figure has them all.
+// Builds and draws the legends of the stage and of printable figures. The stage's legend explains
+// only the symbols that occur in the run, and has captions for anything too numerous to draw
+// individually. Entries are listed by priority, because the last ones are omitted on screen if they
+// do not fit. A printable figure always shows all entries.
 
 import { sort, sum } from 'd3-array';
 import { drawCross, drawMask, addSlash } from '../../draw/glyphs.js';
@@ -64,7 +65,7 @@ export function translatedEntry(header, id, draw, options) {
 }
 
 /**
- * A legend symbol that is a horizontal line in the given style.
+ * Returns a function that draws a horizontal line in the given style, for use as a legend symbol.
  * @param {string} style
  * @param {number} [half] half the line's length, in px
  * @returns {(pen: Pen) => void}
@@ -74,7 +75,7 @@ export function lineSymbol(style, half = 12) {
 }
 
 /**
- * The legend symbol for a Byzantine node.
+ * Draws the legend symbol for a Byzantine node.
  * @param {Pen} pen
  */
 export const maskSymbol = (pen) => pen.group({ scale: 0.65 }, drawMask);
@@ -88,8 +89,8 @@ const rowWidth = (entries) =>
   GAP;
 
 /**
- * All legend entries for a frame of the stage, by priority. What is not drawn comes first, because
- * the picture would mislead without it.
+ * Returns all legend entries for a frame of the stage, the most important first. Captions that say
+ * what the stage leaves out come first, because the animation would be misleading without them.
  * @param {Frame} frame
  * @returns {Entry[]}
  */
@@ -117,7 +118,7 @@ export function stageLegend(frame) {
 }
 
 /**
- * Draws a legend on the screen, with as many of its first entries as fit.
+ * Draws a legend on the screen. If not all entries fit, the last ones are omitted.
  * @param {Pen} pen
  * @param {Entry[]} entries
  * @param {Size} size
@@ -154,7 +155,7 @@ function drawRows(pen, rows, height) {
 }
 
 /**
- * A picture with its whole legend below it, for a figure.
+ * Returns a picture with its complete legend added below it, for use as a printable figure.
  * @param {Picture} picture
  * @param {(Entry | false | undefined)[]} entries
  * @returns {Picture}

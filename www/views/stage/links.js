@@ -11,11 +11,11 @@ import { highlightStyle } from './scene.js';
 /** @import { Message } from './messages.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
-/** With more links than this, only the links of the highlighted node are drawn. */
+/** If a network has more links than this, only the links of the highlighted node are drawn. */
 export const DRAWN_LINKS_MAX = 1500;
 /**
- * Up to this many links are drawn dark. More are drawn faintly, so that they do not hide the
- * messages.
+ * The maximum number of links that are drawn dark. If a network has more, its links are drawn
+ * faintly so that they do not hide the messages.
  */
 export const DARK_LINKS_MAX = 80;
 const FAINT_LIE_ROUTES_MAX = 60;

@@ -1,5 +1,6 @@
-// Positions the messages in flight, and chooses how to draw them. A few messages are drawn as the
-// renderer's figures (such as flags), thousands as dots, and even more are only counted.
+// Positions the messages in flight, and chooses how to draw them. If there are only a few, the
+// renderer draws each in full, for example as a flag. Thousands of messages are drawn as dots, and
+// beyond that only their number is shown.
 
 import { group, sort } from 'd3-array';
 import { addShape } from '../../draw/glyphs.js';
@@ -102,7 +103,7 @@ export function locateMessages(scene, layout, renderer, all = scene.index.inFlig
 }
 
 /**
- * How much of its transit time a message has used at the playhead.
+ * Returns the fraction of a message's transit time that has elapsed at the playhead.
  * @param {Pick<Scene, 'trace' | 'now'>} scene
  * @param {number} id
  * @returns {number} 0 at departure, 1 at arrival

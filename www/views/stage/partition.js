@@ -1,5 +1,5 @@
-// Shows a network partition on the stage, in any renderer: the nodes of a group share a tint and a
-// Roman numeral.
+// Shows a network partition on the stage, with any renderer. All nodes in the same group are marked
+// with the same tint and the same Roman numeral.
 
 import { addRoundedRect } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
@@ -40,7 +40,8 @@ export function partitionGroups({ index: { faults }, now }) {
 }
 
 /**
- * The groups that get a tint and a numeral.
+ * Returns the partition groups that the stage marks with a tint and a numeral. The list is empty if
+ * the renderer shows the partition itself.
  * @param {Frame} frame
  */
 export const markedGroups = (frame) =>
@@ -66,7 +67,8 @@ export function drawGroupTints(pen, frame) {
 }
 
 /**
- * The box of a node's group numeral: at its upper corner, or at its lower one if only that is free.
+ * Returns the box for the Roman numeral that shows a node's partition group. The numeral goes at
+ * the node's upper corner, or at its lower corner if another node is in the way.
  * @param {Frame['layout']} layout
  * @param {number} id
  */
@@ -91,7 +93,8 @@ export function numeralBox(layout, id) {
 }
 
 /**
- * Draws each node's group numeral.
+ * Marks each node with the Roman numeral of its partition group. Where there is no room for
+ * numerals, coloured dots are drawn instead.
  * @param {Pen} pen
  * @param {Frame} frame
  */

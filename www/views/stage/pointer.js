@@ -1,4 +1,5 @@
-// Handles the mouse and touch on the stage: hovering, clicks and drags on the targets of targets.js.
+// Handles mouse and touch input on the stage: hovering, clicking and dragging. targets.js defines
+// the areas that respond to it.
 
 import { distanceBetween } from '../../draw/points.js';
 import { showsMove, SOURCES } from '../../store/scenario-sources.js';
@@ -25,9 +26,9 @@ import { hitTest, targetAt, targetsOf } from './targets.js';
 const DRAG_DISTANCE_MIN = 10;
 
 /**
- * Selects a node or message on the stage, or, while the user is picking nodes for an
- * action such as a partition, toggles the clicked node in that set. While the view "Blocks" is
- * open, a click on a block shows that block there.
+ * Selects a node or message that the user clicked on the stage. There are two exceptions. While the
+ * user is picking nodes for an action such as a partition, a click adds or removes a node. While
+ * the "Blocks" view is open, a click on a block shows the block in that view.
  * @param {Store} store
  * @param {State['selection']} target
  */
@@ -39,8 +40,8 @@ export function chooseOnStage({ state, dispatch }, target) {
 }
 
 /**
- * Handles a click. It waits for the runs of earlier edits, and only then looks up what is at the
- * point, so quick clicks have the same effect as slow ones.
+ * Handles a click on the stage. It waits until earlier edits have produced their runs before it
+ * looks up what was clicked, so quick clicks have the same effect as slow ones.
  * @param {Stage} stage
  * @param {Point} at
  */
@@ -137,8 +138,8 @@ export function trackGestures(host, stage) {
 const targetNameOf = ({ target }) => /** @type {HTMLElement} */ (target).dataset.target;
 
 /**
- * Handles the invisible buttons that stand for targets: each makes its target's edit, and the arrow
- * keys move from one to the next.
+ * Handles the invisible buttons that make the stage's targets usable with a keyboard. Pressing a
+ * button applies its target's edit, and the arrow keys move the focus between the buttons.
  * @param {Host} host
  * @param {Stage} stage
  */
@@ -173,10 +174,11 @@ export function trackTargetButtons({ el, signal }, { editRun, currentFrame }) {
 }
 
 /**
- * Highlights what is under the mouse, or the target whose button has the focus.
+ * Highlights whatever is under the mouse, or the target whose button has the keyboard focus.
  * @param {Host} host
  * @param {() => Frame | null} paintedFrame
- * @returns {() => string | undefined} gives the name of the target whose hint is to be shown
+ * @returns {() => string | undefined} a function that returns the name of the target whose hint
+ *   should be shown
  */
 export function trackHint(host, paintedFrame) {
   /** @type {string | undefined} */

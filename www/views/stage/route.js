@@ -1,6 +1,6 @@
-// The route along which a message travels on the stage: straight, or curved around the city that
-// the generals besiege. Routes keep slightly to the right, so that opposite directions do not
-// overlap.
+// Computes the routes along which messages travel on the stage. A route is either straight, or
+// curved around the city that the generals besiege. Routes keep slightly to the right, so that
+// messages in opposite directions do not overlap.
 
 import { angleBetween, distanceBetween, pointAround, pointBetween } from '../../draw/points.js';
 import { clamp } from '../../trace/clamp.js';
@@ -41,7 +41,7 @@ export function cacheRoutes(nodes, create) {
 }
 
 /**
- * Adds a short line across a route.
+ * Adds a short line across a route to the pen's path.
  * @param {Pen} pen
  * @param {Point & {angle: number}} at
  */
@@ -52,13 +52,13 @@ export function addCrossbar(pen, { x, y, angle }) {
 }
 
 /**
- * The route between two generals' camps, curved around the city. It is cut off at both ends, where
- * it first gets clear of the camp.
+ * Returns the route between two generals' camps, curved around the city. Both ends are trimmed so
+ * that the route starts and ends just outside the camps.
  * @param {{ at: Point, covers: (point: Point) => boolean }} sender the middle of a camp, and a test
  *   for the points that are too close to it
  * @param {typeof sender} receiver
  * @param {Ellipse} city
- * @param {number} offset to the right, in px
+ * @param {number} offset how far to shift the route to the right, in px
  * @returns {Route}
  */
 export function curvedRoute(sender, receiver, city, offset) {
@@ -105,13 +105,13 @@ export function bentRoute(from, bend, to) {
 }
 
 /**
- * A straight route between two nodes of a network, a little to the right. A route from a node to
- * itself is a small loop that points away from the center.
+ * Returns a straight route between two nodes of a network, shifted slightly to the right. A route
+ * from a node to itself is a small loop that points away from `center`.
  * @param {Point} from
  * @param {Point} to
  * @param {number} r the radius of a node
  * @param {Point} center
- * @param {number} [offset] to the right, in px
+ * @param {number} [offset] how far to shift the route to the right, in px
  * @returns {Route}
  */
 export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) {
@@ -178,7 +178,8 @@ function bendAroundCity(from, to, city) {
 }
 
 /**
- * The point at a distance from `from` in the direction of `to`, but less than halfway.
+ * Returns the point that lies `distance` away from `from` in the direction of `to`. The distance is
+ * capped so that the point stays short of the midpoint.
  * @param {Point} from
  * @param {Point} to
  * @param {number} distance

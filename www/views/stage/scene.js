@@ -1,6 +1,6 @@
-// The types and selectors for the stage. A `Scene` holds the run, the current tick, the selection
-// and whatever else determines the picture. A `Renderer`, chosen by the algorithm's UI, decides
-// where the nodes are and how nodes and messages look.
+// Defines the types and selectors for the stage. A `Scene` holds the run, the current tick, the
+// selection and everything else that determines what is drawn. A `Renderer`, chosen by the
+// algorithm's UI, decides where the nodes are and how nodes and messages look.
 
 import {
   followedNode,
@@ -118,7 +118,7 @@ function showsSpacetime({ trace, ui }, { lesson, stage }) {
 }
 
 /**
- * Collects what the stage shows from the run and the state.
+ * Builds the `Scene` that the stage draws, from a run and the current state.
  * @param {Run} run
  * @param {State} state
  */
@@ -187,8 +187,8 @@ export function withoutAnswers(scene) {
 }
 
 /**
- * All that `buildScene` reads, as the `reads` of a view. Without it, a view would draw the old run
- * again at each step of opening a new one, and so delay the result of an edit.
+ * Lists the inputs of `buildScene`, for use as a view's `reads`. A view that uses this list is not
+ * redrawn needlessly while a new run is being opened, which would delay the result of an edit.
  * @param {import('../../store/store.js').Store} store
  * @returns {NonNullable<import('../../ui/view.js').View['reads']>}
  */
@@ -218,7 +218,7 @@ export const isMessageShown = (scene, id) =>
   !showsOnlyFollowedNode(scene) || scene.trace.messages.to[id] === scene.followedNode;
 
 /**
- * How a node or message is highlighted.
+ * Returns how a node or message is highlighted.
  * @param {Scene} scene
  * @param {'node' | 'message'} kind
  * @param {number} id
@@ -234,7 +234,7 @@ export function highlightStyle({ selection, hover, storyNode, picked }, kind, id
 }
 
 /**
- * How a node is faulty at the playhead; null if it is not.
+ * Returns the kind of fault that a node has at the playhead, or null if the node is not faulty.
  * @param {Scene} scene
  * @param {number} id
  * @returns {'byzantine' | 'crash' | null}

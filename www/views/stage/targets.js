@@ -1,6 +1,6 @@
-// The parts of the stage that respond to the pointer. A renderer declares them in `targets`, each
-// with what a click or a drag does. This module finds and outlines them, and pointer.js handles the
-// input.
+// Finds and outlines targets, which are the parts of the stage that respond to the pointer. A
+// renderer declares them in `targets`, together with what a click or a drag on each of them does.
+// pointer.js handles the input.
 
 import { addRoundedRect, drawCenteredText } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
@@ -43,16 +43,17 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @typedef {(to: Point) => { preview: EditPreview, edit: Edit | null }} Drag
  */
 
-/** The least width and height of the area in which a gesture begins, in px (WCAG 2.2, 2.5.8). */
+/** The minimum width and height of a target's clickable area, in px (WCAG 2.2, criterion 2.5.8). */
 export const TARGET_SIZE_MIN = 24;
 /** How close the pointer must be to a small message or node to hit it, in px. */
 const HIT_DISTANCE = { message: 9, node: 20 };
 const HINT = { fontSize: 13, height: 24, padding: 16, distance: 6 };
 
 /**
- * The kinds of gesture that the stage accepts.
+ * Returns the kinds of gesture that the stage currently accepts.
  * @param {State} state
- * @param {boolean} [hasControls] false in a frame that hides the controls. A lesson keeps its own
+ * @param {boolean} [hasControls] false if the page is embedded with its controls hidden. This has
+ *   no effect in a lesson
  * @returns {GestureKind[]}
  */
 export function allowedGestures(state, hasControls = true) {
@@ -62,7 +63,11 @@ export function allowedGestures(state, hasControls = true) {
   return allowsMoves(state) ? lesson.rules.gestures : [];
 }
 
-/** @type {(frame: Frame) => StageTarget[]} the targets of a frame; cached per frame */
+/**
+ * Returns the targets of a frame, except those whose gesture is not allowed. The result is cached
+ * per frame.
+ * @type {(frame: Frame) => StageTarget[]}
+ */
 export const targetsOf = memoizeWeak((frame) =>
   (frame.renderer.targets?.(frame) ?? []).filter(
     ({ gesture }) => !gesture || frame.gestures.includes(gesture),
@@ -83,7 +88,8 @@ function boxDistance(box, at, sizeMin = 0) {
 }
 
 /**
- * The target at a point, among those that have the member `ability`.
+ * Returns the target at a point, considering only targets that have the property named by
+ * `ability`. For example, `drag` finds a target that can be dragged.
  * @param {Frame} frame
  * @param {Point} at
  * @param {'selectionAt' | 'edit' | 'drag' | 'previewAt'} ability
@@ -144,7 +150,7 @@ export function nearestInRange(items, distanceOf) {
 }
 
 /**
- * Draws the outline that marks everything on the stage that a click changes.
+ * Draws the outline that marks a part of the stage as editable by a click.
  * @param {Pen} pen
  * @param {Box} box
  */
@@ -153,7 +159,8 @@ export function drawOutline(pen, box, style = 'target') {
 }
 
 /**
- * Outlines the targets that have an edit, and draws their controls.
+ * Outlines the targets that the user can click to edit the run, and draws any controls that the
+ * targets define.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -168,7 +175,7 @@ export function drawTargets(pen, frame) {
 }
 
 /**
- * Emphasizes the target under the mouse, and says beside it what a click does.
+ * Highlights the target under the mouse, and draws a hint next to it that says what a click does.
  * @param {Pen} pen
  * @param {Frame} frame
  * @param {StageTarget} target

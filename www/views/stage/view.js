@@ -1,5 +1,5 @@
-// The view of the stage: a canvas that is repainted whenever the state, the size or the theme
-// changes. For keyboards and screen readers it is a list box whose options are the nodes.
+// Shows the stage on a canvas, which is repainted whenever the state, the size or the theme
+// changes. For keyboards and screen readers, the stage is a list box whose options are the nodes.
 
 import { range } from 'd3-array';
 import { html, nothing, render } from 'lit';

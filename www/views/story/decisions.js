@@ -1,4 +1,5 @@
-// Story entries for algorithms in which nodes hold values, may lie about them, and decide on one.
+// Builds the Story entries for algorithms in which nodes hold values, may lie about them, and
+// decide on one.
 
 import { group } from 'd3-array';
 import { t, tFor } from '../../i18n/index.js';
@@ -51,12 +52,12 @@ function lieTick({ header, messages: { departed, arrived } }, id) {
 }
 
 /**
- * Returns Story entries for lies: only the first lie if a strategy produces them, or the first few
- * if the schedule lists them one by one.
+ * Returns the Story entries for a run's lies. If the lies come from a strategy, only the first one
+ * is reported. If the schedule lists them individually, the first few are reported.
  * @param {Run} run
  * @param {Uint32Array} lies the ids of the messages that are lies, in order of departure
- * @param {(id: number) => { key: string, args?: object }} [wording] the translation for a lie, and
- *   its further arguments
+ * @param {(id: number) => { key: string, args?: object }} [wording] returns the translation key for
+ *   a lie, and any extra arguments for it
  * @returns {Entry[]}
  */
 export function lieEntries(run, lies, wording = () => ({ key: 'story-lie' })) {
@@ -80,9 +81,10 @@ export function lieEntries(run, lies, wording = () => ({ key: 'story-lie' })) {
 }
 
 /**
- * The story entry for the first message that a faulty node withholds, if any.
+ * Returns a list with the Story entry for the first message that a faulty node withholds. The list
+ * is empty if no message is withheld.
  * @param {Run} run
- * @param {Uint32Array} [events] those in which messages are withheld
+ * @param {Uint32Array} [events] the events in which messages are withheld
  */
 export const silenceEntries = (run, events = eventsByKind(run.trace).events('withhold')) =>
   firstEventEntries(run, events, ['first-silence']);
@@ -102,8 +104,8 @@ export function honestDecisions({ trace, index }) {
 }
 
 /**
- * Story entries for the first decision on each value, and for the last decision. The story's final
- * entry summarizes all decisions.
+ * Returns Story entries for the first decision on each value, and for the last decision. The other
+ * decisions need no entry, because the Story's final entry summarizes them all.
  * @param {Run} run
  * @param {number[]} decisions the ids of the decision events
  * @param {(event: number) => string} [textOf]
@@ -140,8 +142,9 @@ export function decidedText({ trace: { header, events } }, decisions) {
 }
 
 /**
- * A sentence that names the value on which the nodes agreed; empty unless the verdicts confirm
- * agreement. It mentions a round only if the nodes kept that value from then on.
+ * Returns a sentence that names the value on which the nodes agreed, or an empty string if the
+ * verdicts do not confirm agreement. The sentence mentions a round only if the nodes kept the value
+ * from that round on.
  * @param {Run} run
  */
 export function agreementText({ trace: { header }, index: { votes, faults }, report }) {

@@ -185,7 +185,7 @@ function withRemarks(entries, remarks, runs, lastTick) {
 }
 
 /**
- * Returns the entries that the tab "Story" and the timeline show, each with its index in the whole
+ * Returns the entries that the "Story" tab and the timeline show, each with its index in the whole
  * Story. If a lesson has added its own comments (remarks), only those are shown.
  * @param {Entry[]} story
  */
@@ -196,8 +196,9 @@ export function listedEntries(story) {
 }
 
 /**
- * The index of the story entry at the playhead. If several entries share the tick, it is the one in
- * `state.entry`, or else the last (but the first at the start of the run).
+ * Returns the index of the Story entry at the playhead. If several entries have the same tick,
+ * `state.entry` chooses among them. By default the last of them is used, or the first at the very
+ * start of the run.
  * @param {Pick<State, 'now' | 'ticks' | 'entry'>} state
  * @param {Entry[]} story
  * @returns {number} -1 if the playhead is before all entries

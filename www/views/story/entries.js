@@ -2,7 +2,7 @@
 // algorithm's UI supplies its own events once per run, and `defineStory` adds the faults, the
 // violations and the ending in the same way for all algorithms.
 //
-// The sentence above the stage, the tab "Story", the marks on the timeline and the playback speed
+// The sentence above the stage, the "Story" tab, the marks on the timeline and the playback speed
 // are all derived from the Story. views/story/displayed.js decides which Story is displayed.
 
 import { group, pairs, sort } from 'd3-array';
@@ -44,7 +44,7 @@ import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
 
 /**
  * The name by which a link refers to the moment of a run's first violation, as in
- * `at=first-failure-decision`.
+ * `at=first-wrong-decision`.
  */
 const VIOLATION_MOMENT = 'first-wrong-decision';
 /** A story reports at most this many faults of one kind. */
@@ -140,8 +140,10 @@ function violationEntries(run) {
 }
 
 /**
- * Says what has failed (`failure`), and gives the witnesses (`text`). An algorithm can replace the
- * badge's label by a plainer sentence with the key `story-failure.<property>`.
+ * Returns two texts about a violation: `failure` says which property failed, and `text` gives the
+ * details, such as the nodes and values involved. By default, `failure` is the label of the
+ * property's badge. An algorithm can supply a plainer sentence under the key
+ * `story-wrong.<property>`.
  * @param {Run} run
  * @param {Violation} violation
  */
@@ -207,8 +209,9 @@ function lastEntry(run, { endText, notes, isEndTextMain }, violations) {
 }
 
 /**
- * Lists the algorithm's assumptions that the run had broken by its last violation, or else by its end,
- * without claiming that they caused anything.
+ * Returns sentences that list which of the algorithm's assumptions the run broke, up to its last
+ * violation or, if it has none, up to its end. The sentences do not claim that this caused a
+ * violation.
  * @param {Header} header
  */
 export function assumptionsText(header) {
@@ -280,8 +283,9 @@ function firstLossOrOutageEntries(run, kind, momentNames) {
 }
 
 /**
- * The recorded round of an event or a message, where the tick does not determine it: nodes may count
- * their own rounds, and a program's round begins at the tick at which the previous one ends.
+ * Returns the recorded round of an event or message if the round cannot be derived from the tick,
+ * and undefined otherwise. The tick is not enough if each node counts its own rounds, or in a
+ * Python program, where a round begins at the same tick at which the previous one ends.
  * @param {Run} run
  * @param {number} round 0 if none was recorded
  */
@@ -303,9 +307,9 @@ export const eventEntry = (run, event, text = eventText(run, event)) => ({
 });
 
 /**
- * Makes story entries for the first `maxPerPeriod` items, and again for the first `maxPerPeriod`
- * after each fault such as a crash or partition. This shows the user the consequences of each
- * fault.
+ * Creates Story entries for the first `maxPerPeriod` items of the run, and for the first
+ * `maxPerPeriod` items after each fault, such as a crash or a partition. This shows the user the
+ * consequences of each fault.
  * @template {{ tick: number }} T
  * @param {Run} run
  * @param {T[]} all sorted by time
@@ -323,7 +327,8 @@ export function firstAfterEachFault(run, all, maxPerPeriod, entryOf) {
 }
 
 /**
- * A story entry for the first of the given events; an empty array if there are none.
+ * Returns a list with the Story entry for the first of the given events, or an empty list if there
+ * are no events.
  * @param {Run} run
  * @param {Uint32Array} events
  * @param {string[]} [momentNames]

@@ -1,6 +1,6 @@
-// The headline above the stage, which is also announced to screen readers. It is one sentence: the
-// first of the latest Story entry, or the run's status once that has changed since the entry.
-// Without a run, it explains why there is none.
+// Computes the headline above the stage, which is also announced to screen readers. The headline is
+// normally the first sentence of the latest Story entry. If the run's status has changed since that
+// entry, the status is shown instead. When there is no run, the headline explains why.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -27,8 +27,8 @@ import { firstSentence, shownEntry } from './displayed.js';
 const ANNOUNCED_NOTICES_MAX = 4;
 
 /**
- * The headline of a Story entry. A lesson's remark is shown in full, because the page shows it
- * nowhere else.
+ * Returns the headline for a Story entry: its failure if it has one, or else its first sentence. A
+ * lesson's remark is returned in full, because it is not shown anywhere else.
  * @param {Omit<Entry, 'tick'>} [entry]
  * @returns {Headline}
  */
@@ -78,7 +78,9 @@ const STATUS_CACHES = [0, 1].map(() =>
 );
 
 /**
- * The status of a single run at the playhead, if it has changed since a Story entry.
+ * Returns the run's status text at the playhead if it has changed since the given Story entry.
+ * Returns undefined if it is unchanged, if the entry is a lesson's remark, or if runs are shown
+ * side by side.
  * @param {Entry | undefined} entry
  * @param {State} state
  * @param {Run} run

@@ -1,4 +1,5 @@
-// The tab "Story": the story as a numbered list, in which clicking an entry seeks to its moment.
+// Renders the "Story" tab, which shows the Story as a numbered list. Clicking an entry moves the
+// playhead to it.
 
 import { html, nothing } from 'lit';
 import { join } from 'lit/directives/join.js';

@@ -1,4 +1,4 @@
-// Steps through a run: to the next entry of its story, the next round, or the next tick with an event.
+// Steps through a run, to the next Story entry, the next round, or the next tick that has an event.
 
 import { bisectRight, range, sort } from 'd3-array';
 import { followedNode } from '../../store/lesson-state.js';
@@ -27,8 +27,8 @@ const ROUND_STOPS_MAX = 20;
 const TURN_STOPS_MAX = 12;
 
 /**
- * The action for a single step: it seeks to the adjacent story entry or tick with an event,
- * whichever is nearer.
+ * Returns the action that moves the playhead by one step, either to the adjacent Story entry or to
+ * the adjacent tick with an event, whichever is nearer.
  * @param {Store} store
  * @param {1 | -1} direction forward or back
  * @returns {Action}
@@ -71,7 +71,8 @@ function roundStops({ trace, index, ui }) {
 }
 
 /**
- * Plays to a stop, or jumps there if the run is already playing or the stop is not ahead.
+ * Returns the action that plays the run up to `stop`. If the run is already playing, or `stop` is
+ * not ahead of the playhead, the action jumps there instead.
  * @param {import('../../store/state.js').State} state
  * @param {Stop} stop
  * @returns {Action}
@@ -88,8 +89,9 @@ const allStops = (state, run) => [
 ];
 
 /**
- * Where Page Down or Page Up stops next: at a story entry, or at the end of a round. A run in
- * lockstep stops only for its rounds. A comparison has the stops of both runs.
+ * Returns the position to which Page Down or Page Up moves the playhead: the adjacent Story entry
+ * or the end of a round. A run in lockstep stops only at rounds. When two runs are compared, the
+ * stops of both are used.
  * @param {Store} store
  * @param {1 | -1} direction forward or back
  * @returns {Stop | undefined} undefined at either end of the run

@@ -31,9 +31,6 @@ pub(super) const STRATEGIES: [(&str, Strategy); 10] = [
     ("random", Strategy::Random),
 ];
 
-/// The RNG stream for the commander's order (`order=random`).
-const COMMANDER_ORDER_DRAWS: Purpose = Purpose(2);
-
 /// The parameters of OM(m).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OmConfig {
@@ -159,7 +156,7 @@ fn read_order(reader: &ParamReader, members: &Members) -> bivouac_sim::Value {
         Order::Attack => ATTACK,
         Order::Retreat => RETREAT,
         Order::Random => {
-            bivouac_sim::Value((draw(members.seed, COMMANDER_ORDER_DRAWS, &[]) & 1) as u8)
+            bivouac_sim::Value((draw(members.seed, Purpose::COMMANDER_ORDER, &[]) & 1) as u8)
         }
     }
 }

@@ -1,11 +1,7 @@
 //! Payments of clients, and the blocks that contain them.
 
-use bivouac_sim::rng::Purpose;
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, SubjectId, Tick, Value};
-
-/// The RNG stream for the amounts and hashes of payments.
-pub(crate) const PAYMENT_DRAWS: Purpose = Purpose(22);
 
 /// The id of a payment, which combines the client's id and a sequence number. Conflicting versions
 /// of a payment share one id.

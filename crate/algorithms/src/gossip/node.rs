@@ -21,9 +21,6 @@ use bivouac_sim::{NOTHING, NodeId, Round, Tick};
 use std::any::Any;
 use std::rc::Rc;
 
-/// The RNG stream that chooses to whom a node gossips.
-const GOSSIP_DRAWS: Purpose = Purpose(20);
-
 const PING_TIMER: Timer = 1;
 const PULL_TIMER: Timer = 2;
 const PAY_TIMER: Timer = 3;
@@ -464,7 +461,7 @@ impl GossipNode {
     ) -> Vec<NodeId> {
         let mut links = self.all_links(from);
         let count = links.len().min(count as usize);
-        let mut draws = cx.draws(GOSSIP_DRAWS, &[u64::from(self.me), u64::from(self.sent)]);
+        let mut draws = cx.draws(Purpose::GOSSIP, &[u64::from(self.me), u64::from(self.sent)]);
         for index in 0..count {
             let left = (links.len() - index) as u64;
             links.swap(index, index + below(left, draws.next_u64()) as usize);

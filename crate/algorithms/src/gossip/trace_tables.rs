@@ -5,11 +5,11 @@
 //! `block_payments`. A payment has one or two rows in `versions`, and the client pays the last of
 //! them. `hashes` holds the letters of the two hashes that the page displays for each payment.
 
-use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_number};
+use super::ledger::{self, Payment, PaymentVersions, creator, sequence_number};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::encode::{Cells, NamedColumn, collect_column};
 use bivouac_sim::engine::Engine;
-use bivouac_sim::rng::{below, draw};
+use bivouac_sim::rng::{Purpose, below, draw};
 use bivouac_sim::trace::Trace;
 
 /// The number of letters in the hash that the page shows for a payment.
@@ -87,6 +87,6 @@ fn block_columns(trace: &Trace) -> Vec<NamedColumn<'static>> {
 fn display_hash(seed: u64, payment: &Payment) -> [u8; HASH_LENGTH] {
     std::array::from_fn(|index| {
         let counters = [u64::from(payment.id), u64::from(payment.version.0), index as u64, 1];
-        b'A' + below(26, draw(seed, PAYMENT_DRAWS, &counters)) as u8
+        b'A' + below(26, draw(seed, Purpose::PAYMENT, &counters)) as u8
     })
 }

@@ -1,7 +1,7 @@
 //! The account of a client and the payments that it makes. A cheating client makes two conflicting
 //! versions of each payment.
 
-use super::ledger::{A, B, PAYMENT_DRAWS, Payment, PaymentVersions, SEQUENCE_MAX, make_id};
+use super::ledger::{A, B, Payment, PaymentVersions, SEQUENCE_MAX, make_id};
 use super::params::{BALANCE, Client, ClientConfig};
 use bivouac_sim::rng::{Purpose, below};
 use bivouac_sim::{NodeId, Tick, Value};
@@ -60,7 +60,7 @@ impl Wallet {
         }
         let version = |version: Value| {
             let counters = [u64::from(self.me), u64::from(self.tries), u64::from(version.0)];
-            let amount = 1 + below(AMOUNT_MAX, draw(PAYMENT_DRAWS, &counters)) as u32;
+            let amount = 1 + below(AMOUNT_MAX, draw(Purpose::PAYMENT, &counters)) as u32;
             Payment { id, version, amount, balance: self.balance - amount.cast_signed() }
         };
         let a = version(A);

@@ -4,19 +4,18 @@
 
 use super::miner::Miner;
 use super::params::MinerPolicy;
-use super::winners::LOTTERY_DRAWS;
 use crate::gossip::GossipMessage;
 use crate::gossip::ledger::{Block, creator};
 use bivouac_sim::MILLION;
 use bivouac_sim::node::Context;
-use bivouac_sim::rng::below;
+use bivouac_sim::rng::{Purpose, below};
 
 impl Miner {
     /// Whether the miner switches to `block`, an attacker's block at the same height as its own
     /// head. An honest miner does so with probability `gamma`.
     pub(super) fn switches_on_tie(&self, block: &Block, cx: &Context<GossipMessage>) -> bool {
         let config = &self.lottery.config;
-        let chance = || cx.draw(LOTTERY_DRAWS, &[u64::from(self.me), u64::from(block.id), 1]);
+        let chance = || cx.draw(Purpose::LOTTERY, &[u64::from(self.me), u64::from(block.id), 1]);
         block.height == self.chain.height()
             && self.policy == MinerPolicy::Publish
             && config.faulty.contains(&creator(block.id))

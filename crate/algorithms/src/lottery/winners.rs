@@ -11,9 +11,6 @@ use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::{Draws, below, draw};
 use bivouac_sim::{NodeId, Tick};
 
-/// The RNG stream for the time until a miner wins, or for the winners of a slot.
-pub(super) const LOTTERY_DRAWS: Purpose = Purpose(23);
-
 /// How long a node with this share of the power waits until it wins (Nakamoto 2008). It is equally
 /// likely to win at every moment, so the time is exponentially distributed.
 pub(super) fn exponential_wait(mean: Tick, power: u64, total: u64, draws: &mut Draws) -> Tick {
@@ -39,7 +36,7 @@ pub(super) fn draw_winners(seed: u64, slot: u64, power: &[u64], count: u32) -> V
         if total == 0 {
             break;
         }
-        let mut lot = below(total, draw(seed, LOTTERY_DRAWS, &[slot, index]));
+        let mut lot = below(total, draw(seed, Purpose::LOTTERY, &[slot, index]));
         let winner = remaining_power.iter().position(|&share| {
             let hit = lot < share;
             lot = lot.saturating_sub(share);
@@ -95,7 +92,7 @@ impl Miner {
         if power == 0 {
             return None;
         }
-        let mut draws = cx.draws(LOTTERY_DRAWS, &[u64::from(self.me), self.ticket.draw_count]);
+        let mut draws = cx.draws(Purpose::LOTTERY, &[u64::from(self.me), self.ticket.draw_count]);
         self.ticket.draw_count += 1;
         self.ticket.parent = self.chain.head();
         let wait_ticks = match self.lottery.config.mining {
@@ -128,7 +125,7 @@ impl Miner {
         }
         self.lottery.config.mining != DrawMode::Slots || {
             let slot = cx.now / self.lottery.config.block_time;
-            let seed = cx.draw(LOTTERY_DRAWS, &[]);
+            let seed = cx.draw(Purpose::LOTTERY, &[]);
             let pool = self.lottery.pool.borrow();
             draw_winners(seed, slot, &pool.power, self.lottery.config.winners).contains(&self.me)
         }
@@ -155,7 +152,7 @@ mod tests {
     #[test]
     fn waiting_times_have_the_mean_of_their_share() {
         let sum: Tick = (0..50_000)
-            .map(|k| exponential_wait(1_000, 1, 4, &mut Draws::new(1, LOTTERY_DRAWS, &[k])))
+            .map(|k| exponential_wait(1_000, 1, 4, &mut Draws::new(1, Purpose::LOTTERY, &[k])))
             .sum();
         assert!((sum / 50_000).abs_diff(4_000) < 100, "{}", sum / 50_000);
     }

@@ -13,13 +13,13 @@ use super::records::{CountResult, Turn};
 use super::sampling::Sampler;
 use super::thresholds::Thresholds;
 use super::vote_counts::VoteCounts;
-use super::voter::{TIE_BREAK_DRAWS, create_observer, turn_order};
+use super::voter::{create_observer, turn_order};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
 use bivouac_sim::byzantine_strategies::Adversary;
 use bivouac_sim::engine::{HiddenState, Observation, Observer, RandomTurns};
 use bivouac_sim::message_key::{MessageKey, StepKey};
-use bivouac_sim::rng::{Counter, DrawState};
+use bivouac_sim::rng::{Counter, DrawState, Purpose, start_draw};
 use bivouac_sim::trace::{EventKind, NONE, Trace};
 use bivouac_sim::{NOTHING, NodeId, Round, Tick, Value};
 use std::ops::Range;
@@ -174,7 +174,7 @@ impl VoteEvaluation {
             Update::Sync | Update::Random => (0..scenario.n).collect(),
         };
         let links = Adjacency::of(scenario);
-        let tie_draw = DrawState::new(scenario.seed, TIE_BREAK_DRAWS.0);
+        let tie_draw = start_draw(scenario.seed, Purpose::TIE_BREAK);
         let voter = |node: NodeId| VoterState {
             turn: 0,
             degree: links.range(node).len() as u32,

@@ -85,7 +85,8 @@ choice! {
         /// All nodes vote at the same time, on the values of the previous round.
         Sync = "sync",
         /// One after another, but each turn belongs to a random node. In a round, a node may have
-        /// several turns or none.
+        /// several turns or none. A crashed node loses its turns. A node numbers its messages by
+        /// its own turns, so `round-3` in a schedule selects its third vote.
         Random = "random",
     }
 }

@@ -1,13 +1,13 @@
 //! Which neighbours a node asks with the setting `sample=k`. With k = 1 the vote is the voter model
 //! (Holley and Liggett 1975), with k = 2 and the own vote 2-choices (Cooper, Elsässer and Radzik
 //! 2014), and with k = 3 it is 3-majority (Becchetti et al. 2014).
+//!
+//! Nodes still send their votes to all neighbours, because a sender cannot know who will draw it. A
+//! drawn neighbour that has sent no vote is not replaced by another.
 
-use bivouac_sim::rng::{Counter, DrawState, Purpose, below};
+use bivouac_sim::rng::{Counter, DrawState, Purpose, below, start_draw};
 use bivouac_sim::{NodeId, Round};
 use std::iter::successors;
-
-/// The RNG stream with which a node draws neighbours.
-const SAMPLE_DRAWS: Purpose = Purpose(27);
 
 /// Draws the neighbours of one node, uniformly and with replacement. A neighbour is given as its
 /// index among the node's neighbours.
@@ -20,7 +20,7 @@ pub(super) struct Sampler {
 impl Sampler {
     /// The sampler of `node`, which has `degree` neighbours.
     pub(super) fn new(seed: u64, node: NodeId, degree: usize) -> Self {
-        let state = DrawState::new(seed, SAMPLE_DRAWS.0).then(Counter::new(node.into()));
+        let state = start_draw(seed, Purpose::SAMPLE).then(Counter::new(node.into()));
         Self { state, degree: degree as u32 }
     }
 

@@ -19,12 +19,6 @@ use bivouac_sim::sorting::sort_by_number;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
 
-/// The RNG stream for the order in which nodes vote.
-const TURN_ORDER_DRAWS: Purpose = Purpose(9);
-
-/// The RNG stream with which a node breaks a tie.
-pub(super) const TIE_BREAK_DRAWS: Purpose = Purpose(11);
-
 /// A voter's only timer.
 const ROUND_TIMER: Timer = 0;
 
@@ -158,7 +152,7 @@ fn race_margin(scenario: &Scenario) -> Option<Tick> {
 /// The nodes in the order in which they vote: first the honest in a random order, then the faulty.
 pub(super) fn turn_order(scenario: &Scenario) -> Vec<NodeId> {
     let mut order: Vec<NodeId> = (0..scenario.n).collect();
-    Stream::new(scenario.seed, TURN_ORDER_DRAWS).shuffle(&mut order);
+    Stream::new(scenario.seed, Purpose::TURN_ORDER).shuffle(&mut order);
     sort_by_number(&mut order, |&node| u64::from(!scenario.is_honest(node)));
     order
 }
@@ -337,7 +331,7 @@ impl Voter {
         }
         let winner = votes.winner(voting, || {
             cx.note_random_choice();
-            cx.draw(TIE_BREAK_DRAWS, &[u64::from(self.me), u64::from(self.round)])
+            cx.draw(Purpose::TIE_BREAK, &[u64::from(self.me), u64::from(self.round)])
         });
         let value = winner.unwrap_or(self.value);
         if let Some(log) = &mut self.log {

@@ -107,6 +107,8 @@ impl Grader {
             Checker::new(registry, &format!("{}&py={}", case.scenario, escape(&program)))
                 .and_then(|checker| checker.with_schedule(&case.schedule))
         };
+        // Each run is its own series, so none forks from another, and a grade does not depend on
+        // the program's line numbers.
         let series = (0..case.runs).map(|run| Series::new(run..run + 1));
         let job = match checker {
             Err(errors) => Err(Grade::refused(errors)),

@@ -215,12 +215,12 @@ fn fits(data: &Data) -> bool {
     format_as_python(data, None).chars().count() <= VALUE_MAX
 }
 
-/// The most detailed text of `data` that has at most `most` characters.
-fn format_to_fit(data: &Data, most: usize) -> String {
+/// The most detailed text of `data` that has at most `max` characters.
+fn format_to_fit(data: &Data, max: usize) -> String {
     let depths = [None].into_iter().chain((2..=DEPTH_MAX).rev().map(Some));
     let fitting =
-        depths.map(|depth| format_as_python(data, depth)).find(|it| it.chars().count() <= most);
-    fitting.unwrap_or_else(|| shortened(format_as_python(data, Some(1)), most))
+        depths.map(|depth| format_as_python(data, depth)).find(|it| it.chars().count() <= max);
+    fitting.unwrap_or_else(|| shortened(format_as_python(data, Some(1)), max))
 }
 
 /// Formats `data` in Python syntax. If `depth` is set, only that many levels of nested collections

@@ -154,12 +154,12 @@ pub(super) fn find_separator(file: &str) -> Result<char, EdgeListError> {
         lines.clone().filter(|line| line.contains(it) && fields_of(line, it).len() > 1).count()
     };
     let counts = DELIMITERS.map(|it| (count(it), it));
-    let most = counts.iter().map(|&(count, _)| count).max().unwrap_or(0);
+    let max = counts.iter().map(|&(count, _)| count).max().unwrap_or(0);
     // Half as many lines are enough, so that a broken line gets an error of its own.
-    if most == 0 || 2 * most < lines.clone().filter(|line| line.contains([' ', '\t'])).count() {
+    if max == 0 || 2 * max < lines.clone().filter(|line| line.contains([' ', '\t'])).count() {
         return Ok(SPACES);
     }
-    let best: Vec<_> = counts.iter().filter(|it| it.0 == most).map(|it| it.1).collect();
+    let best: Vec<_> = counts.iter().filter(|it| it.0 == max).map(|it| it.1).collect();
     let first = lines.clone().next().unwrap_or_default();
     let is_clean = |label: &&str| best.iter().all(|&it| fields_of(label, it).len() == 1);
     let gives_clean_labels = |it| fields_of(first, it).iter().take(2).all(is_clean);

@@ -57,8 +57,8 @@ impl Answers {
         let bound = |text: &str| self.number_in_range(text);
         let expected = match text.splitn(3, ' ').collect::<Vec<_>>()[..] {
             ["less"] if is_ordered => Some(Expected::Less),
-            ["at", "least", least] => bound(least).map(Expected::AtLeast),
-            ["at", "most", most] => bound(most).map(Expected::AtMost),
+            ["at", "least", min] => bound(min).map(Expected::AtLeast),
+            ["at", "most", max] => bound(max).map(Expected::AtMost),
             _ => self.parse_exact_answer(text).ok().map(Expected::Exactly),
         };
         let comparisons: &[&str] = &["at least 2.5", "at most 2.5", "less"];

@@ -350,7 +350,7 @@ impl Evaluator<'_> {
         }
         self.set_field(handle, name, value);
         if self.own_attributes(object).len() > ATTRIBUTES_MAX {
-            return Err(Problem::TooManyAttributes { most: ATTRIBUTES_MAX as u32 }.into());
+            return Err(Problem::TooManyAttributes { max: ATTRIBUTES_MAX as u32 }.into());
         }
         Ok(())
     }

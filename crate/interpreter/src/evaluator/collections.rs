@@ -212,12 +212,12 @@ impl Evaluator<'_> {
         }
 
         let length = self.sequence_items(list).len();
-        let most = match method {
+        let max = match method {
             Method::Clear | Method::Reverse | Method::Copy => 0,
             Method::Insert => 2,
             _ => 1,
         };
-        Self::check_arity(name, args, most)?;
+        Self::check_arity(name, args, max)?;
         let first = || Self::required_argument(name, args, 0);
         match method {
             Method::Append => self.append(list, first()?),
@@ -322,13 +322,13 @@ impl Evaluator<'_> {
         args: &[Value],
     ) -> Result<Value> {
         let name = method.name();
-        let most = match method {
+        let max = match method {
             Method::Get | Method::Pop | Method::Setdefault => 2,
             Method::Update => 1,
             _ => 0,
         };
 
-        Self::check_arity(name, args, most)?;
+        Self::check_arity(name, args, max)?;
         match method {
             Method::Keys => return Ok(self.add(Object::View(View::Keys, dict))),
             Method::Values => return Ok(self.add(Object::View(View::Values, dict))),
@@ -423,8 +423,8 @@ impl Evaluator<'_> {
         let name = method.name();
 
         let value = Value::Object(set);
-        let most = usize::from(!matches!(method, Method::Copy | Method::Clear | Method::Pop));
-        Self::check_arity(name, args, most)?;
+        let max = usize::from(!matches!(method, Method::Copy | Method::Clear | Method::Pop));
+        Self::check_arity(name, args, max)?;
         let other = || Self::required_argument(name, args, 0);
         let operator = match method {
             Method::Union | Method::Update => Operator::Or,

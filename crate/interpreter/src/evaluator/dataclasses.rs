@@ -86,8 +86,8 @@ impl Evaluator<'_> {
         keywords: &Keywords,
     ) -> Result<()> {
         if args.len() > plan.positional {
-            let most = plan.positional;
-            return self.refuse(plan, &format!("takes at most {most} positional arguments"));
+            let max = plan.positional;
+            return self.refuse(plan, &format!("takes at most {max} positional arguments"));
         }
         for (keyword, _) in keywords {
             let takes_keyword = |field: Field| {

@@ -420,18 +420,18 @@ impl Evaluator<'_> {
 
     /// Refuses more arguments than a function takes.
     #[inline]
-    pub(super) fn check_arity(function: &str, args: &[Value], most: usize) -> Result<()> {
-        if args.len() <= most {
+    pub(super) fn check_arity(function: &str, args: &[Value], max: usize) -> Result<()> {
+        if args.len() <= max {
             return Ok(());
         }
-        many_arguments(function, most)
+        many_arguments(function, max)
     }
 }
 
 #[cold]
 #[inline(never)]
-pub(super) fn many_arguments(function: &str, most: usize) -> Result<()> {
-    Err(Problem::ManyArguments { function: function.into(), most }.into())
+pub(super) fn many_arguments(function: &str, max: usize) -> Result<()> {
+    Err(Problem::ManyArguments { function: function.into(), max }.into())
 }
 
 /// The error for a local variable without a value.

@@ -93,27 +93,27 @@ impl Evaluator<'_> {
     }
 
     fn write_structure(&mut self, value: Value, out: &mut Writer) -> Result<()> {
-        let most = out.items_max();
-        let first = |items: &[Value]| items[..items.len().min(most)].to_vec();
+        let max = out.items_max();
+        let first = |items: &[Value]| items[..items.len().min(max)].to_vec();
         let (items, ends) = match self.as_object(value) {
             Some(Object::List(items)) => (first(items), ["[", "]"]),
             Some(Object::Tuple(items)) => {
                 (first(items), ["(", if items.len() == 1 { ",)" } else { ")" }])
             }
             Some(Object::Set(set)) if set.len() > 0 => (
-                set.first_elements(most),
+                set.first_elements(max),
                 if set.immutable { ["frozenset({", "})"] } else { ["{", "}"] },
             ),
             Some(Object::Dict(dict)) => {
                 return self.write_pairs(
-                    dict.entries().take(most).collect(),
+                    dict.entries().take(max).collect(),
                     ["{", "}"],
                     ["", ": ", ""],
                     out,
                 );
             }
             Some(&Object::View(view, dict)) => {
-                let entries = self.dict(dict).entries().take(most).collect::<Vec<_>>();
+                let entries = self.dict(dict).entries().take(max).collect::<Vec<_>>();
                 match view {
                     View::Keys => {
                         (entries.iter().map(|entry| entry.0).collect(), ["dict_keys([", "])"])

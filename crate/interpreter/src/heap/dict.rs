@@ -263,16 +263,16 @@ impl Dict {
         self.entries[self.first..].iter().flatten().map(|entry| (entry.name, entry.value))
     }
 
-    /// The first `most` entries with keys in `range`, in ascending order of the keys.
-    fn ascending_entries(&self, range: impl RangeBounds<Key>, most: usize) -> Vec<&Entry> {
+    /// The first `max` entries with keys in `range`, in ascending order of the keys.
+    fn ascending_entries(&self, range: impl RangeBounds<Key>, max: usize) -> Vec<&Entry> {
         if let Some(index) = &self.index {
-            let positions = index.range(range).take(most);
+            let positions = index.range(range).take(max);
             return positions.filter_map(|(_, &at)| self.entries[at].as_ref()).collect();
         }
         let entries = self.entries.iter().flatten();
         let mut entries: Vec<_> = entries.filter(|entry| range.contains(&entry.key)).collect();
         entries.sort_unstable_by_key(|entry| &entry.key);
-        entries.truncate(most);
+        entries.truncate(max);
         entries
     }
 
@@ -300,11 +300,11 @@ impl Dict {
 
     /// The first elements of a set: ascending if all are `None`, integers, strings or tuples of
     /// these, and else in the order in which they were added.
-    pub(crate) fn first_elements(&self, most: usize) -> Vec<Value> {
+    pub(crate) fn first_elements(&self, max: usize) -> Vec<Value> {
         if self.unsortable == 0 {
-            self.ascending_entries(.., most).into_iter().map(|entry| entry.name).collect()
+            self.ascending_entries(.., max).into_iter().map(|entry| entry.name).collect()
         } else {
-            self.entries().take(most).map(|(element, _)| element).collect()
+            self.entries().take(max).map(|(element, _)| element).collect()
         }
     }
 

@@ -18,10 +18,6 @@ use bivouac_sim::{NOTHING, NodeId, Tick};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The RNG stream for a client's commands. It draws the pause before each command, the node that is
-/// asked first, and the operation.
-const COMMAND_DRAWS: Purpose = Purpose(41);
-
 /// The ids of a client's two timers: one starts the next command, and one ends the wait for an
 /// answer.
 const NEXT_COMMAND: Timer = 0;
@@ -88,7 +84,7 @@ impl Client {
     /// events of the run.
     fn draws(&self, part: CommandPart, cx: &Context<ProgramMessage>) -> Draws {
         let index = self.id - self.n;
-        cx.draws(COMMAND_DRAWS, &[index.into(), self.number.into(), part as u64])
+        cx.draws(Purpose::COMMAND, &[index.into(), self.number.into(), part as u64])
     }
 
     /// Stops waiting for an answer, and sets the timer for the next command if one is left.

@@ -7,9 +7,6 @@ use bivouac_sim::rng::{Draws, below};
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
 
-/// The RNG stream for when and where the client of a replicated log makes a request.
-const CLIENT_DRAWS: Purpose = Purpose(40);
-
 /// The commands that the client of a replicated log requests.
 pub const LOG_COMMANDS: [&str; 3] = ["x", "y", "z"];
 /// In one of this many runs, the client leaves out one command.
@@ -41,7 +38,7 @@ pub(crate) struct LogClient {
 /// The commands that the log's client requests in this run. Their order and number depend on the
 /// seed, so that no program can know its log in advance.
 pub(crate) fn log_commands(scenario: &Scenario) -> Vec<&'static str> {
-    let mut choice = Draws::new(scenario.seed, CLIENT_DRAWS, &[0]);
+    let mut choice = Draws::new(scenario.seed, Purpose::LOG_REQUEST, &[0]);
     let mut commands = LOG_COMMANDS.to_vec();
     commands.sort_by_cached_key(|_| choice.next_u64());
     if below(RUNS_PER_SHORT_RUN, choice.next_u64()) == 0 {
@@ -53,7 +50,7 @@ pub(crate) fn log_commands(scenario: &Scenario) -> Vec<&'static str> {
 impl LogClient {
     pub(crate) fn new(scenario: &Scenario) -> Self {
         Self {
-            draws: Draws::new(scenario.seed, CLIENT_DRAWS, &[]),
+            draws: Draws::new(scenario.seed, Purpose::LOG_REQUEST, &[]),
             n: scenario.n,
             interval: scenario.network.delay,
             commands: log_commands(scenario),

@@ -15,7 +15,7 @@ pub(crate) struct NodeLog {
     /// The node's `me.committed`: how many entries of its log it has committed.
     count: usize,
     /// The largest number of committed entries that the node has had since its last crash.
-    most: usize,
+    max: usize,
     /// Whether the log has changed since [`LogHistory::update`] last checked it.
     is_new: bool,
 }
@@ -42,7 +42,7 @@ impl NodeLog {
         if self.log == Some(FieldCopy::Impossible) {
             return Err(Problem::NotCopyable { name: "log".into() });
         }
-        self.most = self.most.max(self.committed_entries().len());
+        self.max = self.max.max(self.committed_entries().len());
         self.is_new |= has_changed;
         Ok(has_changed)
     }
@@ -50,7 +50,7 @@ impl NodeLog {
     /// Records a crash. A node may lose its log in a crash and learn it again, so that is not a
     /// violation.
     pub(crate) fn record_crash(&mut self) {
-        self.most = 0;
+        self.max = 0;
     }
 
     /// The entries of `me.log`, if that is a list or a tuple.
@@ -123,9 +123,9 @@ impl LogHistory {
         let before = std::mem::replace(&mut self.lengths[node as usize], length);
         // `me.committed` may decrease, but the entries that it once covered must stay in the log.
         // After a crash, that only applies to the entries that it still covers.
-        let kept = log.first_entries(log.most);
+        let kept = log.first_entries(log.max);
         let is_short = log.entries().is_some() && length < log.count.min(before);
-        if (kept.len() < log.most || is_short)
+        if (kept.len() < log.max || is_short)
             && let Some((_, entry)) = self.entries.get(kept.len())
         {
             self.conflict.get_or_insert(violation(ViolationReason::Removed, vec![node], &[entry]));

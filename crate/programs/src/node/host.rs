@@ -6,7 +6,6 @@ use crate::messages::fields::{MessageFields, OWN_FIELDS, QUEUED_BYTES};
 use crate::messages::message::{ProgramMessage, place_value};
 use crate::messages::signatures::{Signatures, Signers, parse_signers};
 use crate::node::shared::Shared;
-use crate::python_properties::module::PROGRAM_DRAWS;
 use crate::value_table::ValueTable;
 use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem, shortened};
 use bivouac_protocol::Scenario;
@@ -14,6 +13,7 @@ use bivouac_scenario::model::ProblemKind;
 use bivouac_sim::message_key::StepKey;
 use bivouac_sim::network::latency::milliseconds_to_ticks;
 use bivouac_sim::node::{Context, Effect};
+use bivouac_sim::rng::Purpose;
 use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Value};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -314,7 +314,7 @@ impl Host for NodeHost<'_> {
     fn random(&mut self) -> Result<u64, Problem> {
         self.shared.borrow_mut().uses_chance = true;
         self.runtime.draws += 1;
-        Ok(self.cx.draw(PROGRAM_DRAWS, &[self.runtime.me.into(), self.runtime.draws]))
+        Ok(self.cx.draw(Purpose::PROGRAM, &[self.runtime.me.into(), self.runtime.draws]))
     }
 
     fn watches_field(&self, field: &str) -> bool {
@@ -336,9 +336,9 @@ impl Host for NodeHost<'_> {
     }
 }
 
-/// Converts the argument `data` of the function `name` to an integer from 1 to `most`, or returns
+/// Converts the argument `data` of the function `name` to an integer from 1 to `max`, or returns
 /// the error for the program.
-fn positive_integer_argument(name: &str, data: &Data, most: u32) -> Result<u32, Problem> {
+fn positive_integer_argument(name: &str, data: &Data, max: u32) -> Result<u32, Problem> {
     let whole = match data {
         Data::Float(number) if number.fract() != 0.0 => {
             return Err(Problem::Type { function: name.into(), found: "float".into() });
@@ -347,8 +347,8 @@ fn positive_integer_argument(name: &str, data: &Data, most: u32) -> Result<u32, 
         Data::Float(number) => Some(*number as u32),
         _ => None,
     };
-    let whole = whole.filter(|whole| (1..=most).contains(whole));
-    whole.ok_or_else(|| Problem::Range { name: name.into(), least: 1, most })
+    let whole = whole.filter(|whole| (1..=max).contains(whole));
+    whole.ok_or_else(|| Problem::Range { name: name.into(), min: 1, max })
 }
 
 impl NodeHost<'_> {
@@ -368,7 +368,7 @@ impl NodeHost<'_> {
         let id = if let Data::Int(id) = to { u32::try_from(*id).ok() } else { None };
         let NodeRuntime { me, neighbours, n, .. } = &*self.runtime;
         let node = id.filter(|id| id == me || neighbours.contains(id));
-        node.ok_or_else(|| Problem::NotANode { found: to.to_string(), most: n - 1 })
+        node.ok_or_else(|| Problem::NotANode { found: to.to_string(), max: n - 1 })
     }
 
     fn send(
@@ -530,7 +530,7 @@ impl NodeHost<'_> {
             _ => f64::NAN,
         };
         if !(0.0..=f64::from(WAIT_MAX)).contains(&milliseconds) {
-            return Err(Problem::Range { name: "wake_in".into(), least: 0, most: WAIT_MAX });
+            return Err(Problem::Range { name: "wake_in".into(), min: 0, max: WAIT_MAX });
         }
         if !self.shared.borrow().config.program.defines("wake") {
             return Err(Problem::NoTimerHandler);

@@ -148,6 +148,8 @@ impl Node for ProgramNode {
         let Some(machine) = self.machine.take() else { return true };
         let mut machine = machine.borrow_mut();
         machine.release_memory();
+        // Even after a crash in the middle of a handler, the disk is saved as it is at the end of
+        // that handler.
         match machine.copy_field(DISK_FIELD, &shared.budget) {
             FieldCopy::Value(disk) => self.disk = Some(disk),
             FieldCopy::Absent => self.disk = Some(Data::None),

@@ -23,9 +23,6 @@ const MEASURE_PREFIX: &str = "measure_";
 pub(crate) const OPERATION_FUNCTION: &str = "operation";
 pub(crate) const APPLY_FUNCTION: &str = "apply";
 
-/// The RNG stream of a program's module `random`.
-pub(crate) const PROGRAM_DRAWS: Purpose = Purpose(26);
-
 /// Whether the property with this name must hold only eventually.
 pub(crate) fn is_eventual(name: &str) -> bool {
     name.starts_with(PROPERTY_PREFIXES[1])
@@ -65,7 +62,7 @@ pub(crate) struct LoadingHost {
 impl Host for LoadingHost {
     fn random(&mut self) -> Result<u64, Problem> {
         self.draws += 1;
-        Ok(bivouac_sim::rng::draw(0, PROGRAM_DRAWS, &[self.draws]))
+        Ok(bivouac_sim::rng::draw(0, Purpose::PROGRAM, &[self.draws]))
     }
 }
 

@@ -1,11 +1,8 @@
 //! Random sequential updates: at regular times, a node that is drawn uniformly and with replacement
 //! takes a turn. A round has as many turns as there are nodes.
 
-use crate::rng::{Counter, DrawState, Purpose, below};
+use crate::rng::{Counter, DrawState, Purpose, below, start_draw};
 use crate::{NodeId, Tick};
-
-/// The RNG stream for the node of each turn.
-const TURN_DRAWS: Purpose = Purpose(28);
 
 /// Who takes each turn of a run, and when. Turns are numbered from 0.
 #[derive(Clone, Copy, Debug)]
@@ -18,7 +15,7 @@ pub struct RandomTurns {
 impl RandomTurns {
     /// The turns of `n` nodes, which are `slot_ticks` apart.
     pub fn new(seed: u64, n: u32, slot_ticks: Tick) -> Self {
-        Self { state: DrawState::new(seed, TURN_DRAWS.0), n, slot_ticks }
+        Self { state: start_draw(seed, Purpose::RANDOM_TURN), n, slot_ticks }
     }
 
     /// The node that takes `turn`.

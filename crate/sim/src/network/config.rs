@@ -77,7 +77,7 @@ pub enum Latency {
         /// The shape parameter of the gamma distribution.
         shape: f64,
         /// The minimum round-trip time in milliseconds.
-        least: f64,
+        min: f64,
         /// The scale parameter in milliseconds.
         scale: f64,
     },

@@ -31,8 +31,8 @@ impl Latency {
         let round_trip = match self {
             Self::Fixed(ticks) => return ticks,
             Self::Normal { mean, sd } => sample_normal(mean, sd, draws),
-            Self::InverseGamma { shape, least, scale } => {
-                least + scale / Gamma::new(shape, 1.0).expect("a shape above 0").sample(draws)
+            Self::InverseGamma { shape, min, scale } => {
+                min + scale / Gamma::new(shape, 1.0).expect("a shape above 0").sample(draws)
             }
         };
         milliseconds_to_ticks(round_trip / 2.0)
@@ -46,7 +46,7 @@ impl Latency {
             Self::Normal { mean, sd } => mean + 10.0 * sd,
             // The mean of scale / Gamma(shape, 1) is scale / (shape - 1). The tail is heavy, hence
             // the factor 40.
-            Self::InverseGamma { shape, least, scale } => least + 40.0 * scale / (shape - 1.0),
+            Self::InverseGamma { shape, min, scale } => min + 40.0 * scale / (shape - 1.0),
         };
         milliseconds_to_ticks(round_trip / 2.0)
     }
@@ -65,7 +65,7 @@ mod tests {
     #[test]
     fn round_trips_have_the_means_of_their_distributions() {
         let within_ohio =
-            round_trip(Latency::InverseGamma { shape: 5.5409, least: 0.333_305, scale: 0.987_249 });
+            round_trip(Latency::InverseGamma { shape: 5.5409, min: 0.333_305, scale: 0.987_249 });
         assert!((within_ohio - 0.550_7).abs() < 0.002, "{within_ohio}");
         let ohio_ireland = round_trip(Latency::Normal { mean: 73.6995, sd: 1.1958 });
         assert!((ohio_ireland - 73.699_5).abs() < 0.02, "{ohio_ireland}");

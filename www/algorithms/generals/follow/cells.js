@@ -1,8 +1,10 @@
-// The contents of a lieutenant's table of reports, which has a row for each sender. The core records
-// the values and their majorities; see crate/algorithms/src/generals/trace_tables.rs.
+// Computes the contents of a lieutenant's table of reports, which has a row for each sender. The
+// values and their majorities are recorded by the core; see
+// crate/algorithms/src/generals/trace_tables.rs.
 //
-// In OM(1), each row has one cell, which is a vote. From OM(2) on, each column is a branch of the
-// tree: the cell in column j and row k is what k says about the order that j claims to have got.
+// In OM(1), each row has a single cell, which counts as one vote. For m ≥ 2, each column is a
+// branch of the tree of reports: the cell in row k and column j is the order that, according to k,
+// lieutenant j claims to have received.
 
 import { range } from 'd3-array';
 import { t } from '../../../i18n/index.js';
@@ -60,8 +62,9 @@ const tables = memoizeWeak((run) =>
 );
 
 /**
- * Returns the table of the followed lieutenant for the whole run. The flat rule takes no majorities
- * of sub-branches, so from OM(3) on it has no rows.
+ * Returns the table of reports that the followed lieutenant receives during the whole run. With
+ * `rule=flat` and m ≥ 3 the table has no rows, because its cells would be majorities of
+ * sub-branches, which that rule does not compute.
  * @param {Scene} scene
  */
 export function tableOf(scene) {
@@ -80,7 +83,8 @@ export function tableOf(scene) {
 }
 
 /**
- * Says what is wrong with a message, such as "Should have been attack"; false if it is true.
+ * Returns a text that says what is wrong with a message, such as "Should have been attack", or
+ * false if nothing is wrong with it.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} id
  */

@@ -1,5 +1,6 @@
-// The followed lieutenant's table as markup, for screen readers and the keyboard. It is not visible,
-// because the stage draws the same table. A cell that a traitor has filled is a button that flips it.
+// Renders the followed lieutenant's table as HTML for screen readers and keyboard users. The HTML
+// is invisible, because the stage draws the same table. A cell that holds a traitor's report is a
+// button that flips the reported order.
 
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
@@ -62,7 +63,8 @@ function inboxTable(frame) {
 }
 
 /**
- * Renders the table. It is not updated during playback, when it would change under the reader.
+ * Renders the table. It is not updated during playback, so that it does not change while a screen
+ * reader is reading it.
  * @param {FollowFrame} frame
  */
 export const describeInbox = (frame) =>

@@ -1,6 +1,7 @@
-// Lays out the stage that follows one lieutenant. Its camp stands on top of its inbox, at the right.
-// The other camps form a horseshoe that opens towards the inbox. They keep the order of the rows,
-// so their roads never cross. Travel times come from the ring, so the horseshoe is not to scale.
+// Lays out the stage when it follows one lieutenant. That lieutenant's camp is on the right, above
+// its inbox, and the other camps form a horseshoe that opens towards the inbox. They are in the
+// same order as the inbox's rows, so that their roads never cross. Distances are not to scale,
+// because travel times are still based on the ring of camps.
 
 import { max, range } from 'd3-array';
 import { estimateTextWidth } from '../../../draw/pen.js';

@@ -1,6 +1,6 @@
-// Chooses the lieutenant that the stage follows in a large army. From six generals on, OM(m) has
-// too many messages to draw, so the stage shows those to one lieutenant (renderer.js). A switch
-// below the stage goes back to the whole ring.
+// Chooses the lieutenant that the stage follows in a large army. With six or more generals, OM(m)
+// has too many messages to draw, so the stage shows only the messages to one lieutenant
+// (renderer.js). A switch below the stage lets the user show the whole ring instead.
 
 import { range } from 'd3-array';
 import { nothing } from 'lit';
@@ -25,13 +25,14 @@ const isLarge = ({ algorithm, n }, m) =>
   algorithm === 'om' && n >= LARGE_ARMY.min && n <= LARGE_ARMY.max && Number(m) > 0;
 
 /**
- * Whether a run is OM(m) with m > 0 and 6 to 13 generals, so that the stage can follow a lieutenant.
+ * Whether a run is OM(m) with m > 0 and 6 to 13 generals. In such a run, the stage can follow one
+ * lieutenant.
  * @param {Pick<Run, 'trace'>} run
  */
 export const isLargeArmy = ({ trace: { header } }) => isLarge(header, header.settings.m);
 
 /**
- * Whether the stage can follow a general of a scenario, which need not have been run yet.
+ * Whether the stage can follow a given general. This needs only the parsed scenario, not a run.
  * @param {ParsedScenario} parsed
  * @param {number} node
  */

@@ -1,5 +1,6 @@
-// The renderer for a large army, which follows one lieutenant. Riders bring the reports of the other
-// generals to its inbox, where they fill in a table. The messages to the others are only counted.
+// Draws a large army from the viewpoint of one lieutenant. Riders carry the other generals' reports
+// to that lieutenant's inbox, where the reports fill a table. Messages to other lieutenants are
+// only counted.
 
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, boxCenter, FONT_SIZE_MIN } from '../../../draw/text-layout.js';

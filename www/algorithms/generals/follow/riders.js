@@ -1,6 +1,6 @@
-// The riders on the stage that follows one lieutenant. One rider carries all the reports that a
-// sender has on their way to that lieutenant in one round. He keeps pace with the fastest of them,
-// and then waits at the inbox and hands over each report at its own arrival time.
+// Places and draws the riders when the stage follows one lieutenant. A single rider carries all the
+// reports that one sender sends to that lieutenant in one round. The rider moves as fast as the
+// fastest report, then waits at the inbox and hands over each report when it is due to arrive.
 
 import { bisectRight, group, least, sort } from 'd3-array';
 import { addPath, drawArrow } from '../../../draw/arrow.js';
@@ -67,8 +67,8 @@ const journeyTicks = memoizeWeak((/** @type {Run} */ run) => {
 });
 
 /**
- * Counts the messages in flight that no rider shows. It does not list them, because there can be a
- * hundred thousand.
+ * Returns the number of messages in flight that are not carried by a rider. They are counted
+ * without being listed, because there can be a hundred thousand of them.
  * @param {FollowFrame} frame
  */
 export function omittedCount({ run, now, inFlight }) {
@@ -120,9 +120,9 @@ function placeRider(scene, { inbox, route }, { ids, leader }, limit) {
 }
 
 /**
- * Places the riders at the playhead. Each tile of a load is a message that the user can select. At
- * tick 0 nobody has left yet, because a dozen riders would hide the commander's camp while the run
- * waits for Play.
+ * Computes the riders' positions at the playhead. A rider carries its messages as tiles, which the
+ * user can select. There are no riders at tick 0, because they would hide the commander's camp
+ * until the user presses Play.
  * @param {Scene} scene
  * @param {FollowLayout} layout
  */
@@ -181,14 +181,15 @@ export function drawRoads(pen, { layout: { inbox, route }, riders }) {
 }
 
 /**
- * Whether each general has only one messenger. The stage would then often be empty, so it also
- * draws the riders to the other lieutenants, in grey.
+ * Whether each general has only one messenger. In that case the stage also draws the riders to the
+ * other lieutenants, in grey, because it would otherwise often be empty.
  * @param {Scene} scene
  */
 export const hasOwnMessengers = ({ trace }) => trace.header.settings.messengers === 'own';
 
 /**
- * Draws the horses, and the number of reports where a rider shows no tiles.
+ * Draws the riders on their horses. If a rider's reports are not shown as tiles, their number is
+ * shown instead.
  * @param {Pen} pen
  * @param {FollowFrame} frame
  */

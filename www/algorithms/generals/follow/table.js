@@ -1,5 +1,6 @@
 // Draws the inbox of the followed lieutenant: the table of its reports, the majority of each column
-// as a vote, and its decision. Where the table has no room, the inbox shows only the votes.
+// (which counts as one vote), and its decision. If the table does not fit, only the votes are
+// shown.
 
 import { addRoundedRect, drawCenteredText } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
@@ -22,15 +23,15 @@ import { correctionText, resultOf } from './cells.js';
 /** @import { Inbox } from './layout.js' */
 /** @import { FollowFrame } from './renderer.js' */
 
-/** The least width of a vote in an inbox without a table, in px. */
+/** The minimum width of a vote in an inbox without a table, in px. */
 const VOTE_WIDTH_MIN = 19;
 
 /**
- * Draws a report as a tile. A false one has a red corner, as in the execution graph.
+ * Draws a report as a tile. A false report gets a red corner, as in the execution graph.
  * @param {Pen} pen
  * @param {Box} box
  * @param {{ value: string, text?: string, isFalse?: boolean, isMajority?: boolean }} tile `value`
- *   is `a`, `r`, `lost` or `count`. A majority has round corners
+ *   is `a`, `r`, `lost` or `count`. A tile that shows a majority has rounded corners
  */
 export function drawTile(pen, box, { value, text = outcomeLetter(value), isFalse, isMajority }) {
   const { x, y, width, height } = box;
@@ -41,8 +42,9 @@ export function drawTile(pen, box, { value, text = outcomeLetter(value), isFalse
 }
 
 /**
+ * Draws the red triangle that marks a report as false.
  * @param {Pen} pen
- * @param {Point} corner the upper right one
+ * @param {Point} corner the upper right corner of the report's tile
  * @param {number} side
  */
 export function drawLieCorner(pen, { x, y }, side) {
@@ -210,7 +212,8 @@ function drawCell(pen, { now, layout: { inbox } }, cell) {
 }
 
 /**
- * Frames a cell of the diagonal, which the lieutenant has heard at first hand.
+ * Draws a frame around a cell on the table's diagonal. These cells hold the orders that the
+ * lieutenant received directly from the commander.
  * @param {Pen} pen
  * @param {Box} box
  */
@@ -287,13 +290,13 @@ function drawVotesAlone(pen, frame) {
  * @param {FollowFrame} frame
  */
 function drawTotals(pen, { trace, now, layout: { inbox } }) {
-  const { tally, most } = votesOf(trace);
+  const { tally, max } = votesOf(trace);
   const { x, y, line, resultY } = inbox;
   writeLine(pen, inbox, wordingsOf(inbox.isFlat ? 'follow-flat' : 'follow-votes'), { y: y + line });
   const width = Math.min(inbox.width / 4, 56);
   ['a', 'r'].forEach((value, i) => {
     const count = tally(now, inbox.node)[trace.header.values.indexOf(value)];
-    const height = ((resultY - y - 1.5 * line) * count) / Math.max(1, most);
+    const height = ((resultY - y - 1.5 * line) * count) / Math.max(1, max);
     const left = x + inbox.width / 2 + (i === 0 ? -width - 4 : 4);
     pen.group({ data: { total: value } }, () =>
       pen.rect(left, resultY - height, width, height).paint(`order-${value}`),
@@ -311,13 +314,15 @@ const messageCells = ({ layout: { inbox }, now }) =>
   );
 
 /**
- * The name of the target that flips a cell, which stays the same in the edited run.
+ * Returns the name of the click target that flips a cell. The name stays the same after the run is
+ * edited.
  * @param {Cell} cell
  */
 export const cellTargetName = ({ from, branch }) => `lie-${from}-about-${branch}`;
 
 /**
- * A press on a cell selects its message, or flips it if a traitor has sent it.
+ * Returns the click targets of the inbox. Clicking a cell selects its message, or flips the order
+ * if a traitor sent it.
  * @param {FollowFrame} frame
  * @returns {StageTarget[]}
  */
@@ -347,7 +352,8 @@ export function inboxTargets(frame) {
 }
 
 /**
- * Outlines the cell of the highlighted message. If that is false, a hint says why.
+ * Outlines the cell of the highlighted message. If the message is false, also shows a hint that
+ * says why.
  * @param {Pen} pen
  * @param {FollowFrame} frame
  */

@@ -83,7 +83,7 @@ export function drawGraph(pen, graph) {
 }
 
 /**
- * The execution graph with its whole legend, for a figure.
+ * Returns the execution graph with its full legend, as a printable figure.
  * @param {Graph} graph
  */
 export function graphFigure(graph) {

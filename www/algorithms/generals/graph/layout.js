@@ -42,7 +42,7 @@ const ARROW_OFFSET = 7;
  * The side of one square, in px, when a round is drawn as a matrix of senders by receivers. Squares
  * shrink below `usual` only if the diagram would otherwise be too wide.
  */
-const SQUARE_SIDE = { most: 60, usual: 19, least: 12 };
+const SQUARE_SIDE = { max: 60, usual: 19, min: 12 };
 /**
  * When a round is drawn as a ring of generals, its panel must be at least this large, in px, so
  * that the discs of all messages fit. Indexed by the number of generals.
@@ -109,8 +109,8 @@ function wrapPanels(run, width, side) {
     if (!round) return { width: tableWidth, height: row * receivers.length + LINE_HEIGHT + 4 };
     if (!isMatrix)
       return { width: side, height: (side * (1 + UPPER_RING_HEIGHT_RATIO)) / 2 + NODE_RADIUS / 2 };
-    const least = estimateTextWidth(roundSubtitle(run, round), FONT_SIZE_MIN);
-    return { width: Math.max(side * round.senders.length, least), height: row * receivers.length };
+    const min = estimateTextWidth(roundSubtitle(run, round), FONT_SIZE_MIN);
+    return { width: Math.max(side * round.senders.length, min), height: row * receivers.length };
   }
   /** @type {Panel[]} */
   const panels = [];
@@ -168,15 +168,15 @@ export function layOutGraph(run, room) {
   const ringSide =
     RING_SIDE_MIN[n] +
     (isSigned(run) && executionGraph(run).rounds.length > 2 ? SIGNED_SIZES.side : 0);
-  const { most, usual, least } =
+  const { max, usual, min } =
     n > RING_GENERALS_MAX
       ? SQUARE_SIDE
-      : { most: Math.max(ringSide, RING_SIDE_MAX), usual: ringSide, least: ringSide };
-  for (let side = most; ; side--) {
+      : { max: Math.max(ringSide, RING_SIDE_MAX), usual: ringSide, min: ringSide };
+  for (let side = max; ; side--) {
     const layout = wrapPanels(run, room.width, side);
     const { width, height } = layout.size;
     const fits = width <= room.width && (height <= room.height || side <= usual);
-    if (fits || side === least)
+    if (fits || side === min)
       return {
         ...layout,
         ...layOutRing(n, side, isSigned(run) ? SIGNED_SIZES.lane : ARROW_OFFSET),

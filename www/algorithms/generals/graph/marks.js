@@ -1,4 +1,5 @@
-// The marks for orders and generals that the execution graph's rounds and its table share.
+// Draws the symbols and labels for orders and generals that appear both in the execution graph's
+// rounds and in its table.
 
 import { drawCross, drawMask } from '../../../draw/glyphs.js';
 import { valueStyle } from '../../../draw/values.js';
@@ -20,10 +21,10 @@ export const ORDERS = ['a', 'r'];
 export const outcomeLetter = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
 
 /**
- * Whether a general is crashed or a traitor.
+ * Returns a general's fault: `crashed`, `traitor`, or null if it has none.
  * @param {Scene} graph
  * @param {number} id a general
- * @param {Round | null} round the round at whose end the general is examined, or null for the
+ * @param {Round | null} round the fault is looked up at the end of this round; null means the
  *   current tick
  */
 export function faultIn({ index: { faults }, now }, id, round) {

@@ -1,5 +1,5 @@
-// The data for the execution graph, the diagram of who sent what to whom: the messages of each
-// round, grouped by sender and receiver.
+// Prepares the data for the execution graph, the diagram of who sent what to whom. It groups the
+// messages of each round by sender and receiver.
 
 import { group, range, sort, union } from 'd3-array';
 import { t } from '../../../i18n/index.js';
@@ -81,11 +81,11 @@ export const executionGraph = memoizeWeak((/** @type {Run} */ run) => {
 });
 
 /**
- * Selects from a bundle (the messages from one general to another in one round) those that are no
- * longer in transit.
+ * Returns the ids of the messages in a bundle that have arrived or been lost by the playhead. A
+ * bundle is all messages from one general to another in one round.
  * @param {Scene} scene
  * @param {Bundle} bundle
- * @returns {number[]} the bundle's messages that have arrived or been lost up to the playhead
+ * @returns {number[]}
  */
 export const endedMessages = ({ run, now }, { ids }) =>
   ids.slice(0, bisectRightBy(ids, executionGraph(run).ends, now));
@@ -114,8 +114,8 @@ const summaryCache = memoizeWeak((/** @type {Bundle} */ { ids }) =>
 );
 
 /**
- * Summarizes the messages from one general to another in one round, as far as they have arrived or
- * been lost: groups them into attack, retreat and lost, and says whether any is false.
+ * Summarizes the messages from one general to another in one round that have arrived or been lost
+ * so far. It groups them into attack, retreat and lost, and says whether any of them is false.
  * @param {Scene} scene
  * @param {Bundle} bundle
  */
@@ -133,9 +133,9 @@ export const selectedBundle = ({ run, selection }) =>
     : undefined;
 
 /**
- * A general's label in the graph and in the tree of reports: the first letters of its custom name
- * if they tell it from the others, or else C for the commander and the id for the others. In SM(m)
- * it is always the id, as in the chains of signers.
+ * Returns a general's short label for the execution graph and the tree of reports. This is the
+ * first letters of its custom name if they are unique, and otherwise "C" for the commander or the
+ * id for a lieutenant. In SM(m) it is always the id, to match the chains of signers.
  * @param {Pick<Scene, 'names' | 'trace'>} scene
  * @param {number} id
  */

@@ -1,5 +1,5 @@
-// The table beside the execution graph: what each lieutenant bases its decision on, up to the
-// current tick, and that decision. Its rows line up with those of the rounds' matrices.
+// Draws the table beside the execution graph, which shows each lieutenant's decision and what it is
+// based on, up to the current tick. The table's rows line up with the rows of the rounds' matrices.
 
 import { sum } from 'd3-array';
 import { addRect } from '../../../draw/glyphs.js';
@@ -33,7 +33,7 @@ export function drawTable(pen, graph, width) {
  * Draws the column of decisions.
  * @param {Pen} pen
  * @param {Table} graph
- * @param {number} x its middle
+ * @param {number} x the centre of the column
  */
 export function drawDecisions(pen, graph, x) {
   const { run, trace, index, now, layout } = graph;
@@ -59,9 +59,10 @@ const voteGrid = memoizeWeak((/** @type {Graph['run']} */ run) => {
 });
 
 /**
- * For each traitor's column, whether all loyal lieutenants count the same vote in it. A column is
- * omitted while a vote is missing, and all are omitted with fewer than two loyal lieutenants.
- * Under a lying commander, OM(m) works by giving all loyal generals the same votes.
+ * Checks, for each traitor's column, whether all loyal lieutenants have the same vote in it. This
+ * matters because OM(m) defeats a lying commander by giving all loyal lieutenants the same votes.
+ * Columns with a missing vote are omitted, and the result is empty if there are fewer than two
+ * loyal lieutenants.
  * @param {import('../../../views/stage/scene.js').Scene} scene
  * @returns {{ column: number, isEqual: boolean }[]}
  */
@@ -107,8 +108,9 @@ function drawVotes(pen, graph) {
 }
 
 /**
- * Draws the votes. A square is the value that the row's loyal lieutenant uses for the column's
- * lieutenant in its final majority, and the diagonal is the order that it received.
+ * Draws the votes as a grid of squares. Each row belongs to a loyal lieutenant, and shows the value
+ * that it counts for each other lieutenant in its final majority. The square on the diagonal is the
+ * order that it received from the commander.
  * @param {Pen} pen
  * @param {Table} graph
  */

@@ -1,5 +1,5 @@
-// The view of the execution graph, the diagram of who sent what to whom in each round.
-// Below the diagram it lists the messages of the selected arrow or matrix square.
+// Shows the execution graph, the diagram of who sent what to whom in each round. Below the diagram,
+// the view lists the messages of the selected arrow or matrix square.
 
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';

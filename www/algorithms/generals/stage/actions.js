@@ -1,4 +1,4 @@
-// The word at each loyal general's camp at the end of a run: "attacks" or "retreats".
+// Labels each loyal general's camp with "attacks" or "retreats" at the end of a run.
 
 import { least } from 'd3-array';
 import { estimateTextWidth } from '../../../draw/pen.js';
@@ -19,10 +19,10 @@ const SCALE_MIN = 0.6;
 const DISTANCES = [0, 8, 18];
 
 /**
- * Places the words once the run has ended. If one has no room, none is written: the flags show the
- * same decisions.
+ * Positions the "attacks" and "retreats" labels once the run has ended. If any label does not fit,
+ * all are omitted, since the flags show the same decisions.
  * @param {CampFrame} frame
- * @param {Box[]} obstacles what a word must not cover, apart from the arrows
+ * @param {Box[]} obstacles the boxes that a label must not cover, in addition to the arrows
  */
 export function placeActions(frame, obstacles) {
   const { trace, index, layout, now } = frame;

@@ -1,7 +1,7 @@
-// The arrows that remain on the stage after messages have arrived, showing which general told which
-// other general what. One arrow represents all messages from one general to another. If that is a
-// single message, a small label (tag) on the arrow shows its order. In SM(m), each message has a
-// tag, with its chain of signers.
+// Draws the arrows that stay on the stage after messages have arrived, to show who told what to
+// whom. One arrow represents all messages from one general to another. If there is only one such
+// message, a small label (a tag) on the arrow shows its order. In SM(m), every message has a tag,
+// which also lists its chain of signers.
 
 import { group, range, sort } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
@@ -44,9 +44,9 @@ import { isChoosable, lieTarget } from './targets.js';
  */
 
 /**
- * With more generals than this, the stage draws only the arrows to one general: the one whose
- * viewpoint a lesson shows, or the one that the user selected. A large army of OM(m) has a table for
- * that instead (../follow).
+ * With more generals than this, the stage draws only the arrows to one general: the one that a
+ * lesson follows, or the one that the user has selected. For a large army in OM(m), the stage shows
+ * a table instead (../follow).
  */
 export const ALL_ARROWS_GENERALS_MAX = 5;
 /** @type {Record<string, string>} the tags of failed messages that were not simply lost */
@@ -79,8 +79,9 @@ function shortenRoute(frame, ids) {
 }
 
 /**
- * @type {(frame: Frame) => Arrow[]} the arrows for the messages that have arrived or been lost;
- *   cached per frame
+ * Returns the arrows for the messages that have arrived or been lost. The result is cached per
+ * frame.
+ * @type {(frame: Frame) => Arrow[]}
  */
 export const buildArrows = memoizeWeak((frame) => {
   const { trace, index, followedNode, selection } = frame;
@@ -113,7 +114,8 @@ export const buildArrows = memoizeWeak((frame) => {
 });
 
 /**
- * Draws the arrow for the messages from one general to another. It ends in a cross if none counts.
+ * Draws the arrow for the messages from one general to another. It ends in a cross if none of the
+ * messages was accepted.
  * @param {Pen} pen
  * @param {Pick<Arrow, 'route' | 'values' | 'hasFalse' | 'hasRejected'>} arrow
  */
@@ -145,7 +147,8 @@ export function commonOrder(values) {
 }
 
 /**
- * The tag of a message that has ended: its order with any signers, or what became of it.
+ * Returns the tag for a message that is no longer in transit. The tag shows the order and any
+ * signers or, if the message did not arrive in time, what happened to it.
  * @param {Scene} scene
  * @param {number} id
  * @param {boolean} isSpelledOut false for the short form
@@ -196,7 +199,7 @@ export const tagBox = (at, { text }, size) =>
  * @param {Point} at
  * @param {Tag} tag
  * @param {number} size
- * @param {boolean} [isFilled] true for a tag that a click flips
+ * @param {boolean} [isFilled] true if the user can click the tag to flip its order
  */
 export function drawTag(pen, at, tag, size, isFilled = false) {
   const { text, value } = tag;
@@ -275,12 +278,13 @@ const tagCandidates = (frame, id, route, { size, mayHaveWords }) =>
   });
 
 /**
- * Positions the tags of the arrows, those of traitors first. A tag avoids other arrows if possible,
- * and is omitted if it fits nowhere.
+ * Positions the tags on the arrows, starting with the traitors' tags. A tag avoids other arrows if
+ * possible, and is omitted if it fits nowhere.
  * @param {Frame} frame
  * @param {number} scale the scale of the camps
- * @param {{ firm: Box[], soft: Box[] }} obstacles rather than being omitted, a tag that a click
- *   flips may cover the soft ones, and even the tip of an arrow if a lesson's task needs the tag
+ * @param {{ firm: Box[], soft: Box[] }} obstacles tags never cover the `firm` boxes. A clickable
+ *   tag that fits nowhere else may cover the `soft` boxes, and even the tip of an arrow if a
+ *   lesson's task needs that tag
  * @param {boolean} hasLetters true to use letters even where words would fit
  */
 export function placeTags(frame, scale, { firm, soft }, hasLetters) {
@@ -329,7 +333,8 @@ const tagOutline = (box, gaps = 1) =>
   );
 
 /**
- * A press on a tag selects its message, or flips it if a traitor has sent it.
+ * Returns the click targets of the tags. Clicking a tag selects its message, or flips the order if
+ * a traitor sent it.
  * @param {Scene} scene
  * @param {ReturnType<typeof placeTags>} tags
  * @returns {import('../../../views/stage/targets.js').StageTarget[]}

@@ -1,5 +1,5 @@
-// Draws the generals' camps and their names, which the ring (renderer.js) and the stage that follows
-// one lieutenant (../follow) have in common.
+// Draws the generals' camps and names. This code is shared by the ring (renderer.js) and by the
+// stage that follows one lieutenant (../follow).
 
 import { drawCrown, drawMask, drawValueSymbol } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
@@ -30,7 +30,8 @@ const CAMP_BOX = { x: -62, y: -101, width: 124, height: 124 };
 const ROUND_TOTAL_WIDTH_MIN = 310;
 
 /**
- * Returns the parts of a layout that say where the stage marks a camp, for example as crashed.
+ * Returns the layout fields that tell the stage where to draw its marks on a camp, such as the mark
+ * for a crash.
  * @param {Camps} camps
  */
 export const campOutline = ({ nodes, scale, figure, hasPeople }) => ({
@@ -118,7 +119,7 @@ function drawDisc(pen, scale, { isCommander, isTraitor, value }) {
 }
 
 /**
- * Writes a general's name, centred at a point of its baseline. It is red for a traitor.
+ * Draws a general's name, in red for a traitor. The point (x, y) is the middle of the baseline.
  * @param {Pen} pen
  * @param {CampsFrame} frame
  * @param {Point & { id: number, text: string, size: number }} name
@@ -136,7 +137,8 @@ export function drawName(pen, frame, { id, text, x, y, size }, style) {
 export const roundLabelSize = ({ width }) => clamp(width / 36, FONT_SIZE_MIN, 20);
 
 /**
- * The name of the current round, in the corner of the stage. Only lockstep has a current round.
+ * Returns the text and the box of the label that names the current round, in the corner of the
+ * stage. The text is empty unless the run has lockstep rounds.
  * @param {CampsFrame} frame
  */
 export function roundLabel({ trace, now, layout }) {

@@ -1,4 +1,4 @@
-// The note beside the commander's camp that says that it has given two different orders.
+// Shows a note beside the commander's camp if the commander has given two different orders.
 
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { distanceBetween } from '../../../draw/points.js';
@@ -14,7 +14,8 @@ import { arrowBoxes, textSize } from './arrows.js';
 const DISTANCES = [2, 14, 28];
 
 /**
- * Places the note, if there is one and it has room. The legend says the same.
+ * Positions the note. Returns undefined if no note is needed or if it does not fit, which is
+ * acceptable because the legend gives the same information.
  * @param {CampFrame} frame
  * @param {Box[]} obstacles
  */

@@ -1,5 +1,6 @@
-// The drawings for the stage of the generals: general, tents, banner, messenger and city. Each
-// is drawn at scale 1 with its base at the origin; the caller moves it into position with `pen.group`.
+// Draws the figures on the generals' stage: general, tents, banner, messenger and city. Each is
+// drawn at scale 1 with its base at the origin, and the caller moves it into position with
+// `pen.group`.
 
 import { drawPerson, FACE_HEIGHT } from '../../../draw/cast.js';
 import { drawFlag } from '../../../draw/glyphs.js';
@@ -29,9 +30,9 @@ const HORSEMAN =
 export const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
 /** A general stands at this place of its camp, and is this much smaller than a person of the cast. */
 const GENERAL = { x: -30, y: 7, scale: 0.75 };
-/** The centre of its face. */
+/** The centre of the general's face, relative to its camp. */
 export const FACE = { x: GENERAL.x, y: GENERAL.y - FACE_HEIGHT * GENERAL.scale };
-/** A smaller camp has no general, but a crown or a mask as a mark. */
+/** Below this scale, a camp is drawn without its general, and a crown or a mask shows the role. */
 export const GENERAL_SCALE_MIN = 0.5;
 
 /**
@@ -83,7 +84,7 @@ export function drawBanner(pen, value, scale) {
 }
 
 /**
- * A messenger riding to the right.
+ * Draws a messenger riding to the right.
  * @param {Pen} pen
  * @param {string} style
  */
@@ -95,7 +96,7 @@ const DOME = 'M -15 -52 C -15 -74 -6 -76 0 -80 C 6 -76 15 -74 15 -52 Z';
 const GATE = 'M -11 0 L -11 -13 C -11 -24 11 -24 11 -13 L 11 0 Z';
 
 /**
- * The walled city, with its gate at the origin.
+ * Draws the walled city, with its gate at the origin.
  * @param {Pen} pen
  */
 export function drawCity(pen) {

@@ -61,19 +61,22 @@ const SEPARATE_STARTS_MAX = 10;
 const DETOURS = range(0, 49, 6);
 
 /**
- * The distance from the middle of a camp to the middle of its tally, in px.
+ * The distance from the middle of a camp to the middle of the vote counts beside it, in px.
  * @param {number} scale
  */
 export const tallyOffset = (scale) =>
   CAMP_DIMENSIONS.half * scale + Math.min(TALLY_HALF_WIDTH, 36 * scale);
 
 /**
- * The distance from the foot of a camp to the baseline of its set V, in px.
+ * The distance from the foot of a camp to the baseline of the text that shows its set V, in px.
  * @param {number} scale
  */
 export const setBaseline = (scale) => 22 * scale + 28;
 
-/** @type {(scale: number) => Ring['figure']} how a camp is drawn at a scale */
+/**
+ * Chooses how to draw a camp at a scale: as three tents, one tent or a disc.
+ * @type {(scale: number) => Ring['figure']}
+ */
 export const campFigure = (scale) => (scale >= 0.4 ? 'tents' : scale >= 0.22 ? 'tent' : 'disc');
 
 /**

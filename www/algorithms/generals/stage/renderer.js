@@ -1,5 +1,5 @@
-// The renderer of the generals' ring: nodes are camps around a city, and messages are riders with
-// flags. In a large army, ../follow replaces it unless the user asks for the whole ring.
+// Draws the generals as a ring of camps around a city, and their messages as riders with flags. For
+// a large army, the renderer in ../follow is used instead, unless the user asks for the whole ring.
 
 import { range } from 'd3-array';
 import {

@@ -13,7 +13,7 @@ import { setBaseline } from './layout.js';
 const CRACK_PATH = 'M 6 -8 L -1.5 -1.5 L 1.5 1.5 L -6 8';
 
 /**
- * Draws a seal at the pen's origin. That of a forged signature is broken.
+ * Draws a seal at the pen's origin. A broken seal represents a forged signature.
  * @param {Pen} pen
  */
 export function drawSeal(pen, isBroken = false) {
@@ -25,8 +25,8 @@ export function drawSeal(pen, isBroken = false) {
 }
 
 /**
- * Writes a lieutenant's set V below its name, or draws the shapes of its orders beside a small
- * camp. A broken seal lies beside the camp once the lieutenant has rejected a forgery.
+ * Draws a lieutenant's set V: as text below its name or, if the camp is small, as symbols beside
+ * it. Also draws a broken seal beside the camp once the lieutenant has rejected a forgery.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout

@@ -33,16 +33,17 @@ const QUEUE_BOX = { x: -9, y: -32, width: 18, height: 34 };
 const BRICK = { width: 14, height: 4.4, gap: 1.3 };
 
 /**
- * Votes are drawn as a stack of bricks beside each general's camp. Returns how many votes one brick
- * represents, which is the same for all camps throughout a run.
+ * Returns how many votes one brick represents in the stacks beside the camps. The number is the
+ * same for all camps throughout a run.
  * @param {Scene} scene
- * @returns {number}  1, 2, 5, 10, 20, 50, ...
+ * @returns {number} 1, 2, 5, 10, 20, 50, ...
  */
-export const votesPerBrick = ({ trace }) => roundUpToNiceNumber(votesOf(trace).most / BRICKS_MAX);
+export const votesPerBrick = ({ trace }) => roundUpToNiceNumber(votesOf(trace).max / BRICKS_MAX);
 
 /**
- * Draws the votes that a general has counted, beside its camp: a column of bricks for each order,
- * and their numbers once it has decided. A single vote would only repeat the flag, so it is left out.
+ * Draws the votes that a general has counted as one column of bricks per order, and adds the counts
+ * once the general has decided. Until then, a single vote is not drawn, because the flag already
+ * shows it.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout
@@ -50,16 +51,16 @@ export const votesPerBrick = ({ trace }) => roundUpToNiceNumber(votesOf(trace).m
  */
 export function drawTally(pen, scene, { scale, gap }, { id, tally: { x: middle, y } }) {
   const { values } = scene.trace.header;
-  const { tally, most } = votesOf(scene.trace);
+  const { tally, max } = votesOf(scene.trace);
   const counts = tally(scene.now, id);
   const hasDecided = scene.index.decision(scene.now, id) !== null;
   if (counts[0] + counts[1] < (hasDecided ? 1 : 2)) return;
   const order = displayOrder(values);
   const step = (BRICK.width + 4) * scale;
   const room = 2 * (gap - CAMP_DIMENSIONS.half * scale - tallyOffset(scale));
-  const fittingSize = room / estimateTextWidth(`${most} < ${most}`, 1, 700);
+  const fittingSize = room / estimateTextWidth(`${max} < ${max}`, 1, 700);
   const size =
-    most < 10 ? clamp(Math.min(30 * scale, fittingSize), FONT_SIZE_MIN, 18) : FONT_SIZE_MIN;
+    max < 10 ? clamp(Math.min(30 * scale, fittingSize), FONT_SIZE_MIN, 18) : FONT_SIZE_MIN;
   const foot = y - 3 - size;
   order.forEach((value, i) => {
     if (counts[value] === 0) return;
@@ -74,7 +75,7 @@ export function drawTally(pen, scene, { scale, gap }, { id, tally: { x: middle, 
   });
   // If the numbers would touch the next camp, only a highlighted camp shows them.
   const fits =
-    scale >= (most < 10 ? NUMBERS_SCALE_MIN : LONG_NUMBERS_SCALE_MIN) && size <= fittingSize;
+    scale >= (max < 10 ? NUMBERS_SCALE_MIN : LONG_NUMBERS_SCALE_MIN) && size <= fittingSize;
   if (!hasDecided || (!fits && !highlightStyle(scene, 'node', id))) return;
   const [first, second] = order.map((value) => counts[value]);
   const sign = first > second ? '>' : first < second ? '<' : '=';
@@ -101,8 +102,8 @@ function drawColumn(pen, style, { x, y, scale }, bricks) {
 }
 
 /**
- * Draws the messages that a general has not sent yet because its messenger is away, as up to five
- * scrolls beside the flag, and the number of a longer queue.
+ * Draws the messages that a general has not sent yet because its messenger is away. Up to five are
+ * shown as scrolls beside the flag, and a longer queue is also labelled with its length.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring & { hasPeople: boolean }} layout
@@ -142,11 +143,11 @@ export function drawScrolls(pen, count) {
 
 /**
  * Rounds up to the next of 1, 2, 5, 10, 20, and so on.
- * @param {number} least
+ * @param {number} min
  * @returns {number}
  */
-function roundUpToNiceNumber(least) {
+function roundUpToNiceNumber(min) {
   let step = 1;
-  for (let i = 0; step < least; i++) step *= i % 3 === 1 ? 2.5 : 2;
+  for (let i = 0; step < min; i++) step *= i % 3 === 1 ? 2.5 : 2;
   return step;
 }

@@ -1,5 +1,6 @@
-// What a click changes among the generals: a traitor's message by its tag or cell, who is a traitor by the
-// heads or masks, and the order by the commander's flag.
+// Defines the click targets on the generals' stage. Clicking a tag or a table cell flips a
+// traitor's message, clicking a head or a mask changes who is a traitor, and clicking the
+// commander's flag changes the order.
 
 import { drawMask, FLAG_LEGIBLE_SCALE } from '../../../draw/glyphs.js';
 import { boxAround, overlaps } from '../../../draw/text-layout.js';
@@ -21,7 +22,8 @@ import { FACE } from './glyphs.js';
 /** @typedef {CampsFrame['layout']['nodes'][number]} Camp */
 
 /**
- * Whether the user can choose the order of a message: a traitor has sent it, and it arrived.
+ * Whether the user can choose which order a message carries. This requires that a traitor sent the
+ * message and that it arrived.
  * @param {Pick<Scene, 'trace' | 'index'>} scene
  * @param {number} id
  */
@@ -32,7 +34,7 @@ export function isChoosable(scene, id) {
 }
 
 /**
- * The part of a target that flips a traitor's message.
+ * Returns the `gesture` and `edit` fields for a click target that flips a traitor's message.
  * @param {number} id
  * @returns {Pick<StageTarget, 'gesture' | 'edit'>}
  */
@@ -68,7 +70,7 @@ const hasRoomForMasks = memoizeWeak(
 );
 
 /**
- * Whether masks and the commander's flag are targets.
+ * Whether the user can click the traitors' masks and the commander's flag.
  * @param {CampsFrame} frame
  */
 export const hasRoleTargets = (frame) =>
@@ -118,7 +120,7 @@ function flagTarget({ layout: { nodes, scale } }) {
 }
 
 /**
- * The targets that change who is a traitor, and what the commander orders.
+ * Returns the click targets that change who is a traitor and what the commander orders.
  * @param {CampsFrame} frame
  * @returns {StageTarget[]}
  */

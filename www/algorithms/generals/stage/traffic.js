@@ -1,5 +1,5 @@
-// The whole ring of a large army has too many messages for riders. It shows their traffic instead,
-// as one arrow from each sender to each receiver.
+// Draws the messages in flight as one arrow from each sender to each receiver. The ring of a large
+// army uses these arrows when there are too many messages to draw as riders.
 
 import { drawArrow, pathPrefix } from '../../../draw/arrow.js';
 import { reachedFraction, transitProgress } from '../../../views/stage/messages.js';
@@ -9,8 +9,8 @@ import { isLargeArmy } from '../follow/lieutenant.js';
 /** @import { Frame, Scene } from '../../../views/stage/scene.js' */
 
 /**
- * Whether the ring shows arrows instead of riders, given the messages in flight. That is the case if
- * a large army has more of them than generals.
+ * Whether the ring shows arrows instead of riders. It does so when a large army has more messages
+ * in flight than generals.
  * @param {Scene} scene
  * @param {number[]} inFlight
  */
@@ -18,7 +18,8 @@ export const showsTraffic = (scene, inFlight) =>
   isLargeArmy(scene) && !scene.isWorld && inFlight.length > scene.trace.header.n;
 
 /**
- * Draws the arrows. Each grows with the oldest of its messages, and is red if any of them is false.
+ * Draws the arrows. An arrow grows as its oldest message travels, and is red if any of its messages
+ * is false.
  * @param {Pen} pen
  * @param {Frame} frame
  */

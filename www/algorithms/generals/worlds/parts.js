@@ -1,6 +1,6 @@
-// How the generals appear in a lesson's side-by-side runs (worlds). Three generals, or three
-// groups, are drawn as a triangle with their inboxes below. Identical inboxes in adjacent worlds
-// are linked, to show that a general cannot tell those worlds apart.
+// Defines how the generals appear in a lesson's side-by-side runs (worlds). Three generals, or
+// three groups, are drawn as a triangle with their inboxes below. Identical inboxes in adjacent
+// worlds are linked, to show that a general cannot tell those worlds apart.
 
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';

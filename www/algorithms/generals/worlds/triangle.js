@@ -1,6 +1,6 @@
-// Draws a commander and two lieutenants, with an arrow for what each tells the others. Each of the
-// three may be a group of generals: their tents begin on a ring, and move together as the run
-// plays.
+// Draws a commander and two lieutenants as a triangle, with arrows for what they tell each other.
+// Each corner may also be a group of generals, whose tents start on a ring and move together as the
+// run plays.
 
 import {
   drawCrown,
@@ -172,7 +172,7 @@ export function drawTriangle(pen, moment, size) {
  * to another, or null if that message has not been delivered yet.
  * @param {Moment} moment
  * @param {number} from
- * @param {number} to like `from`, a corner of the triangle
+ * @param {number} to the receiving corner
  */
 export function firstMessage({ run, tick, groupSize }, from, to) {
   const { messages } = run.trace;

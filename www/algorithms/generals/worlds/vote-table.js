@@ -1,4 +1,4 @@
-// One of a lesson's side-by-side runs as its table of votes, without the messages.
+// Draws one of a lesson's side-by-side runs as a table of votes, without its messages.
 
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';

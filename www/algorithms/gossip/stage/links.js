@@ -21,7 +21,7 @@ const ARROWS_MAX = 24;
 const UNDELIVERED_MS = 700;
 
 /**
- * The style name of a gossip link, which shows whether its ends listen to each other.
+ * Returns the style name for a link, which shows whether the two nodes listen to each other.
  * @type {typeof linkStyle}
  */
 export function connectionStyle(scene, ends) {

@@ -58,7 +58,8 @@ function countVersions(scene, ids) {
 }
 
 /**
- * What a node's disc shows: one version, or the number of payments by version.
+ * Returns what a node's disc shows: either its version of one payment (`value`), or how many
+ * payments it holds of each version (`parts`).
  * @param {Scene} scene
  * @param {number} id
  * @returns {{value?: string | null, parts?: [string, number][]}}
@@ -161,8 +162,8 @@ function drawInbox(pen, r, count) {
 }
 
 /**
- * The title and the coloured segments of the bar below the nodes, which shows how many of the
- * correct nodes hold each version.
+ * Returns the title and the coloured segments of the bar below the nodes. The bar shows how many of
+ * the correct nodes hold each version.
  * @param {Scene} scene
  * @returns {{title: string, segments: Segment[]}}
  */

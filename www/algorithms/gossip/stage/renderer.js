@@ -1,5 +1,5 @@
-// The renderer for gossip, which extends the `dotsRenderer` renderer with payments. A message is a
-// flag with its payment's version, or a row of symbols if it carries several payments.
+// The renderer for gossip, which extends `dotsRenderer` with payments. A message is drawn as a flag
+// with its payment's version, or as a row of symbols if it carries several payments.
 
 import { drawCross, drawValueSymbol } from '../../../draw/glyphs.js';
 import { boxAround } from '../../../draw/text-layout.js';

@@ -1,5 +1,5 @@
-// The data for the table with a row per node and a column per payment: the visible cells, the
-// totals, and the differences between the payments that two nodes have stored.
+// Computes the data for the table with a row per node and a column per payment: the visible cells,
+// the totals, and the differences between the payments that two nodes have stored.
 
 import { range, sum } from 'd3-array';
 import { VERSION } from '../payments.js';
@@ -75,9 +75,9 @@ export const ROWS_MAX = 120;
 /**
  * @param {number} from
  * @param {number} all
- * @param {number} most
+ * @param {number} max
  */
-const visibleRange = (from, all, most) => ({ from, to: Math.min(all, from + most), all });
+const visibleRange = (from, all, max) => ({ from, to: Math.min(all, from + max), all });
 
 /**
  * Computes the visible part of the table at a tick, and the totals over the whole table.
@@ -121,7 +121,7 @@ export function tableModel(run, tick, settings) {
 }
 
 /**
- * The client's balance, as a node computes it from its payments.
+ * Returns the client's balance according to the payments that a node has stored.
  * @param {Payments} payments
  * @param {number} tick
  * @param {number} node

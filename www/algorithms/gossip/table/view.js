@@ -177,8 +177,8 @@ function details(state, run) {
 }
 
 /**
- * Renders the table of nodes by payments, or the stored payments of two nodes side by side, with
- * the controls and the legend.
+ * Renders the payment table with its controls and legend. Depending on the settings, it shows
+ * either all nodes and payments, or the stored payments of two nodes side by side.
  * @param {State} state
  * @param {Run} run
  */

@@ -1,5 +1,5 @@
-// The user's copy of a run's blocks, in which payments and nonces can be edited and mined again.
-// The core does all hashing. Nothing here changes the run.
+// Holds the user's copy of a run's blocks, in which the user can edit payments and nonces and mine
+// blocks again. The core does all hashing, and the run itself is never changed.
 
 import { requestHashes } from './excerpt.js';
 
@@ -21,10 +21,13 @@ import { requestHashes } from './excerpt.js';
  * @typedef {'nonce' | 'link' | 'target' | 'ancestor'} Flaw
  */
 
-/** The core takes a nonce of 32 bits. */
+/** The largest nonce, because the core stores nonces in 32 bits. */
 export const NONCE_MAX = 2 ** 32 - 1;
 
-/** The blocks of one run with the user's edits. Both maps are keyed by a block's position. */
+/**
+ * The blocks of one run, together with the user's edits. The maps `originals` and `edits` are keyed
+ * by a block's position.
+ */
 export class BlockCopy {
   /** @type {Map<number, Draft>} */
   originals = new Map();
@@ -131,8 +134,8 @@ export class BlockCopy {
 const toDraft = (hashed) => ({ content: hashed.content, nonce: String(hashed.nonce), hashed });
 
 /**
- * The shell command that prints the hash of a line. Backslashes go outside the quotes too, because
- * the shell fish interprets them inside.
+ * Returns a shell command that prints the SHA-256 hash of a line. Backslashes are escaped outside
+ * the quotes, like single quotes, because the fish shell would interpret them inside.
  * @param {string} line
  */
 export const commandFor = (line) => `printf %s '${line.replace(/['\\]/g, "'\\$&'")}' | sha256sum`;

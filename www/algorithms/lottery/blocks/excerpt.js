@@ -1,4 +1,4 @@
-// Chooses the few blocks that the view "Blocks" and its figure show, and fetches their hashes.
+// Chooses the few blocks that the "Blocks" view and its figure show, and fetches their hashes.
 
 import { max, range, sort } from 'd3-array';
 import { t } from '../../../i18n/index.js';
@@ -17,8 +17,8 @@ const SHOWN_HEIGHTS = 3;
 const BLOCKS_PER_HEIGHT_MAX = 2;
 
 /**
- * The blocks around the selected one. Where a height has too many, the selected block's own chain
- * comes first, and then the blocks that branch off from that chain.
+ * Chooses the blocks to show around the selected block. If there are too many at one height, it
+ * prefers the selected block's own chain, and then the blocks that branch off from that chain.
  * @param {Run} run
  * @param {number} now
  * @param {string} [around] the name of the selected block, such as 3a. If no such block exists at
@@ -55,7 +55,7 @@ export function selectExcerpt(run, now, around) {
 }
 
 /**
- * The texts of a block that do not depend on hashes.
+ * Returns the labels for a block's card that can be shown before its hash is known.
  * @param {Run} run
  * @param {number} now
  * @param {Block} block
@@ -76,7 +76,8 @@ export function blockLabels(run, now, { position, parent, height, miner, tick })
 }
 
 /**
- * Lets the core mine a few more ancestors of some blocks. Repeat this until the answer is `done`.
+ * Requests the hashes of some blocks. The core has to mine their ancestors first and does only a
+ * few per request, so repeat the call until the answer's state is `done`.
  * @param {import('../../../store/commands/index.js').Commands} commands
  * @param {Block[]} blocks
  */
@@ -84,7 +85,7 @@ export const requestHashes = (commands, blocks) =>
   commands.queryOnce({ block_hashes: { ids: blocks.map(({ id }) => id) } });
 
 /**
- * The first digits of a hash, which suffice to tell it from the others.
+ * Shortens a hash to its first ten digits, which are enough to distinguish it from the others.
  * @param {string} hash
  */
 export const shortHash = (hash) => `${hash.slice(0, 10)}…`;

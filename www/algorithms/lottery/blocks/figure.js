@@ -1,5 +1,5 @@
-// The view "Blocks" as a printable figure. It shows the run's blocks without the user's edits, so
-// that a link determines it.
+// Draws the "Blocks" view as a printable figure. The figure ignores the user's edits, so that the
+// same link always gives the same figure.
 
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { shortenToFit, FONT_SIZE_MIN, wrapText } from '../../../draw/text-layout.js';

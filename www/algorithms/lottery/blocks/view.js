@@ -1,5 +1,5 @@
-// The view "Blocks": a few consecutive blocks with their real hashes and nonces, as cards that the
-// user can edit and mine again.
+// The "Blocks" view shows a few consecutive blocks with their real hashes and nonces. Each block is
+// a card that the user can edit and mine again.
 
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -144,8 +144,8 @@ function progress(copy, blocks) {
 }
 
 /**
- * Renders the view, and requests the hashes that it lacks. Touching a card pauses playback if a new
- * block could take the card's place.
+ * Renders the view, and requests any missing hashes. Focusing a card pauses playback if more blocks
+ * are still to come, because a new block could replace that card.
  * @param {Store} store
  * @param {Run} run
  * @param {BlockCopy} copy

@@ -1,5 +1,5 @@
-// Draws a block that travels between miners: as a small labelled block with an arrow, or as a speck
-// where there is no room. Other messages are plain dots.
+// Draws a block that travels between miners as a small labelled block with an arrow, or as a tiny
+// square if there is no room for that. Other messages are plain dots.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { pointAround } from '../../../draw/points.js';
@@ -31,7 +31,8 @@ const carriedBlock = (scene, id) =>
   chainOf(scene).positionOf(scene.trace.messages.about[id]) ?? GENESIS_POSITION;
 
 /**
- * The messages that are the first to bring a block to a miner, or would be if they were not lost.
+ * Returns the ids of the messages that bring a block to a miner that does not have it yet,
+ * including such messages that get lost.
  */
 export const firstDeliveries = memoizeWeak((/** @type {Trace} */ trace) => {
   const { from, to, about, arrived } = trace.messages;

@@ -48,8 +48,8 @@ const LINE_HEIGHT = 14;
 const SYMBOL_SPACING = 11;
 
 /**
- * Returns the letter of the value whose colour is used to draw a miner. If there is an attacker,
- * all honest miners share one colour.
+ * Returns a miner's colour, identified by the letter of the value that has this colour. If there is
+ * an attacker, all honest miners share one colour.
  * @param {PlacedTree} tree
  * @param {number} miner
  */
@@ -57,7 +57,8 @@ export const minerHue = ({ scene }, miner) =>
   scene.trace.header.byzantine.length > 0 ? MINER_HUES[0] : MINER_HUES[miner % MINER_HUES.length];
 
 /**
- * Returns the letter of the value whose colour marks a block's branch.
+ * Returns the colour of a block's branch, identified by the letter of the value that has this
+ * colour.
  * @param {PlacedTree} tree
  * @param {number} position
  */
@@ -67,8 +68,8 @@ export const branchHue = ({ lanes }, position) =>
     : (MINER_HUES.at(lanes.of(position) % MINER_HUES.length) ?? 'u');
 
 /**
- * The styles of a block. It has its miner's colour, or its branch's colour when miners are drawn as
- * dots.
+ * Returns the styles for a block. An honest block has its miner's colour, or its branch's colour
+ * when miners are drawn as dots.
  * @param {PlacedTree} tree
  * @param {number} position
  * @returns {{ plate: string, ink: string }} the styles of the block and of its texts
@@ -121,7 +122,7 @@ export function classifyBlock({ chain, isStale, isSecret }, position) {
 }
 
 /**
- * The box of a block's front.
+ * The box of a block's front face.
  * @param {PlacedTree} tree
  * @param {Point} center
  */
@@ -171,7 +172,8 @@ function drawHiddenCount(pen, { grid: { block, pitch } }, { from, to }, count) {
 }
 
 /**
- * Draws a link. Between blocks with depth, a bold one is a chain of rings.
+ * Draws the link between two blocks. If the blocks are drawn in 3D, a bold link is drawn as a chain
+ * of rings.
  * @param {Pen} pen
  * @param {PlacedTree['grid']} grid
  * @param {import('../../../views/stage/route.js').Route} route

@@ -1,4 +1,4 @@
-// The small figures on the lottery's stage: die, chain, wall and scissors.
+// Draws the small figures on the lottery's stage: die, chain, wall and scissors.
 
 import { drawPart } from '../../../draw/cast.js';
 import { distanceBetween, ORIGIN, pointAround, pointBetween } from '../../../draw/points.js';
@@ -23,7 +23,7 @@ export function drawDie(pen, state) {
 }
 
 /**
- * The bounding box of a route that leads to the right.
+ * The bounding box of a route that runs from left to right.
  * @param {Route} route
  */
 export const linkBox = ({ from, to }, margin = 0) =>
@@ -34,7 +34,7 @@ export const linkBox = ({ from, to }, margin = 0) =>
   );
 
 /**
- * Draws a chain along a route that leads to the right.
+ * Draws a chain of rings along a route that runs from left to right.
  * @param {Pen} pen
  * @param {Route} route
  */

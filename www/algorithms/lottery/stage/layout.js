@@ -1,5 +1,6 @@
-// The layout of the lottery's stage: the merchant and the block tree, and a strip of miners below
-// them. In the tree, height increases from left to right, and each branch has its own lane.
+// Lays out the lottery's stage, with the merchant and the block tree at the top and a strip of
+// miners below them. In the tree, block height increases from left to right, and each branch has
+// its own lane.
 
 import { range } from 'd3-array';
 import { clamp } from '../../../trace/clamp.js';
@@ -55,7 +56,7 @@ const SUMMARY_HEIGHTS = { strip: { min: 55, max: 75 }, bars: { min: 31, max: 45 
 const TALL_AREA_MIN = 360;
 /** A summary is omitted if it leaves less than this for the tree, in px. Payments need more room. */
 const TREE_HEIGHT_MIN = { usual: 100, merchant: 190 };
-/** The height of a label, and the room for the tag after a secret chain on a wide stage, in px. */
+/** The height of a label, in px. */
 export const LABEL_HEIGHT = 20;
 const TAG_WIDTH = 60;
 const MESSAGE_GLYPHS_MAX = 60;
@@ -212,7 +213,8 @@ function layOutColumns({ run }, width, columnsMax = 8.5) {
 }
 
 /**
- * The summaries that a run needs at some time (see whole-chain.js), from the bottom to the top.
+ * Returns the summaries (see whole-chain.js) that are needed at any point in a run, ordered from
+ * bottom to top.
  * @param {Scene} scene
  * @param {number} width
  * @param {number} [columnsMax]
@@ -318,7 +320,10 @@ function foldAndSlide(scene, tree, capacity, now) {
   return { ...folded, span: span - growth * slideLeft * slideLeft };
 }
 
-/** The block tree of a frame, with the position of every visible block; cached per frame. */
+/**
+ * Returns the block tree of a frame with the coordinates of every visible block. The result is
+ * cached per frame.
+ */
 export const placeTree = memoizeWeak((/** @type {LotteryFrame} */ frame) => {
   const scene = { ...frame, now: debouncedTreeTick(frame) };
   const tree = buildTree(scene);

@@ -1,6 +1,6 @@
-// Draws the miners, as people if they have room. If there are few, each has a panel with its dice and
-// with what sets it apart: a name, its share of the mining power, or its branch. The dice are only an
-// illustration: the wins come from the trace.
+// Draws the miners, as people if there is room. If there are only a few miners, each has a panel
+// with its dice and with whatever distinguishes it: its name, its share of the hash power, or its
+// branch. The dice are only an illustration, since the winners come from the trace.
 
 import { range } from 'd3-array';
 import { drawPerson } from '../../../draw/cast.js';
@@ -33,11 +33,11 @@ const EXACT_DICE = { totalMin: 7, panelMax: 6 };
 const THROW_MS = 200;
 /** The height of a miner with its helmet, at scale 1. */
 const MINER_HEIGHT = 104;
-/** The least radius in px of a disc that has room for the letter of a version. */
+/** The minimum radius in px of a disc that has room for the letter of a version. */
 const VERSION_RADIUS_MIN = 8;
 
 /**
- * Draws all miners, with their panels unless they are dots. The newest winner has a star.
+ * Draws all miners, with their panels unless they are drawn as dots. The latest winner gets a star.
  * @param {Pen} pen
  * @param {PlacedTree} tree
  */
@@ -71,9 +71,9 @@ export function drawMiners(pen, tree) {
 }
 
 /**
- * The letter of the version that an honest miner holds of the payment that the merchant is shown
- * with: the version in its chain, or else the one that it heard first. Null unless the client sends
- * conflicting versions and the miners have room for a letter.
+ * Returns the letter that shows which version of the merchant's current payment an honest miner
+ * holds. This is the version in its chain or, failing that, the first one that it received. Returns
+ * null unless the client sends conflicting versions and there is room for the letter.
  * @param {PlacedTree} tree
  * @param {number} node
  */
@@ -173,14 +173,14 @@ export function panelBox({ nodes, outline, panel: { width, line } }, node) {
 function totalDice(shares) {
   const isWhole = (/** @type {number} */ count) => Math.abs(count - Math.round(count)) < 0.001;
   const isExact = (/** @type {number} */ total) => shares.every((share) => isWhole(share * total));
-  const totals = range(1, EXACT_DICE.panelMax + 1).map((most) => most / Math.max(...shares));
+  const totals = range(1, EXACT_DICE.panelMax + 1).map((max) => max / Math.max(...shares));
   return (
     totals.find((total) => Math.round(total) >= EXACT_DICE.totalMin && isExact(total)) ?? DICE_COUNT
   );
 }
 
 /**
- * The number of a miner's dice, the distance between them, and the box of their outline.
+ * Lays out a miner's dice. Returns their number, their spacing and their bounding box.
  * @param {LotteryFrame} frame
  * @param {number} node
  */

@@ -1,5 +1,5 @@
-// The stage of a lottery: the merchant and the tree of all blocks, and below them the miners with
-// the blocks that travel between them.
+// The renderer for a lottery. It draws the merchant and the tree of all blocks, and below them the
+// miners and the blocks that travel between them.
 
 import { addPath } from '../../../draw/arrow.js';
 import { addRect } from '../../../draw/glyphs.js';
@@ -60,7 +60,8 @@ export const lotteryRenderer = {
 };
 
 /**
- * Only the strip of the whole chain and the bars, for a lesson.
+ * A renderer for lessons that draws only the two summaries from whole-chain.js: the strip of all
+ * blocks, and the bars that compare shares.
  * @type {typeof lotteryRenderer}
  */
 export const summaryRenderer = {

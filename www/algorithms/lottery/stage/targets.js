@@ -1,5 +1,6 @@
-// What responds to a click in a lottery: blocks and panels select their miner, dice let it win, and
-// a tag publishes a secret chain. walls.js adds the targets that split and heal the network.
+// Defines the click targets of a lottery. Clicking a block or a panel selects its miner, clicking a
+// miner's dice makes it win, and clicking the "Publish" tag publishes the secret chain. walls.js
+// adds the targets that partition and heal the network.
 
 import { drawCenteredText } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
@@ -18,7 +19,8 @@ import { gapTargets } from './walls.js';
 /** @import { LotteryFrame, PlacedTree } from './layout.js' */
 
 /**
- * The tag "Publish" beside the tip of a secret chain, if there is one and the tag has room.
+ * Returns the click target for the "Publish" tag beside the tip of a secret chain. The list is
+ * empty if there is no secret chain or the tag does not fit.
  * @param {PlacedTree} tree
  * @returns {StageTarget[]}
  */
@@ -47,7 +49,7 @@ export function publishTargets(tree) {
 }
 
 /**
- * The targets of the lottery's stage.
+ * Returns all click targets on the lottery's stage.
  * @param {LotteryFrame} frame
  * @returns {StageTarget[]}
  */

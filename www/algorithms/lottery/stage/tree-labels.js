@@ -1,5 +1,5 @@
-// The labels of the block tree: the merchant's stall, how far its payment is confirmed, and the band
-// of the blocks that were mined in secret.
+// Draws the annotations of the block tree: the merchant's stall, the confirmations of its payment,
+// and the band behind the blocks that were mined in secret.
 
 import { extent, sum } from 'd3-array';
 import { drawPart, drawPerson } from '../../../draw/cast.js';
@@ -36,7 +36,7 @@ const STALL_SIDE = 96;
  * Draws the labels of the merchant's payment and of the branches.
  * @param {Pen} pen
  * @param {PlacedTree} tree
- * @param {Box[]} obstacles what labels must not cover besides the blocks
+ * @param {Box[]} obstacles the boxes that labels must not cover, in addition to the blocks
  */
 export function drawTreeLabels(pen, tree, obstacles) {
   const { purchase, blocks } = tree;
@@ -78,11 +78,11 @@ function drawShares(pen, { scene: { run, now }, blocks, chain, grid, minedTips }
 }
 
 /**
- * Draws the band behind the visible blocks that were mined in secret. During a race, its label is
- * the lead of the secret chain.
+ * Draws the band behind the visible blocks that were mined in secret. During a race, the band's
+ * label says how far the secret chain is ahead.
  * @param {Pen} pen
  * @param {PlacedTree} tree
- * @param {Box[]} tags what stands on the band besides the blocks
+ * @param {Box[]} tags the boxes of the tags that the band must also enclose
  */
 export function drawSecretBand(pen, tree, tags) {
   const { blocks, lanes, grid } = tree;

@@ -1,5 +1,5 @@
-// What the block tree shows at a tick, independent of pixel sizes: the row (lane) of each block,
-// the blocks that the miners extend, the merchant's payment, and which blocks are
+// Works out what the block tree shows at a tick, independently of pixel sizes: the row (lane) of
+// each block, the blocks that the miners extend, the merchant's payment, and which blocks are
 // visible.
 
 import { bisectRight, extent, greatest, group, sort } from 'd3-array';
@@ -38,7 +38,8 @@ const DEEP_REORGANISATION_MIN = 4;
 
 /**
  * Assigns each block to a horizontal lane. Public lanes are numbered 0, 1, 2, and secret lanes -1,
- * -2. A block stays in its parent's lane if that is free. Later blocks never change its lane.
+ * -2. A block stays in its parent's lane if that is free, and never changes lanes when later blocks
+ * are mined.
  */
 export const assignLanes = memoizeLast((/** @type {Run} */ run) => {
   const { blocks } = chainOf(run);

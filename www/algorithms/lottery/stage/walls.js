@@ -1,5 +1,5 @@
-// Splits of the network in a row of miners: the walls between the groups, and the scissors in some
-// other gaps, with which the user builds a wall.
+// Shows network partitions in a row of miners. Walls separate the groups, and scissors in some of
+// the other gaps let the user add a wall.
 
 import { range } from 'd3-array';
 import { ORIGIN } from '../../../draw/points.js';
@@ -19,8 +19,8 @@ import { drawScissors, drawWall } from './glyphs.js';
 const WALL = { width: 20, margin: 3 };
 
 /**
- * The miners that have a wall to their left. There is none unless the miners stand in a row, and
- * each group of the partition is contiguous.
+ * Returns the miners that have a wall to their left. Walls are shown only if the miners stand in a
+ * row and each group of the partition is contiguous.
  * @param {LotteryFrame} frame
  */
 export function minersBehindWalls(frame) {
@@ -66,8 +66,8 @@ export function drawWalls(pen, frame) {
 }
 
 /**
- * The walls, and scissors in the middle of the row and beside the selected miner, if the gaps are
- * wide enough.
+ * Returns the click targets in the gaps between miners: the walls, and scissors in the middle of
+ * the row and beside the selected miner. Gaps that are too narrow get no target.
  * @param {LotteryFrame} frame
  * @returns {StageTarget[]}
  */

@@ -1,5 +1,5 @@
-// Two summaries below the block tree. A strip shows every block once the tree has to leave some out,
-// and two bars compare the attackers' share of the power with their share of the chain.
+// Draws two summaries below the block tree. A strip shows all blocks once they no longer fit in the
+// tree, and two bars compare the attackers' share of the hash power with their share of the chain.
 
 import { group, mean, sum } from 'd3-array';
 import { estimateTextWidth } from '../../../draw/pen.js';

@@ -1,5 +1,6 @@
-// The positions of the nodes of a large network. They take seconds to compute, so the page does that
-// in slices before it shows the run, and keeps them while the graph stays the same.
+// Computes the positions of the nodes of a large network with a force layout. This takes seconds,
+// so it is done in short time slices before the run is shown, and the result is cached until the
+// graph changes.
 
 import { range } from 'd3-array';
 import { forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
@@ -52,7 +53,7 @@ const layoutOf = memoizeWeak((/** @type {Header} */ header) => {
 });
 
 /**
- * Computes what is missing of a graph's layout.
+ * Runs the remaining steps of a graph's layout, and yields after each time slice.
  * @param {Header} header
  * @returns {Generator<number>} the completed fraction after each slice
  */
@@ -71,9 +72,9 @@ export function* layOutInSlices(header) {
 }
 
 /**
- * The layout of a graph, which is finished at once if necessary.
+ * Returns the layout of a graph. If it is not finished yet, the remaining steps run synchronously.
  * @param {Header} header
- * @returns {{ id: number, points: Point[] }} a number that identifies it, and coordinates from -1 to 1
+ * @returns {{ id: number, points: Point[] }} an id for the layout, and coordinates from -1 to 1
  */
 export function forceLayout(header) {
   Array.from(layOutInSlices(header));

@@ -29,7 +29,7 @@ const LINE_HEIGHT = 15;
 const NEIGHBOUR_DISTANCE = 3.8;
 /** The width and height of the whole figure, in disc radii. */
 const FIGURE_SIDE = 2 * NEIGHBOUR_DISTANCE + 2.4;
-const RADIUS = { least: 6, most: 19 };
+const RADIUS = { min: 6, max: 19 };
 
 /**
  * Returns the state that determines the colour of a node's square at a tick.
@@ -61,7 +61,8 @@ function shownNeighbours(run, now, node) {
 }
 
 /**
- * A sentence that counts the neighbours of `shownNeighbours` by their value or fault.
+ * Returns a sentence that says how many of a node's neighbours hold each value or are faulty. In a
+ * sampled vote, it counts only the neighbours that the node last sampled.
  * @param {Run} run
  * @param {number} now
  * @param {number} node
@@ -78,7 +79,7 @@ export function neighbourStatesText(run, now, node) {
 
 /**
  * Draws a node surrounded by its neighbours. On a grid, each neighbour is drawn in its real
- * direction. One that is cut off has no arrow.
+ * direction. A neighbour that is cut off from the node gets no arrow.
  * @param {Pen} pen
  * @param {FieldFrame} frame
  * @param {number} node
@@ -91,8 +92,8 @@ export function drawNeighbourPanel(pen, { run, trace: { header }, now, layout },
   const lines = wrapText(neighbourStatesText(run, now, node), box.width, 12.5);
   // Reserve two lines for the sentence, so that the figure does not move when the text changes.
   const room = Math.min(box.width, box.height - TITLE_HEIGHT - 2 * LINE_HEIGHT);
-  const r = Math.min(RADIUS.most, room / FIGURE_SIDE);
-  const isDrawn = neighbours.length <= DRAWN_NEIGHBOURS_MAX && r >= RADIUS.least;
+  const r = Math.min(RADIUS.max, room / FIGURE_SIDE);
+  const isDrawn = neighbours.length <= DRAWN_NEIGHBOURS_MAX && r >= RADIUS.min;
   const side = isDrawn ? r * FIGURE_SIDE : 0;
   lines.forEach((line, i) => {
     const y = box.y + TITLE_HEIGHT + side + LINE_HEIGHT * (i + 1) - 2;

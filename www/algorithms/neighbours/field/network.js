@@ -1,5 +1,5 @@
-// The renderer for a vote on a large network. It is the field with its panels and its brush, but the
-// nodes are dots in a force layout, over faint edges.
+// The renderer for a vote on a large network. It has the same panels and brush as the field
+// renderer (renderer.js), but draws the nodes as dots in a force layout, on top of faint edges.
 
 import { group, maxIndex } from 'd3-array';
 import { addPath } from '../../../draw/arrow.js';

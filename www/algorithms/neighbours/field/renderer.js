@@ -21,7 +21,7 @@ import { drawShares } from './shares.js';
 /** A stage counts as narrow below this width, in px. */
 const NARROW_STAGE_WIDTH = 640;
 /** The range of a panel's size, and the gap between the parts of the stage, in px. */
-const PANEL_DIMENSIONS = { least: 96, most: 300, gap: 14 };
+const PANEL_DIMENSIONS = { min: 96, max: 300, gap: 14 };
 /** The minimum size of a square, in px, for drawing it individually with its letter. */
 const LETTER_SIDE_MIN = 15;
 /** @type {Record<string, string>} */
@@ -82,8 +82,8 @@ export function drawPanels(pen, frame) {
 function splitIntoPanels({ x, y, width, height }) {
   const isWide = width > height;
   const size = {
-    width: Math.min(PANEL_DIMENSIONS.most, isWide ? (width - PANEL_DIMENSIONS.gap) / 2 : width),
-    height: Math.min(PANEL_DIMENSIONS.most, isWide ? height : (height - PANEL_DIMENSIONS.gap) / 2),
+    width: Math.min(PANEL_DIMENSIONS.max, isWide ? (width - PANEL_DIMENSIONS.gap) / 2 : width),
+    height: Math.min(PANEL_DIMENSIONS.max, isWide ? height : (height - PANEL_DIMENSIONS.gap) / 2),
   };
   const second = isWide
     ? { x: x + size.width + PANEL_DIMENSIONS.gap, y }
@@ -101,12 +101,9 @@ function divideStage({ width, height }) {
   const inner = width - 2 * margin;
   const sideWithPanelsBeside = Math.min(
     height,
-    inner - PANEL_DIMENSIONS.gap - PANEL_DIMENSIONS.least,
+    inner - PANEL_DIMENSIONS.gap - PANEL_DIMENSIONS.min,
   );
-  const sideWithPanelsBelow = Math.min(
-    inner,
-    height - PANEL_DIMENSIONS.gap - PANEL_DIMENSIONS.least,
-  );
+  const sideWithPanelsBelow = Math.min(inner, height - PANEL_DIMENSIONS.gap - PANEL_DIMENSIONS.min);
   const side = Math.max(sideWithPanelsBeside, sideWithPanelsBelow, 1);
   const usedLength = side + PANEL_DIMENSIONS.gap;
   const rest =

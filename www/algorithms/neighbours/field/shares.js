@@ -1,4 +1,4 @@
-// The share of each value among the correct nodes, by round, as a stacked area chart.
+// Draws a stacked area chart of the share of correct nodes that hold each value, round by round.
 
 import { range, sum } from 'd3-array';
 import { estimateTextWidth } from '../../../draw/pen.js';

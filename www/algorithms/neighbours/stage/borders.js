@@ -1,5 +1,5 @@
-// The borders between the regions of a vote on a sparse graph: where the stage has no room for all
-// votes, the edges between honest nodes that disagree are dark.
+// Highlights the borders between regions with different values on a sparse graph. If the stage has
+// no room to show all votes, it darkens the edges between honest nodes that disagree.
 
 import { heldValueName } from '../../../views/stage/dots/nodes.js';
 import { linkStyle } from '../../../views/stage/links.js';
@@ -14,7 +14,8 @@ export const hasBorders = (frame) =>
   !frame.layout.votes.showsAll;
 
 /**
- * The style of an edge. Those of a highlighted or offline node keep theirs.
+ * Returns the style of an edge, which is dark if it joins honest nodes that disagree. The edges of
+ * a highlighted or offline node keep their usual style.
  * @type {typeof linkStyle}
  */
 export function borderStyle(scene, ends) {

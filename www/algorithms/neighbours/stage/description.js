@@ -1,4 +1,4 @@
-// The graph of a vote as text, so that a worksheet about it can be solved with a screen reader.
+// Describes the graph of a vote as text, so that its worksheet can be solved with a screen reader.
 
 import { html } from 'lit';
 import { capitalize, formatList, t } from '../../../i18n/index.js';

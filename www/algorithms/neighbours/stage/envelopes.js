@@ -1,5 +1,6 @@
-// The votes on their way. Each is an envelope that travels along its edge, to the place where it will
-// rest. If two can meet on an edge, both keep to the right.
+// Draws the votes in transit as envelopes. Each travels along its edge to the place beside the
+// receiver where the vote is then shown. If two envelopes can meet on an edge, both keep to the
+// right.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { drawPart } from '../../../draw/cast.js';
@@ -27,7 +28,8 @@ const HALF_WIDTH = { large: 13, small: 7 };
 const FREE_EDGE_MIN = { alone: 32, passing: 70 };
 
 /**
- * Lays out the envelopes. Those that are sent at the same time need more room for letters.
+ * Computes the route and the size of each envelope. Envelopes are large enough for a letter only if
+ * the edges are long enough, and those that have to pass each other need more room.
  * @param {Scene} scene
  * @param {DotLayout} network
  * @param {ReturnType<typeof import('./resting-votes.js').layOutVotes>} votes
@@ -68,8 +70,8 @@ export function layOutEnvelopes(scene, { nodes, r, bendOf }, votes) {
 }
 
 /**
- * Draws an envelope in the colour of its value. A large one also has the letter, and an arrowhead in
- * front. A false vote has a red frame.
+ * Draws an envelope in the colour of its value, with a red frame if the vote is false. A large
+ * envelope also shows the value's letter, and has an arrowhead in front.
  * @param {Pen} pen
  * @param {Message} message
  */

@@ -1,7 +1,7 @@
-// The renderer for a small vote: the network, drawn as in views/stage/dots/, and the table of nodes
-// by rounds. Among neighbours, nodes are people if there is room (voters.js), and votes travel as
-// envelopes and rest where they arrive. A sampled vote instead shows the draws of one node and their
-// result, in a speech bubble.
+// The renderers for a small vote. They draw the network, as in views/stage/dots/, and the table of
+// each node's value by round. In a vote among neighbours, nodes are drawn as people if there is
+// room (voters.js), and votes travel as envelopes and then stay beside their receiver. A sampled
+// vote instead shows a speech bubble with the votes that one node sampled and their result.
 
 import { greatest, sort } from 'd3-array';
 import { addPath } from '../../../draw/arrow.js';
@@ -64,7 +64,7 @@ const BUBBLE_PITCH = 24;
 const BUBBLE_DISTANCES = [4, 10, 24];
 
 /**
- * The renderer for a vote whose single messages and edges are too small to read or to touch.
+ * The renderer for a vote whose individual messages and edges are too small to read or to click.
  * @type {Renderer<ReturnType<typeof layOut>>}
  */
 export const discRenderer = {

@@ -1,5 +1,6 @@
-// The votes that have arrived. They rest around their receiver, each at the edge on which it came, so
-// a node shows what it would count now. If there is no room for all, the stage shows those of one node.
+// Draws the resting votes, which are the votes that a node has received and would count now. They
+// are arranged around the node, each on the edge along which it arrived. If there is not enough
+// room for all of them, the stage shows the votes of only one node.
 
 import { extent, range, sort } from 'd3-array';
 import { distanceToSegment } from '../../../draw/arrow.js';
@@ -19,7 +20,10 @@ import { drawVote } from './glyphs.js';
 
 /** @typedef {Point & { r: number }} Place the circle of a vote */
 
-/** The radius of a vote, in px. Below `readable`, only one node has its votes. */
+/**
+ * The radii of a resting vote, in px. If votes would be smaller than `readable`, the stage shows
+ * them at only one node.
+ */
 export const VOTE_RADIUS = { min: 3, readable: 7, max: 8, besidePerson: 11 };
 /** With more nodes, or more neighbours on average, only one node has its votes. */
 const NODES_MAX = 20;
@@ -27,7 +31,8 @@ const MEAN_DEGREE_MAX = 5;
 const FULL_TURN = 2 * Math.PI;
 
 /**
- * Whether votes rest. In a sampled vote most are never counted, and an exam asks for them.
+ * Whether the stage shows received votes around the nodes. It does not in a sampled vote, where
+ * most are never counted, or in an exam question, where the student must work them out.
  * @param {Scene} scene
  */
 export const hasRestingVotes = ({ trace: { header }, hasAnswers }) =>
@@ -45,8 +50,9 @@ const sendersTo = memoizeWeak((/** @type {Scene['trace']} */ { header }) =>
 );
 
 /**
- * The votes at each node, unless it lies, is down or has decided. `id` is that of the message, or -1
- * for the own vote.
+ * Returns a function that lists the votes that a node would count now. The list is empty if the
+ * node is Byzantine, has crashed or has decided. A vote's `id` is its message id, or -1 for the
+ * node's own vote.
  */
 export const restingVotes = memoizeWeak((/** @type {Scene} */ scene) =>
   memoize((/** @type {number} */ node) => {
@@ -64,7 +70,8 @@ export const restingVotes = memoizeWeak((/** @type {Scene} */ scene) =>
 );
 
 /**
- * Lays out the resting votes. `placesAt` gives the circles around a node, by the id of the sender.
+ * Lays out the resting votes. In the result, `placesAt(node)` maps each sender's id to the circle
+ * in which its vote is drawn.
  * @param {Scene} scene
  * @param {DotLayout} network
  */
@@ -131,7 +138,7 @@ function placeAround({ nodes, names, r, bendOf }, node, senders, radius) {
 }
 
 /**
- * Draws the votes of a node.
+ * Draws the votes that a node would count now, around that node.
  * @param {Pen} pen
  * @param {Scene & { layout: { votes: ReturnType<typeof layOutVotes> } }} frame
  * @param {number} node

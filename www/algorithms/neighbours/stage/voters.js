@@ -31,7 +31,8 @@ const CHEST = 0.46;
 const NUMBER = { size: 0.54, sizeMin: 15, gap: 0.33, up: 0.55 };
 
 /**
- * The radius from which the discs hold people, in px. A name does not fit beside a head.
+ * Returns the smallest disc radius at which nodes are drawn as people, in px. It is infinite if
+ * people cannot be used, for example because the nodes have names, which do not fit beside a head.
  * @param {Scene} scene
  */
 export function voterRadiusMin({ hasPeople, names, trace }) {
@@ -40,7 +41,8 @@ export function voterRadiusMin({ hasPeople, names, trace }) {
 }
 
 /**
- * What people change in a layout.
+ * Returns the layout fields that change when nodes are drawn as people, such as the positions of
+ * their numbers.
  * @param {Scene} scene
  * @param {DotLayout} network
  */

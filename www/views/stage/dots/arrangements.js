@@ -1,5 +1,5 @@
-// Computes node positions for a network: from its links, or as a grid of squares. The results are
-// deterministic.
+// Computes the positions of a network's nodes, either from its links or as a grid of squares. The
+// results are deterministic.
 
 import { extent, range } from 'd3-array';
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
@@ -14,7 +14,7 @@ import { clamp } from '../../../trace/clamp.js';
 /** @typedef {{nodes: Point[], r: number, isLarge?: boolean}} Arrangement the positions and the radius of the nodes */
 
 const RADIUS_MIN = 4;
-/** The smallest radius at which a node shows its name and its letter. */
+/** The smallest radius at which a node is labelled with its name and the letter of its value. */
 export const LABEL_RADIUS_MIN = 9;
 const FORCE_STEPS = 240;
 /**
@@ -42,10 +42,10 @@ function radiusFor(nodes, maxRadius) {
 }
 
 /**
- * The positions of the nodes. If the scenario gives none, they are laid out on a circle, on a
- * lattice, or by a force-directed layout.
+ * Returns the positions of the nodes. If the scenario specifies none, the nodes are placed on a
+ * circle, on a grid, or by a force-directed layout.
  * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
- * @returns {number[]} the setting `positions`: x and y of each node, from 0 to 1000
+ * @returns {number[]} x and y of each node, from 0 to 1000, as in the `positions` setting
  */
 export function computePositions({ n, edges, settings: { graph, positions } }) {
   if (positions) return splitList(positions).map(Number);
@@ -63,8 +63,9 @@ export function computePositions({ n, edges, settings: { graph, positions } }) {
  * Computes node positions from the network's links once, and returns a function that fits them into
  * an area. A circular layout is stretched less than other shapes.
  * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
- * @returns {(area: Box, largeRadiusMin?: number) => Arrangement} the nodes are large enough for a
- *   person if they can have that radius
+ * @returns {(area: Box, largeRadiusMin?: number) => Arrangement} a function that fits the nodes
+ *   into `area`. If they can have a radius of at least `largeRadiusMin`, it makes them large enough
+ *   to be drawn as people
  */
 export function arrangeByLinks(header) {
   const all = computePositions(header).map((at) => at / COORDINATE_CENTER - 1);

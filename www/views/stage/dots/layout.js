@@ -1,6 +1,6 @@
-// The layout for `dotsRenderer`, the default renderer, which draws nodes as discs. It places the
-// nodes, their names and their links, and reserves space for the bar that counts the nodes by
-// value.
+// Computes the layout for `dotsRenderer`, the default renderer, which draws nodes as discs. It
+// places the nodes, their names and their links, and reserves space for the bar that counts the
+// nodes by value.
 
 import { greatest, range } from 'd3-array';
 import { distanceToPath, pathPrefix } from '../../../draw/arrow.js';
@@ -40,7 +40,7 @@ const FLAGS_MAX = 100;
 const FLAG_AREA = 3300;
 /** A name that does not fit is shortened to this width, in px. */
 const SHORT_NAME_WIDTH = 64;
-/** The height of the plate behind a name, as a multiple of the font size. */
+/** The height of the background behind a node's name, as a multiple of the font size. */
 export const PLATE_HEIGHT = 1.25;
 const NAME_HEIGHT = PLATE_HEIGHT * FONT_SIZE_MIN;
 /** The font size of an id that has room to grow, in radii of its disc. */
@@ -57,8 +57,10 @@ const LINK_CLEARANCE = 1.35;
  * @param {Scene} scene
  * @param {Size} size
  * @param {boolean} [hasTally]
- * @param {boolean} [hasOrbit] true to leave room around each disc, at the ends of its links
- * @param {number} [largeRadiusMin] if the graph has room for this radius, its discs grow with the stage
+ * @param {boolean} [hasOrbit] true to shrink the discs, which leaves a free ring around each of
+ *   them
+ * @param {number} [largeRadiusMin] if the discs can have at least this radius, they grow with the
+ *   stage beyond their usual maximum size
  */
 export function layOut(scene, size, hasTally = true, hasOrbit = false, largeRadiusMin = Infinity) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;

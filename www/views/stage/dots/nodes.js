@@ -47,7 +47,7 @@ export const heldValueName = ({ trace, index, now }, id) =>
   valueName(trace.header, index.votes.heldValue(now, id));
 
 /**
- * The default look: a node shows the value that it holds, and whether it has decided.
+ * The default appearance of a node, which shows the value that it holds and whether it has decided.
  * @type {NodeLook}
  */
 export const DEFAULT_LOOK = {
@@ -95,8 +95,8 @@ function drawDiscs(pen, frame, look) {
 }
 
 /**
- * Draws a node's disc with its value at the pen's origin. A disc that is too small for the value's
- * letter shows its shape.
+ * Draws a node's disc at the pen's origin, labelled with the letter of its value. If the disc is
+ * too small for a letter, it shows the value's shape instead.
  * @param {Pen} pen
  * @param {number} r
  * @param {string | null} value

@@ -1,5 +1,5 @@
-// The default renderer for networks. Nodes are discs. A message is a flag with its value, or a tag
-// with its kind or Python literal.
+// Defines the default renderer for networks. It draws each node as a disc, and each message as a
+// flag that shows its value, or as a tag that shows its kind or Python literal.
 
 import { drawFlag, FLAG_LEGIBLE_SCALE, addRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';

@@ -1,4 +1,4 @@
-// The bar under the nodes that shows how many nodes hold each value.
+// Lays out and draws the bar below the nodes, which shows how many nodes hold each value.
 
 import { rollups, sum } from 'd3-array';
 import { drawValueSymbol } from '../../../draw/glyphs.js';

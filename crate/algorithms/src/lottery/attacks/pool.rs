@@ -17,7 +17,8 @@ pub(crate) struct PowerChange {
     pub(crate) is_relay: bool,
 }
 
-/// The attackers' mining pool, and the resulting power of each miner.
+/// The attackers' mining pool, and the resulting power of each miner. The first member mines for
+/// all, even if it has crashed, so the pool finds no blocks until that member restarts.
 #[derive(Debug)]
 pub(crate) struct Pool {
     /// True if the faulty miners combine their mining power, as they do with the strategies
