@@ -45,6 +45,11 @@ class Answer:
         return self
 
 
+def not_allowed(name, value, expected):
+    """Returns an error message, worded like the CLI's, that asks for `expected` instead."""
+    return f"{name}: {value!r} is not allowed. Use {expected}."
+
+
 def warn(notes):
     """Issues each note as a `BivouacWarning` that points to the caller outside this package."""
     frame, level = sys._getframe(), 1

@@ -10,7 +10,7 @@ from numbers import Integral, Real
 from pathlib import Path
 
 from ._browser import call, in_browser
-from ._command import BivouacError, progress_bar
+from ._command import BivouacError, not_allowed, progress_bar
 
 _LANGUAGES = ("en", "de")
 _FRAME_MS = 80
@@ -25,7 +25,7 @@ _PALETTE_FRAMES = 16
 def _require_one_of(name, value, allowed):
     if value not in allowed:
         choices = ", ".join(map(repr, allowed))
-        raise BivouacError(f"{name} cannot be {value!r}. Allowed: {choices}")
+        raise BivouacError(not_allowed(name, value, f"one of the following: {choices}"))
 
 
 def _format_moment(at):
@@ -73,7 +73,7 @@ class Figure:
         """Writes the figure to a file whose name ends in .svg, .png or .pdf."""
         path = Path(path)
         ending = path.suffix.lower()
-        _require_one_of("The ending of a figure's file", ending, (".svg", ".png", ".pdf"))
+        _require_one_of("file extension", ending, (".svg", ".png", ".pdf"))
         path.write_bytes(self.svg.encode() if ending == ".svg" else getattr(self, ending[1:]))
 
     def _size(self):
@@ -92,7 +92,7 @@ def figure(run, view, at, node, answers, lang):
     _require_one_of("lang", lang, _LANGUAGES)
     n = len(run.decisions)
     if node is not None and not (isinstance(node, Integral) and 0 <= node < n):
-        raise BivouacError(f"node cannot be {node!r}. Allowed: 0 to {n - 1}")
+        raise BivouacError(not_allowed("node", node, f"a whole number from 0 to {n - 1}"))
     request = {
         "scenario": str(run.scenario),
         "view": str(view),
@@ -164,14 +164,15 @@ def _encode_gif(frames):
 def animation(run, path, start, end, speed, size, theme, lang, progress):
     """See `Run.animation`."""
     path = Path(path)
-    _require_one_of("The ending of an animation's file", path.suffix.lower(), (".gif",))
+    _require_one_of("file extension", path.suffix.lower(), (".gif",))
     _require_one_of("lang", lang, _LANGUAGES)
     _require_one_of("theme", theme, ("light", "dark"))
     if not (isinstance(speed, Real) and 0.1 <= speed <= 100):
-        raise BivouacError(f"speed cannot be {speed!r}. Allowed: 0.1 to 100")
+        raise BivouacError(not_allowed("speed", speed, "a number from 0.1 to 100"))
     sides = size if isinstance(size, tuple | list) and len(size) == 2 else [None]
     if not all(isinstance(side, Integral) and 300 <= side <= 1920 for side in sides):
-        raise BivouacError(f"size cannot be {size!r}. Allowed: (width, height), each 300 to 1920")
+        expected = "a pair (width, height) of whole numbers from 300 to 1920"
+        raise BivouacError(not_allowed("size", size, expected))
     if not path.absolute().parent.is_dir():
         raise FileNotFoundError(f"the folder {path.parent} does not exist")
     request = {

@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping
 from urllib.parse import unquote
 
-from ._command import call, warn
+from ._command import call, not_allowed, warn
 from ._values import is_list, to_builtin
 
 # The settings that choose some nodes, and those that have an item for each node.
@@ -39,7 +39,7 @@ class Network:
         """Returns `settings` with ids in place of the graph and its nodes. Given `names` stay."""
         n = self.settings["n"]
         if settings.get("n") not in (None, n):
-            raise ValueError(f"n: got {settings['n']}, but the graph has {n} nodes; leave n out")
+            raise ValueError(f"n is {settings['n']}, but the graph has {n} nodes. Leave n out.")
         converted = {key: self.by_id(key, it) for key, it in settings.items() if it is not None}
         return {**self.settings, **converted, "edges": self.settings["edges"]}
 
@@ -56,7 +56,7 @@ class Network:
             for id, node in enumerate(self._nodes_by_id):
                 if id not in items:
                     raise ValueError(
-                        f"{key}: the node {node!r} is missing; each node needs a value"
+                        f"{key}: the node {node!r} is missing. Give a value for every node."
                     )
             return [items[id] for id in sorted(items)]
         if key in PER_NODE and is_list(value) and not self._keeps_order:
@@ -72,11 +72,11 @@ class Network:
         if any(self._ids.get(id, id) != id for id in items):
             nodes = [self._nodes_by_id[int(id)] for id in items]
             advice = f"To choose by label, write {[str(id) for id in items]}."
-            warn([f"{key}: {items} are taken as ids, and so are the nodes {nodes}. {advice}"])
+            warn([f"{key}: {items} are read as ids, which select the nodes {nodes}. {advice}"])
         return items
 
     def _id(self, key, node):
         if node not in self._ids:
-            allowed = f"nodes of the graph, such as {self._nodes_by_id[0]!r}"
-            raise ValueError(f"{key}: got {node!r}; allowed are {allowed}")
+            expected = f"a node of the graph, such as {self._nodes_by_id[0]!r}"
+            raise ValueError(not_allowed(key, node, expected))
         return self._ids[node]

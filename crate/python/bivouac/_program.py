@@ -22,7 +22,7 @@ def program(*parts, **settings) -> str:
     loaded. Classes and lambdas are refused, too. A text can contain all of these.
     """
     if not parts:
-        raise TypeError("a program needs a text or at least one function")
+        raise TypeError("A program needs at least one function or string of source code.")
     source = build_source(parts)
     declared_n = re.match(r"\ufeff?\s*#[ \t]*bivouac:.*\bn=(\d+)", source)
     defaults = {"v": 2, "alg": "program", "n": declared_n[1] if declared_n else 4}

@@ -11,7 +11,7 @@ from urllib.parse import quote
 
 import numpy
 
-from ._command import describe
+from ._command import describe, not_allowed
 from ._network import Network
 from ._values import is_list, to_builtin
 
@@ -40,9 +40,9 @@ def _types(key):
 def _format_float(key, value):
     """Formats a float without an exponent. Shares and weights are rounded, but never to 0."""
     if "count" in _types(key) and value == 1:
-        raise ValueError(f"{key}: 1.0 may mean one node or all nodes; write 1 or '100%'")
+        raise ValueError(f"{key}: 1.0 could mean one node or all nodes. Use 1 or '100%'.")
     if "weights" in _types(key) and value and not round(value, SHARE_DIGITS):
-        raise ValueError(f"{key}: got {value}, which rounds to 0; write 0, or at least 0.000001")
+        raise ValueError(f"{key}: {value} would be rounded to 0. Use 0, or at least 0.000001.")
     if _types(key) & {"count", "share", "weights"}:
         value = round(value, SHARE_DIGITS) or value
     return numpy.format_float_positional(value, precision=15, trim="-")
@@ -64,8 +64,8 @@ def _format_item(key, value):
             return value
         case str() | int():
             return quote(str(value), safe="")
-    allowed = "a text, a number, a bool, a timedelta, or a list of these"
-    raise TypeError(f"{key}: got {value!r}; allowed is {allowed}")
+    expected = "a string, a number, a bool, a timedelta, or a list of these"
+    raise TypeError(not_allowed(key, value, expected))
 
 
 def is_graph(key, value):
@@ -82,7 +82,7 @@ def text(key, value):
         value = list(value)
     value = to_builtin(value)
     if "edges" in types and is_list(value) and not value:
-        raise ValueError(f"{key}: this graph has no edges; write graph='random', p=0")
+        raise ValueError(f"{key}: this graph has no edges. Use graph='random', p=0 instead.")
     if isinstance(value, dict) and key == "constants":
         return ",".join(f"{name}:{_format_item(name, number)}" for name, number in value.items())
     if isinstance(value, dict) and "text" in types:
@@ -93,7 +93,7 @@ def text(key, value):
         if not all(isinstance(item, str) and re.fullmatch("[a-h]", item) for item in value):
             return quote(repr(list(value)), safe="")
     elif types & {"int", "count", "choice", "share", "time"}:
-        raise TypeError(f"{key}: got {value}; allowed is one value. A sweep takes several in vary")
+        raise TypeError(not_allowed(key, value, "a single value, or pass several to sweep in vary"))
     return ",".join(_format_item(key, item) for item in value)
 
 
@@ -108,7 +108,7 @@ def options(**counts):
     """Formats CLI options such as `--runs=100`, skipping counts that are None."""
     for name, count in counts.items():
         if count is not None and not (isinstance(count, Real) and count % 1 == 0):
-            raise ValueError(f"{name}: got {count!r}; allowed is a whole number")
+            raise ValueError(not_allowed(name, count, "a whole number"))
     return [f"--{name}={int(count)}" for name, count in counts.items() if count is not None]
 
 
@@ -121,10 +121,8 @@ def words(scenario, settings):
         is_program = path.suffix == ".py"
         scenario = str(path.absolute()) if is_program else path.read_text(encoding="utf-8").strip()
     if not isinstance(scenario, str | None):
-        raise TypeError(
-            f"scenario: got {scenario!r}; allowed is a text, a name, a path or a result"
-        )
+        raise TypeError(not_allowed("scenario", scenario, "a string, a path or an earlier result"))
     arguments = [scenario] * bool(scenario) + pairs(settings)
     if not arguments:
-        raise TypeError("a scenario or settings are needed, such as alg='om', n=4")
+        raise TypeError("Pass a scenario, or settings such as alg='om', n=4.")
     return arguments

@@ -20,7 +20,7 @@ from ._command import BivouacError
 
 # The simulator does not evaluate annotations, so the names in them need no definition.
 _LAZY_ANNOTATIONS = __future__.annotations.compiler_flag
-_USE_TEXT = "Pass the code as a text instead."
+_USE_TEXT = "Pass the code as a string instead."
 
 
 def build_source(parts):
@@ -58,7 +58,7 @@ def _definition(function):
     if hasattr(function, "__wrapped__") or (inspect.isfunction(function) and _is_altered(function)):
         raise BivouacError(
             f"{name} is a wrapper, or was changed after its definition, and its source does not "
-            f"show that. {_USE_TEXT} A text may use decorators."
+            f"show that. {_USE_TEXT} Code in a string may use decorators."
         )
     if not inspect.isfunction(function) or name == "<lambda>":
         raise BivouacError(f"{name} is not a function that was defined with def. {_USE_TEXT}")
@@ -69,7 +69,7 @@ def _definition(function):
     if not _compiles_to("".join(lines), function.__code__):
         raise BivouacError(
             f"{name} differs from the source in {function.__code__.co_filename}. "
-            "Reload that file if you have edited it, or pass the code as a text."
+            "Reload that file if you have edited it, or pass the code as a string."
         )
     return inspect.getsource(function)
 
@@ -161,6 +161,6 @@ def _check_names(parts):
                 raise BivouacError(
                     f"{function.__name__} uses {name}, which is missing in the program or would "
                     "mean something else there. Pass its definition as a part: the function of "
-                    f"that name, or a text such as '{name} = …', 'import {name}' or "
+                    f"that name, or a string such as '{name} = …', 'import {name}' or "
                     f"'from … import {name}'."
                 )

@@ -11,7 +11,7 @@ from pathlib import Path
 import pandas
 import pyarrow.json
 
-from ._command import call, describe, progress_bar, warn
+from ._command import call, describe, not_allowed, progress_bar, warn
 from ._network import Network
 from ._settings import is_edge_map, is_graph, options, text, words
 from ._values import is_list
@@ -44,7 +44,7 @@ def sweep(
     this package, but no shared files. Raises `BivouacError` if the settings are invalid.
     """
     if (tasks if executor is None else threads) is not None:
-        raise TypeError("threads is allowed only without an executor, and tasks only with one")
+        raise TypeError("Use threads only without an executor, and tasks only with one.")
     axes = _axes({} if vary is None else vary)
     if is_graph("edges", settings.get("edges")):
         network = Network(settings["edges"])
@@ -75,7 +75,7 @@ def sweep(
 def _axes(vary):
     """Converts `vary` to a list of axes, each a dict from its keys to their values."""
     if not isinstance(vary, Mapping):
-        raise TypeError(f"vary: got a {type(vary).__name__}; allowed is a dict of keys and values")
+        raise TypeError(not_allowed("vary", vary, "a dict that maps settings to their values"))
     axes = []
     for keys, values in vary.items():
         values = list(values) if is_list(values) else [values]
@@ -84,7 +84,7 @@ def _axes(vary):
         elif values and all(is_list(row) and len(row) == len(keys) for row in values):
             axes.append(dict(zip(keys, zip(*values, strict=True), strict=True)))
         else:
-            raise ValueError(f"vary: got {values} for {keys}; allowed are tuples of that length")
+            raise ValueError(not_allowed("vary", values, f"tuples with a value for each of {keys}"))
     return [_with_graphs(axis) for axis in axes]
 
 
@@ -120,10 +120,10 @@ def _compute_shard(arguments, program, shard):
 def _sweep_with(executor, arguments, tasks, progress):
     """Lets an executor compute the shards of a table."""
     if not isinstance(executor, Executor):
-        allowed = "a concurrent.futures.Executor, such as client.get_executor() of Dask"
-        raise TypeError(f"executor: got {executor!r}; allowed is {allowed}")
+        expected = "a concurrent.futures.Executor, such as Dask's client.get_executor()"
+        raise TypeError(not_allowed("executor", executor, expected))
     if tasks not in range(1, 100_001):
-        raise ValueError(f"tasks: got {tasks!r}; allowed is a whole number from 1 to 100000")
+        raise ValueError(not_allowed("tasks", tasks, "a whole number from 1 to 100000"))
     is_file = arguments[0].endswith(".py") and os.path.isfile(arguments[0])
     program = Path(arguments[0]).read_bytes() if is_file else None
     shards = [f"{part + 1}/{int(tasks)}" for part in range(int(tasks))]

@@ -132,7 +132,7 @@ class Figures(InAFolder):
         lottery = bivouac.run("lottery", n=4, blocks=6)
         cases = {
             "“map”.* are stage, tree, blocks, space": lambda: lottery.figure("map"),
-            "Allowed: 0 to 3": lambda: SMALL.figure(node=4),
+            "node: 4 is not allowed.*from 0 to 3": lambda: SMALL.figure(node=4),
             "first-lie": lambda: SMALL.figure(at="first-kiss"),
             "at.*-5": lambda: SMALL.figure(at=-5),
             "'en', 'de'": lambda: SMALL.figure(lang="fr"),

@@ -129,7 +129,7 @@ class Settings(unittest.TestCase):
         vote = bivouac.run("neighbours", n=3, edges=[(0, 1), (1, 2)], inputs=list("aab"))
         self.assertIn("inputs=a,a,b&edges=0-1,1-2", vote.scenario)
         self.assertIn("signatures=off", bivouac.run("gossip", signatures=False).scenario)
-        with self.assertRaisesRegex(TypeError, "n: got <object"):
+        with self.assertRaisesRegex(TypeError, "n: <object.* is not allowed"):
             bivouac.run(alg="om", n=object())
 
     def test_a_sweep_varies_shares_and_keys_together(self):
@@ -141,9 +141,9 @@ class Settings(unittest.TestCase):
         self.assertEqual(bivouac.run("om", loss=0.07), bivouac.run("om", loss="7%"))
         for wrong, message in [
             ({"n": [4, 7]}, "vary"),
-            ({"seeds": range(5)}, "seeds: got range"),
+            ({"seeds": range(5)}, "seeds: range.* is not allowed"),
             ({"tasks": 2}, "only with one"),
-            ({"vary": [{"n": 4}]}, "vary: got a list"),
+            ({"vary": [{"n": 4}]}, "vary: .* is not allowed. Use a dict"),
             ({"strategy": "a b"}, "“a b”"),
         ]:
             with self.assertRaisesRegex((TypeError, ValueError), message):
@@ -166,7 +166,7 @@ class Settings(unittest.TestCase):
         pair = networkx.path_graph(2)
         table = bivouac.sweep("neighbours", vary={"edges": [pair, graph]}, seeds=1)
         self.assertEqual(table.n.tolist(), [2, 3])
-        with self.assertRaisesRegex(ValueError, "got 5, but the graph has 3 nodes"):
+        with self.assertRaisesRegex(ValueError, "n is 5, but the graph has 3 nodes"):
             bivouac.run("neighbours", n=5, edges=graph)
         for edges in [[], networkx.empty_graph(1)]:
             with self.assertRaisesRegex(ValueError, "no edges"):
@@ -182,7 +182,7 @@ class Settings(unittest.TestCase):
         vary = {"edges": [view, dict.fromkeys([(0, 2), (1, 2)], {})]}
         table = bivouac.sweep("neighbours", n=3, vary=vary, seeds=1)
         self.assertEqual(table.edges.tolist(), ["0-1,1-2", "0-2,1-2"])
-        with self.assertRaisesRegex(TypeError, "edges: got"):
+        with self.assertRaisesRegex(TypeError, "edges: .* is not allowed"):
             bivouac.run("neighbours", n=3, edges={0: [1], 1: [2]})
 
     def test_edges_of_a_graph_are_cleaned_and_its_labels_kept(self):
@@ -232,7 +232,7 @@ class Settings(unittest.TestCase):
             self.assertIn(f"{key}=0.333333,0.666667", run.scenario)
         table = bivouac.sweep("lottery", t=1, vary={"power": thirds}, seeds=1)
         self.assertEqual(table.power.tolist(), thirds)
-        with self.assertRaisesRegex(ValueError, "power: got 1e-09.*at least 0.000001"):
+        with self.assertRaisesRegex(ValueError, "power: 1e-09.*at least 0.000001"):
             bivouac.run("lottery", n=2, power=[1e-9, 1])
 
     def test_a_float_keeps_its_meaning_or_is_refused(self):
@@ -373,7 +373,7 @@ class NodesOfAGraph(unittest.TestCase):
             ({"faulty": ["x"]}, "faulty=2&", "^$"),
             ({"faulty": {"x", 1}}, "faulty=0,2&", "^$"),
             ({"faulty": ["1"]}, "faulty=0&", "^$"),
-            ({"faulty": [1]}, "faulty=1&", r"are the nodes \[2\].*write \['1'\]"),
+            ({"faulty": [1]}, "faulty=1&", r"select the nodes \[2\].*write \['1'\]"),
             ({"inputs": {"x": "b", 2: "a", 1: "a"}}, "inputs=a,a,b", "^$"),
             ({"positions": {"x": (5, 6), 2: (3, 4), 1: (1, 2)}}, "positions=1,2,3,4,5,6", "^$"),
             ({"inputs": ["b", "a", "a"]}, "inputs=b,a,a", r"order of the ids \(1, 2, 'x'"),
@@ -390,7 +390,7 @@ class NodesOfAGraph(unittest.TestCase):
 
     def test_an_unknown_or_missing_node_is_named(self):
         self.assertRaisesRegex(
-            ValueError, "got 'y'; allowed are nodes", self.run_with, faulty=["y"]
+            ValueError, "'y' is not allowed. Use a node", self.run_with, faulty=["y"]
         )
         self.assertRaisesRegex(ValueError, "node 1 is missing", self.run_with, inputs={"x": "a"})
 
@@ -692,7 +692,7 @@ class ProgramOfFunctions(unittest.TestCase):
 
         plain_wrapper.__name__ = "start"
         for part in [wrapper, functools.cache(start), plain_wrapper]:
-            self.assert_refused("start .*wrapper.*as a text", part)
+            self.assert_refused("start .*wrapper.*as a string", part)
 
     def test_only_a_def_is_a_function(self):
         class Node:
@@ -700,7 +700,7 @@ class ProgramOfFunctions(unittest.TestCase):
                 me.decide("a")
 
         for part in [lambda me: None, Node, Node().start, functools.partial(Node.start, 0), max]:
-            self.assert_refused("def.*as a text", part)
+            self.assert_refused("def.*as a string", part)
 
     def test_a_variable_that_hides_a_built_in_is_refused(self):
         cell = names_of_cell(
@@ -752,7 +752,7 @@ class ProgramOfFunctions(unittest.TestCase):
             self.assertEqual(decision_of("import math", start), "a")
             path.write_text(source.replace("1 - 1", "1"))
             self.assert_refused("start .*Reload", "import math", start)
-        self.assert_refused("start .*as a text", "import math", start)
+        self.assert_refused("start .*as a string", "import math", start)
 
     def test_a_cell_may_import_what_its_functions_use(self):
         cell = names_of_cell("import math\ndef start(me):\n    me.decide('ab'[math.floor(1.5)])")
