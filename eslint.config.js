@@ -116,6 +116,7 @@ export default defineConfig(
     },
   },
   { ignores: ['www/**', '!www/build/**'], languageOptions: { globals: globals.node } },
+  { files: ['crate/book/theme/*.js'], languageOptions: { globals: { path_to_root: 'readonly' } } },
   {
     files: ['www/**/*.js'],
     ignores: ['www/build/**'],

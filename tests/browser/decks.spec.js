@@ -1,15 +1,16 @@
 // The three decks keep their last slides as they were left, from a server and from a disk, and
 // print with their pictures.
 
-import { deck, readOutlines } from '../../www/build/decks.js';
+import { deckPage } from '../../www/build/decks.js';
+import { DECKS, deckOfRuns } from '../page/support/decks.js';
 import { IS_LONG } from '../page/support/level.js';
 import { expect, test } from './support/test.js';
 
-const PLACES = { server: './docs/', disk: new URL('../../dist/docs/', import.meta.url).href };
-const CASES = readOutlines().flatMap((outline, i) =>
+const PLACES = { server: './', disk: new URL('../../dist/', import.meta.url).href };
+const CASES = DECKS.flatMap((deck, i) =>
   Object.entries(PLACES)
     .filter((_, place) => IS_LONG || place === i % 2)
-    .map(([place, folder]) => ({ ...outline, place, folder })),
+    .map(([place, folder]) => ({ ...deck, place, folder })),
 );
 
 test.use({ colorScheme: 'dark', locale: 'de', viewport: { width: 1120, height: 630 } });
@@ -69,23 +70,21 @@ function notePrintedState() {
 }
 
 /** A run, a question and a chart. The long tests print the real decks. */
-const SAMPLE = deck({
-  title: 'Sample',
-  file: '',
-  slides: [
+const SAMPLE = deckPage(
+  deckOfRuns([
     'v=2&alg=om&n=4',
     'lesson=neighbours.3',
     'view=many-runs&v=2&alg=neighbours&n=5&graph=complete&update=random&sample=1',
-  ].map((fragment) => ({ title: 'A slide', content: '', note: '', fragment })),
-});
+  ]),
+);
 
-for (const file of IS_LONG ? readOutlines().map((outline) => outline.file) : ['sample.html'])
+for (const file of IS_LONG ? DECKS.map((deck) => deck.file) : ['decks/sample.html'])
   test(`${file} prints the end of each run, or says why it does not`, async ({ page }) => {
     await page.route('**/sample.html*', (route) =>
       route.fulfill({ body: SAMPLE, contentType: 'text/html' }),
     );
     const notice = page.locator('.print-notice');
-    await page.goto(`./docs/${file}`);
+    await page.goto(`./${file}`);
     await expect(page.getByText('has not started')).toBeHidden();
     await expect(notice).toBeHidden();
     await page.emulateMedia({ media: 'print' });

@@ -4,8 +4,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from './support/test.js';
 import { openShare } from './support/header.js';
-import { deck } from '../../www/build/decks.js';
+import { deckPage } from '../../www/build/decks.js';
 import { pack } from '../../www/platform/packed-text.js';
+import { deckOfRuns } from '../page/support/decks.js';
 import { goal, lessonText, question } from '../page/support/lesson-texts.js';
 import { ATTACK, STOPPED, tour, TOURED, WATCH } from './support/attacks.js';
 import { fileOf, FOUR, FOUR_DIGEST, sandbox, srcdoc } from './support/embeds.js';
@@ -229,18 +230,13 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
 }) => {
   const wrong = troubles(page);
   const next = () => page.keyboard.press('PageDown');
-  const slides = [
-    { content: '', fragment: 'v=2&alg=om&n=7&t=2' },
-    { content: '', fragment: `lesson-text=${pack(lessonText(question(), goal()))}.1` },
-    { content: 'The end' },
-  ].map((slide) => ({ title: 'A slide', note: '', ...slide }));
-  // The first frame is loaded at once, and plays by itself.
-  const body = deck({ title: 'A deck', file: '', slides })
-    .replace('data-address', 'src')
-    .replace('slide=hold&amp;', '');
+  const fragments = ['v=2&alg=om&n=7&t=2', `lesson-text=${pack(lessonText(question(), goal()))}.1`];
+  // The first run is in a plain frame, as on a user's own slide, so it plays by itself.
+  const plain = `<iframe src="../embed.html#controls=basic&${fragments[0]}" width="1120" height="590"></iframe>`;
+  const body = deckPage(deckOfRuns(fragments).replace(/\[A run].*/, plain));
   await page.route('**/slides.html', (route) => route.fulfill({ body, contentType: 'text/html' }));
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await page.goto('./docs/slides.html');
+  await page.goto('./decks/slides.html');
   await page.locator('.reveal.ready').waitFor();
 
   await next();

@@ -2,7 +2,7 @@
 // answers in view, and afterwards its verdict and Next. No text is cut off or overprinted.
 // TEST_LEVEL=long visits them all. With SCREENSHOTS=folder, each screen is also saved there.
 
-import { readOutlines } from '../../www/build/decks.js';
+import { DECKS } from '../page/support/decks.js';
 import { lessonNames, lessonOf } from '../page/support/lessons.js';
 import { IS_LONG } from '../page/support/level.js';
 import { troubles } from './support/covered-texts.js';
@@ -246,13 +246,13 @@ if (IS_LONG)
     expect(scrolling.length, scrolling.join('\n')).toBeLessThanOrEqual(steps.length / 10);
   });
 
-for (const { title, file, slides } of readOutlines()) {
+for (const { title, file, slides } of DECKS) {
   test.describe(title, () => {
     test.use(PROJECTOR);
     test('Page Down alone leads through the deck', async ({ page }) => {
       test.setTimeout(10 * test.info().timeout);
       await page.setViewportSize({ width: 1120, height: 630 });
-      await page.goto(`./docs/${file}`);
+      await page.goto(`./${file}`);
       await page.locator('.reveal.ready').waitFor();
       const press = () =>
         page.keyboard.press('PageDown').then(() => page.evaluate('Reveal.getIndices().h'));
@@ -266,7 +266,7 @@ for (const { title, file, slides } of readOutlines()) {
       if (!fragment.startsWith('lesson='))
         test(`link ${i + 1} in full screen`, ({ page }) => visit(page, fragment));
       test(`slide ${i + 1}`, async ({ page }) => {
-        await page.goto(`./docs/${file}#/${i + 1}`);
+        await page.goto(`./${file}#/${i + 1}`);
         const iframe = page.locator('section.present iframe[src]');
         await expect(iframe).toBeInViewport({ ratio: 0.999 });
         const frame = await (await iframe.elementHandle())?.contentFrame();

@@ -2,7 +2,7 @@
 // once the host is repaired. These are real servers, because Playwright's routes turn off the cache.
 
 import { readFileSync } from 'node:fs';
-import { readOutlines } from '../../www/build/decks.js';
+import { DECKS } from '../page/support/decks.js';
 import { expect, test } from './support/test.js';
 import { FOUR, FOUR_DIGEST } from './support/embeds.js';
 import { serve } from './support/site.js';
@@ -84,7 +84,7 @@ test('Try again replaces a cached page that came in place of a script', async ({
   await showsFour(page);
 });
 
-const GUIDE = readFileSync(new URL('../../docs/embedding.md', import.meta.url), 'utf8');
+const GUIDE = readFileSync(new URL('../../docs/publishing.md', import.meta.url), 'utf8');
 const POLICY = `default-src 'none'; ${/^script-src .*$/m.exec(GUIDE)?.[0]}`;
 
 test('the page works with the policy that the guide gives', async ({ page }) => {
@@ -95,7 +95,7 @@ test('the page works with the policy that the guide gives', async ({ page }) => 
 
 test('with that policy, a deck and embed.html name it as the cause', async ({ page }) => {
   host.policy = POLICY;
-  for (const file of ['embed.html', ...readOutlines().map((outline) => `docs/${outline.file}`)]) {
+  for (const file of ['embed.html', ...DECKS.map((deck) => deck.file)]) {
     await page.goto(site.url + file);
     await expect(page.getByText('Its host forbids scripts')).toBeInViewport();
   }

@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { get } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from './support/test.js';
+import { searchFor } from './support/book.js';
 import { built } from './support/site.js';
 
 const PROGRAM = fileURLToPath(new URL('../data/corpus/right-paxos.py', import.meta.url));
@@ -31,3 +32,14 @@ for (const words of [
     }
   });
 }
+
+test('the command serves the guides, with their search and their runs', async ({ page }) => {
+  const server = spawn(built('debug/bivouac'), ['open', '--no-browser', '--port', '0']);
+  try {
+    await page.goto(`${String(await once(server.stdout, 'data')).trim()}docs/`);
+    await (await searchFor(page, 'Nakamoto')).filter({ hasText: 'three algorithms' }).click();
+    await expect(page.frameLocator('.run iframe').last().locator('.stage-canvas')).toBeVisible();
+  } finally {
+    server.kill();
+  }
+});

@@ -186,7 +186,7 @@ for (const viewport of [
 test('Page Down in the speaker view leads through a frame, and then turns the slide', async ({
   page,
 }) => {
-  await page.goto('./docs/slides.html#/2');
+  await page.goto('./decks/generals.html#/2');
   const frame = page.frameLocator('iframe[data-address*=three-generals]');
   await frame.locator('[data-lesson=asking]').waitFor();
   const opening = page.waitForEvent('popup');
@@ -237,7 +237,7 @@ test('no focused control takes the keys of a presenter @firefox', async ({ page 
  * @param {string} address
  */
 async function showLateFrame(page, address) {
-  await page.goto('./docs/slides.html');
+  await page.goto('./decks/generals.html');
   await page.locator('.reveal.ready').waitFor();
   const frame = page.locator('iframe[data-address]').first();
   const loading = await frame.evaluateHandle((el, hash) => {
@@ -267,7 +267,7 @@ test('Page Down leaves a lesson that starts after its slide', async ({ page }) =
 });
 
 test('the arrows of the deck cover no button of a frame', async ({ page }) => {
-  await page.goto('./docs/slides.html#/2');
+  await page.goto('./decks/generals.html#/2');
   const frame = page.frameLocator('iframe[data-address*=three-generals]');
   await frame.locator('[data-action=lesson-next]').waitFor();
   const edgesOf = (/** @type {Element[]} */ all) =>

@@ -57,19 +57,9 @@ test('the site says its version and the licences of what it contains', async ({ 
   const version = await (await request.get('./version.txt')).text();
   expect(version).toMatch(/^bivouac \d+\.\d+\.\d+/);
   const licences = await (await request.get('./LICENSES.txt')).text();
-  for (const library of ['lit', '@fontsource-variable/inter', 'serde_json', 'wasm-bindgen']) {
+  for (const library of ['lit', '@fontsource-variable/inter', 'serde_json', 'highlight.js']) {
     expect(licences).toMatch(new RegExp(`^  ${library} \\d`, 'm'));
   }
-});
-
-test('the guides are linked, and their headings have ids', async ({ page }) => {
-  await page.goto('./');
-  await page.locator('[data-action=more]').click();
-  const opened = page.waitForEvent('popup');
-  await page.getByRole('link', { name: 'Guides' }).click();
-  const guides = await opened;
-  await guides.getByRole('main').getByRole('link', { name: 'Write a lesson' }).click();
-  await expect(guides.locator('#questions-and-goals')).toHaveText('Questions and goals');
 });
 
 const MISSING = {

@@ -97,11 +97,12 @@ fn the_page_reads_nothing_from_the_cli() {
 }
 
 /// The page's build reads the crates, never the reverse. The CLI embeds only a built site, whose
-/// folder it gets from the variable `BIVOUAC_SITE`. `xtask` is the build driver, not a product.
+/// folder it gets from the variable `BIVOUAC_SITE`. `xtask` and `book` are build tools, not products.
 #[test]
 fn no_crate_reads_the_sources_of_the_page() {
     let crates = entries(&repository::path("crate"));
-    let files = crates.iter().filter(|path| !path.ends_with("xtask")).flat_map(|c| files_below(c));
+    let products = crates.iter().filter(|path| !path.ends_with("xtask") && !path.ends_with("book"));
+    let files = products.flat_map(|path| files_below(path));
     for file in files.filter(|file| file.extension().is_some_and(|it| it == "rs" || it == "toml")) {
         let source = fs::read_to_string(&file).expect("a source file");
         for code in source.lines().filter(|line| !line.trim_start().starts_with(['/', '#'])) {

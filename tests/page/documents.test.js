@@ -1,17 +1,18 @@
 // Everything that the documents name exists: the files and headings that they link to, the
 // scenarios that they show, and the tests and commands that they tell people to run.
-// tests/core/cli/documented_commands.rs runs the commands.
+// tests/core/cli/documented_commands.rs runs the commands, and tests/browser/book.spec.js tests the
+// built book.
 
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { deck, readOutlines } from '../../www/build/decks.js';
-import { groupsOfGuides, guide, headingId } from '../../www/build/guides.js';
+import { deckPage } from '../../www/build/decks.js';
 import { parse, run } from './support/core.js';
+import { DECKS } from './support/decks.js';
 import { slowTest } from './support/slow-test.js';
 
 const ROOT = new URL('../../', import.meta.url);
-const FOLDERS = ['', 'docs/', 'crate/python/'];
+const FOLDERS = ['', 'docs/', 'docs/scenarios/', 'docs/decks/', 'crate/python/'];
 /** The view, the language and the workflow that readers of the guides add. */
 const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
 /** File names that are generated, that readers add, or that are names of libraries. */
@@ -39,12 +40,21 @@ const found = (pattern) =>
     [...text.matchAll(pattern)].map(([all, part = all]) => ({ path, url, part })),
   );
 
+/** @param {string} name */
+const guide = (name) => read(new URL(`docs/${name}.md`, ROOT));
+
 /**
+ * Returns the ids that GitHub gives to the headings of a file.
  * @param {URL} file
  * @returns {string[]}
  */
 const headings = (file) =>
-  [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, title]) => headingId(title));
+  [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, title]) =>
+    title
+      .toLowerCase()
+      .replace(/[^\w\s-]/g, '')
+      .replace(/\s/g, '-'),
+  );
 
 test('every link leads to a file, and to a heading in it', () => {
   const links = found(/\]\((?!https?:)([^)\s]+)\)/g);
@@ -61,20 +71,13 @@ test('every link leads to a file, and to a heading in it', () => {
   );
 });
 
-test('the README lists every guide by its title', () => {
-  const listed = groupsOfGuides().flatMap(({ entries }) => entries);
-  const guides = documents.filter(({ path }) => path.startsWith('docs/'));
+test('the table of contents lists every guide by its title', () => {
+  const listed = [...guide('SUMMARY').matchAll(/\[(.*)\]\((.*)\)/g)];
+  const guides = documents.filter(({ path }) => /^docs\/(?!decks|SUMMARY)/.test(path));
   assert.deepEqual(
-    listed.map(({ name, title }) => `docs/${name}.md # ${title}`).sort(),
+    listed.map(([, title, path]) => `docs/${path} # ${title}`).sort(),
     guides.map(({ path, text }) => `${path} ${text.split('\n')[0]}`).sort(),
   );
-});
-
-slowTest('every table of a guide is rendered as a table', () => {
-  for (const { name } of groupsOfGuides().flatMap(({ entries }) => entries)) {
-    const prose = guide(name).replace(/<pre.*?<\/pre>/gs, '');
-    assert.deepEqual(prose.match(/^(<p>)?\|.*/gm), null, `docs/${name}.md`);
-  }
 });
 
 test('every file that is named is there', () => {
@@ -115,7 +118,7 @@ test('every source file that a comment or a document names without its full path
 slowTest('every scenario runs', () => {
   // Where a moment has a name, the page finds its tick.
   const texts = new Set(
-    found(/v=2&[^\s"`…]*[^\s"'`,.…]/g).map(({ part }) =>
+    found(/(?<=\(http\S*)v=2&\S*(?=\))|v=2&[^\s"`…]*[^\s"'`,.…]/g).map(({ part }) =>
       part.replaceAll('&amp;', '&').replace(/&at=[a-z-]+/, ''),
     ),
   );
@@ -128,35 +131,40 @@ slowTest('every scenario runs', () => {
   }
 });
 
-test('each result of the two notebooks links to runs on the same site', () => {
-  const lastCells = [...guide('origins').matchAll(/<td>(.*)<\/td>\n<\/tr>/g)];
+test('each result of the two notebooks links to a run', () => {
+  const text = guide('origins');
+  const lastCells = [...text.matchAll(/\| (\[[^|]*\]) \|$/gm)];
   assert.equal(lastCells.length, 64);
   for (const link of lastCells.flatMap(([, cell]) => cell.split(', '))) {
-    assert.match(link, /^<a href="\.\.\/index\.html(\?view=[a-z-]+)?#v=2&/);
+    const definition = text.split(`\n${link.replace('[]', '')}: `)[1];
+    assert.match(definition, /^\S*#v=2&/, link);
   }
 });
 
-test('the three decks have a frame for each link of their outlines', () => {
-  const outlines = guide('teaching').split('id="a-lecture-on').slice(1);
-  const links = outlines.map((html) => html.split('</table>')[0].match(/(?<=index\.html#)[^"]*/g));
-  const decks = readOutlines().map(deck);
-  assert.equal(decks.length, 3);
-  assert.deepEqual(
-    decks.map((html) => html.match(/(?<=slide=\w+&amp;)[^"]*/g)),
-    links,
-  );
+test('the links of the README and the tutorial open the program that the tutorial prints', () => {
+  const [, program] = guide('tutorial').match(/```python\n(.*?)```/s) ?? [];
+  for (const text of [guide('tutorial'), read(new URL('README.md', ROOT))])
+    assert.equal(decodeURIComponent(text.match(/&py=(\S*)/)?.[1] ?? ''), program);
+});
+
+test('every link to a lesson names one of its steps', () => {
+  const links = found(/#lesson=([\w.-]*\w)/g);
+  assert.ok(links.length > 30);
+  for (const { path, part } of links) {
+    const [name, step = 1] = part.split('.');
+    const steps = read(new URL(`www/lessons/content/en/${name}.md`, ROOT)).match(/^## /gm) ?? [];
+    assert.ok(Number(step) <= steps.length, `${path}: ${part}`);
+  }
 });
 
 test('each slide has a note of two or three sentences', () => {
-  for (const { note, title } of readOutlines().flatMap(({ slides }) => slides))
+  for (const { note, title } of DECKS.flatMap(({ slides }) => slides))
     assert.ok([2, 3].includes(note.split(/(?<=[.?]) (?=[A-Z])/).length), title);
 });
 
-test('a deck keeps the dollars, quotes and braces of its outline', () => {
-  const text = '$$5 $& "{title}" {slides}';
-  const outline = `### ${text}\n\n[Deck][d]\n\n|a|b|c|\n|-|-|-|\n|${text}|${text}|${text}|\n\n[d]: /docs/a.html`;
-  const html = deck(readOutlines(outline)[0]);
-  assert.equal(html.split('$$5 $&amp; &quot;{title}&quot; {slides}').length - 1, 5);
+test('a deck keeps the dollars and braces of its Markdown', () => {
+  const text = '$$5 $& {title} {slides}';
+  assert.equal(deckPage(`## ${text}\n\n${text}`).split(text).length - 1, 3);
 });
 
 test('the build driver and Cargo have every command that the documents name', () => {
@@ -177,11 +185,11 @@ test('the build driver and Cargo have every command that the documents name', ()
 });
 
 test('the reference credits the head start of a double spender to Rosenfeld', () => {
-  assert.match(guide('scenarios'), /head start of one block as in Rosenfeld/);
+  assert.match(guide('scenarios/lottery'), /head start of one block as in Rosenfeld/);
 });
 
 test('the reference names what the program signed-messages decides without an order', () => {
-  const [, value] = guide('scenarios').match(/decides the first value, <code>(\w)/) ?? [];
+  const [, value] = guide('scenarios/generals').match(/decides the first value, `(\w)/) ?? [];
   const { report } = run('v=2&alg=signed-messages&n=3&faulty=0&strategy=silent&inputs=b,b,b');
   assert.deepEqual(report.decisions.slice(1), [value, value]);
 });

@@ -1,5 +1,5 @@
-// The table of docs/scenarios.md says what the core says: which keys a scenario may have, and what
-// each does.
+// The tables of docs/scenarios/settings.md are generated from the core's description of each key.
+// BLESS=1 writes them again, and keeps the introduction above them.
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -18,20 +18,22 @@ const table = (heads, rows) =>
 
 /** @import { Param } from '../../www/pkg/types.js' */
 
-const DOCS = new URL('../../docs/scenarios.md', import.meta.url);
+const DOCS = new URL('../../docs/scenarios/settings.md', import.meta.url);
+/** The details of times and fractions, which the introduction states once for all keys. */
+const EXPLAINED_ABOVE = / in steps of (1us|0\.000001)|, with the unit .*|, such as 0\.05 or 5%/g;
 /** @type {Record<Param['role'], string>} */
 const TITLES = {
-  size: 'The size',
+  size: 'Size',
   faulty: 'Faulty nodes',
-  algorithm: 'The algorithm',
-  graph: 'The graph',
-  network: 'The network',
+  algorithm: 'Algorithm',
+  graph: 'Graph',
+  network: 'Network',
   fault: 'Other faults',
-  model: 'The fault model',
+  model: 'Fault model',
   code: 'Programs',
-  seed: 'The seed',
+  seed: 'Seed',
   label: 'Labels',
-  text: 'The text itself',
+  text: 'Version and checksum',
 };
 
 /**
@@ -53,20 +55,29 @@ function allowed({ kind, unit }) {
   if (kind.type === 'choice') return kind.values.map((value) => `\`${value}\``).join(', ');
   if (kind.type === 'int')
     return `${kind.min} to ${kind.max} ${unit && t(`core-units.${unit}`)}`.trim();
-  return allowedText(kind);
+  return allowedText(kind).replace(EXPLAINED_ABOVE, '');
 }
 
+/** @param {Param} param */
+const help = (param) => settingHelp(param.algorithms[0], param.key);
+
 /**
- * @param {Param} param
- * @returns {string[]}
+ * Returns a row for each parameter. Rows with the same key are adjacent and share its help text.
+ * @param {Param[]} params
+ * @returns {string[][]}
  */
-const row = (param) => [
-  `\`${param.key}\``,
-  param.algorithms.map((name) => `\`${name}\``).join(', '),
-  allowed(param),
-  otherwise(param),
-  settingHelp(param.algorithms[0], param.key),
-];
+const rows = (params) =>
+  [...new Set(params.map(({ key }) => key))].flatMap((key) =>
+    params
+      .filter((param) => param.key === key)
+      .map((param, i, variants) => [
+        `\`${key}\``,
+        param.algorithms.map((name) => `\`${name}\``).join(', ') || 'all',
+        allowed(param),
+        otherwise(param),
+        i > 0 && help(param) === help(variants[i - 1]) ? 'As above.' : help(param),
+      ]),
+  );
 
 /** @returns {Param[]} without the algorithms of the library, which have the keys of a program */
 function builtInParams() {
@@ -86,13 +97,13 @@ test('the documentation lists every key of a scenario', () => {
   const params = builtInParams();
   const tables = Object.entries(TITLES).map(
     ([role, title]) =>
-      `\n### ${title}\n\n${table(
-        ['key', 'for', 'may be', 'without it', 'what it does'],
-        params.filter((/** @type {Param} */ param) => param.role === role).map(row),
+      `\n## ${title}\n\n${table(
+        ['Key', 'Algorithms', 'Values', 'Default', 'Description'],
+        rows(params.filter((/** @type {Param} */ param) => param.role === role)),
       )}`,
   );
   const text = readFileSync(DOCS, 'utf8');
-  const made = `${text.split('<!-- tables -->')[0]}<!-- tables -->\n${tables.join('')}`;
+  const made = text.split('\n## ')[0] + tables.join('');
   if (process.env.BLESS) writeFileSync(DOCS, made);
   else assert.equal(text, made, 'BLESS=1 writes it anew');
 });

@@ -4,11 +4,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { readOutlines } from '../../www/build/decks.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { plainText } from '../../www/ui/values.js';
 import { currentHeadline } from '../../www/views/story/headline.js';
 import { recordOf } from './claims/record.js';
+import { DECKS } from './support/decks.js';
 import { lessonPage } from './support/lesson-page.js';
 import { storeAt } from './support/store.js';
 
@@ -47,7 +47,7 @@ async function openingHeadline(fragment) {
 
 test('no slide with a run opens with the answer to what its note asks', async () => {
   const spoilers = [];
-  for (const { title, note, fragment } of readOutlines().flatMap(({ slides }) => slides)) {
+  for (const { title, note, fragment } of DECKS.flatMap(({ slides }) => slides)) {
     const task = TASK.exec(note)?.[0];
     const headline = task && fragment && (await openingHeadline(fragment));
     if (!headline) continue;
@@ -57,10 +57,10 @@ test('no slide with a run opens with the answer to what its note asks', async ()
   assert.deepEqual(spoilers, []);
 });
 
-for (const path of ['README.md', 'docs/teaching.md']) {
+for (const path of ['README.md', 'docs/algorithms.md', 'docs/decks/lottery.md']) {
   test(`the double spender of ${path} is behind when the merchant ships, and wins`, () => {
     const text = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
-    for (const link of text.match(/v=2&\S*strategy=private\S*/g) ?? assert.fail('no link')) {
+    for (const link of text.match(/v=2&\S*strategy=private[^\s)]*/g) ?? assert.fail('no link')) {
       const run = recordOf(link);
       const [shipment] = run.all('ship');
       const blocks = run.all('mine').filter(({ tick }) => tick <= shipment.tick);

@@ -1,106 +1,54 @@
-// Makes a reveal.js deck from each lecture outline in docs/teaching.md. An outline is a heading, a
-// paragraph with a link to its deck, and a table whose rows are the slides: a title, a link or a
-// text, and a note for the speaker.
+// Makes a web page of each slide deck in docs/decks. The page contains the deck's Markdown, which
+// reveal.js turns into slides in the browser, so a lecturer can edit a copy without building it.
 
-import { readFileSync } from 'node:fs';
-import { fromMarkdown } from 'mdast-util-from-markdown';
-import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
-import { toString } from 'mdast-util-to-string';
-import { micromark } from 'micromark';
-import { gfmTable } from 'micromark-extension-gfm-table';
+import { cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 
-/** @import { Nodes, TableCell } from 'mdast' */
-
-/**
- * @typedef {object} Slide
- * @property {string} title plain text
- * @property {string} content Markdown
- * @property {string} note Markdown
- * @property {string} [fragment] that of the run or lesson which `content` links to
- */
-/** @typedef {{ title: string, file: string, slides: Slide[] }} Outline */
-
-const GUIDE = new URL('../../docs/teaching.md', import.meta.url);
-const TITLE_SLIDE = {
-  content:
-    'Page Down plays on, or turns the slide.<br>S opens the speaker view.<br>[Print the slides](?print-pdf)',
-  note: 'Let the class guess before you reveal an answer with Page Down. The last three slides stay as you left them.',
+const ROOT = new URL('../../', import.meta.url);
+const SOURCES = new URL('docs/decks/', ROOT);
+/** The files that a deck loads, by their names in the site. */
+const ASSETS = {
+  'reveal.js': 'node_modules/reveal.js/dist/reveal.js',
+  'reveal.css': 'node_modules/reveal.js/dist/reveal.css',
+  'markdown.js': 'node_modules/reveal.js/dist/plugin/markdown.js',
+  'notes.js': 'node_modules/reveal.js/dist/plugin/notes.js',
+  'tokens.css': 'www/style/tokens.css',
+  'serif.woff2':
+    'node_modules/@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2',
 };
 
 /**
- * @param {string} [guide] the Markdown of the guide for teachers
- * @returns {Outline[]}
+ * Reads all decks.
+ * @returns {{ file: string, markdown: string }[]} `file` is the path of the deck's page in the site
  */
-export function readOutlines(guide = readFileSync(GUIDE, 'utf8')) {
-  const options = { extensions: [gfmTable()], mdastExtensions: [gfmTableFromMarkdown()] };
-  const blocks = fromMarkdown(guide, options).children;
-  const definitions = blocks.filter((block) => block.type === 'definition');
-
-  /**
-   * The address of the link with which a node begins.
-   * @param {Nodes} node
-   */
-  function linkOf(node) {
-    const first = 'children' in node ? node.children[0] : null;
-    if (first?.type !== 'linkReference') return undefined;
-    return definitions.find(({ identifier }) => identifier === first.identifier)?.url;
-  }
-
-  /** @param {TableCell} cell */
-  const sourceOf = ({ children }) =>
-    children
-      .map(({ position }) => guide.slice(position?.start.offset, position?.end.offset))
-      .join('');
-
-  return blocks.flatMap((block, i) => {
-    const file = block.type === 'table' && linkOf(blocks[i - 1])?.split('/docs/')[1];
-    if (!file) return [];
-    const slides = block.children.slice(1).map(({ children: [title, content, note] }) => ({
-      title: toString(title),
-      content: sourceOf(content),
-      note: sourceOf(note),
-      fragment: linkOf(content)?.split('#')[1],
+export const readDecks = () =>
+  readdirSync(SOURCES)
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => ({
+      file: `decks/${name.replace(/md$/, 'html')}`,
+      markdown: readFileSync(new URL(name, SOURCES), 'utf8'),
     }));
-    return { title: toString(blocks[i - 2]), file, slides };
-  });
-}
-
-/** @param {string} text */
-const escaped = (text) =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
-
-/** @param {string} cell Markdown, in which `<br>` begins a paragraph */
-const paragraphs = (cell) =>
-  micromark(cell.replaceAll('<br>', '\n\n'), { allowDangerousHtml: true });
 
 /**
- * A frame has the deck's theme and language, whatever the browser prefers.
- * @param {Slide} slide
+ * Returns the HTML page of a deck. Its title is the deck's first heading.
+ * @param {string} markdown
+ * @returns {string}
  */
-function slideBody({ title, content, fragment }) {
-  if (!fragment) return paragraphs(content);
-  const mode = /^lesson=.*\.\d+$/.test(fragment) ? 'step' : 'hold';
-  const address = `../embed.html#theme=light&lang=en&controls=basic&slide=${mode}&${fragment}`;
-  return `<iframe data-address="${escaped(address)}"
-        title="${escaped(title)}" width="1120" height="590"
-        sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads"
-        allow="fullscreen; clipboard-write"></iframe>`;
-}
-
-/** @param {Slide} slide */
-const section = (slide) => `    <section>
-      <h2>${escaped(slide.title)}</h2>
-      ${slideBody(slide)}
-      <aside class="notes">${paragraphs(slide.note)}</aside>
-    </section>`;
-
-/**
- * @param {Outline} outline
- * @returns {string} the HTML page of its deck
- */
-export function deck({ title, slides }) {
-  // In a replacement that is a string, `$` would have a meaning.
+export function deckPage(markdown) {
+  const title = /^#+ (.*)/m.exec(markdown)?.[1] ?? 'Slides';
+  // The replacements are functions, because `$` has a special meaning in a replacement string.
   return readFileSync(new URL('deck.html', import.meta.url), 'utf8')
-    .replace('{slides}', () => [{ title, ...TITLE_SLIDE }, ...slides].map(section).join('\n'))
-    .replace('{title}', () => escaped(title));
+    .replace('{slides}', () => markdown)
+    .replace('{title}', () => title);
+}
+
+/**
+ * Writes the decks, and the files that they load, into the folder `decks` of the built site.
+ * @param {URL} site
+ */
+export function writeDecks(site) {
+  mkdirSync(new URL('decks/', site), { recursive: true });
+  for (const { file, markdown } of readDecks())
+    writeFileSync(new URL(file, site), deckPage(markdown));
+  for (const [name, path] of Object.entries(ASSETS))
+    cpSync(new URL(path, ROOT), new URL(`decks/${name}`, site));
 }

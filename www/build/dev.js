@@ -1,5 +1,5 @@
-// The development server behind `cargo xtask dev`: node www/build/dev.js PORT. Vite serves the page
-// from its sources, and generated files are rebuilt when their sources change.
+// Runs the development server for `cargo xtask dev`. Vite serves the page from its sources, and
+// generated files are rebuilt when their sources change. Usage: `node www/build/dev.js PORT`.
 
 import { execFile } from 'node:child_process';
 import { builtinModules } from 'node:module';
@@ -19,7 +19,7 @@ const PKG_SOURCES = /\.rs$|\.toml$|^crate\/(programs\/library|core\/examples)\/|
  * Matches the URLs that exist only in the built site. The site is rebuilt when a browser requests
  * one.
  */
-const BUILT_URLS = /^\/(embed\.html|docs\/|[\w-]+\.txt)/;
+const BUILT_URLS = /^\/(embed\.html|docs\/|decks\/|[\w-]+\.txt)/;
 
 // Set NODE_ENV now, or Vite's `preview` would set it to production for the whole process. Builds
 // get the original environment.

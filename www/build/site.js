@@ -4,7 +4,7 @@
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { SMALL_CORE, FULL_CORE, writeCores } from './cores.js';
-import { writeGuides } from './guides.js';
+import { writeDecks } from './decks.js';
 import { writeLibrary } from './library.js';
 import { embed, page, worker } from './vite.config.js';
 
@@ -36,5 +36,5 @@ if (folder) {
   // embed.html and the development server use only the full core.
   await writeCores({ hasSmall: false });
   await bundle(embed, site);
-  writeGuides(site);
+  writeDecks(site);
 }

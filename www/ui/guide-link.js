@@ -1,4 +1,4 @@
-// Links to the guides, which are files beside the page.
+// Renders links to the guides, which are HTML files in the site's docs folder.
 
 import { html, nothing } from 'lit';
 import { isSingleFileBuild } from '../platform/browser.js';
@@ -8,9 +8,8 @@ import { isSingleFileBuild } from '../platform/browser.js';
  * guides.
  * @param {string} name the name of a guide in docs/, without the extension
  * @param {string} label
- * @param {string} [anchor] of a section, with its #
  */
-export const guideLink = (name, label, anchor = '') =>
+export const guideLink = (name, label) =>
   isSingleFileBuild()
     ? nothing
-    : html`<a href="./docs/${name}.html${anchor}" target="_blank" rel="noopener">${label}</a>`;
+    : html`<a href="./docs/${name}.html" target="_blank" rel="noopener">${label}</a>`;

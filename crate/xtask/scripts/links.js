@@ -22,7 +22,10 @@ function siteAddress(text) {
  */
 function withPictureLinks(readme, address) {
   const isLocal = ['127.0.0.1', 'localhost'].includes(new URL(address).hostname);
-  return readme.replace(/^\[?(!\[.*\]\(docs\/(\w+)\.\w+\)).*$/gm, isLocal ? '$1' : '[$1][$2]');
+  return readme.replace(
+    /^\[?(!\[.*\]\(docs\/pictures\/(\w+)\.\w+\)).*$/gm,
+    isLocal ? '$1' : '[$1][$2]',
+  );
 }
 
 const given = process.argv[2];
@@ -33,7 +36,9 @@ if (!address) {
 }
 
 const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
-const guides = readdirSync('docs').filter((name) => name.endsWith('.md'));
+const guides = readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((name) =>
+  name.endsWith('.md'),
+);
 let count = 0;
 for (const path of ['README.md', ...guides.map((name) => `docs/${name}`)]) {
   let text = readFileSync(path, 'utf8');

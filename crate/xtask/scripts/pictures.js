@@ -1,4 +1,4 @@
-// Takes screenshots of the site in dist/: two of README.md, the pictures of the guides, and the
+// Takes screenshots of the site in dist/: some of README.md, the pictures of the guides, and the
 // preview of shared links. pictures.py makes the pictures that are figures or animations.
 
 import { readFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ import { serve } from '../../../tests/browser/support/site.js';
 
 const WINDOW = { width: 1200, height: 720 };
 const README = readFileSync('README.md', 'utf8');
-const [check, lottery] = ['check', 'lottery'].map(
+const [check, lottery, seven] = ['check', 'lottery', 'seven'].map(
   (name) => new URL(README.split(`\n[${name}]: `)[1].split('\n')[0]),
 );
 
@@ -43,18 +43,52 @@ async function findCounterexample(page) {
   await page.locator('#counterexample .story').waitFor();
 }
 
+/** The parts of the screen that docs/tour.md explains, in its order. */
+const TOUR_PARTS = ['#header', '#controls', '.run-column', '#timeline', '#verdicts', '#panel'];
+
+/**
+ * Runs in the page. Draws a numbered box around each part.
+ * @param {string[]} selectors
+ */
+function numberParts(selectors) {
+  selectors.forEach((selector, index) => {
+    const part = /** @type {Element} */ (document.querySelector(selector));
+    const { left, top, width, height, right } = part.getBoundingClientRect();
+    const gap = height < 44 ? -5 : 2;
+    const box = document.body.appendChild(document.createElement('div'));
+    box.style.cssText = `position: fixed; z-index: 9; border: 2px solid #0d6b62; border-radius: 8px;
+      left: ${left + gap}px; top: ${top + gap}px; width: ${width - 2 * gap}px; height: ${height - 2 * gap}px`;
+    const isBand = width === innerWidth;
+    const number = document.body.appendChild(document.createElement('div'));
+    number.textContent = String(index + 1);
+    number.style.cssText = `position: fixed; z-index: 10; width: 32px; border-radius: 50%;
+      left: ${isBand ? 0.66 * width : right - 84}px; top: ${top + Math.max(height - 40, (height - 32) / 2)}px;
+      background: #0d6b62; color: white; font: bold 20px/32px Inter; text-align: center`;
+  });
+}
+
 /** @type {Screenshot[]} */
 const SCREENSHOTS = [
   {
-    path: 'docs/check.png',
+    path: 'docs/pictures/check.png',
     address: check.search + check.hash,
     viewport: { width: 1440, height: 900 },
     prepare: findCounterexample,
   },
   {
-    path: 'docs/lottery.png',
+    path: 'docs/pictures/lottery.png',
     address: `?controls=none${lottery.hash}`,
     viewport: { width: 900, height: 620 },
+  },
+  {
+    path: 'docs/pictures/seven.png',
+    address: `?controls=none${seven.hash}`,
+    viewport: { width: 900, height: 620 },
+  },
+  {
+    path: 'docs/pictures/tour.png',
+    address: '#v=2&alg=om&n=4&t=1&messengers=lockstep&at=9s',
+    prepare: (page) => page.evaluate(numberParts, TOUR_PARTS),
   },
   {
     path: 'www/preview.png',
@@ -68,11 +102,6 @@ const SCREENSHOTS = [
   {
     path: 'docs/pictures/teaching.png',
     address: '#lesson=three-generals',
-  },
-  {
-    path: 'docs/pictures/frame.png',
-    address: '#controls=basic&v=2&alg=om&n=4&faulty=2&at=first-lie',
-    viewport: { width: 720, height: 480 },
   },
   {
     path: 'docs/pictures/share.png',
@@ -115,7 +144,8 @@ const SCREENSHOTS = [
     address: '#v=2&alg=program&n=3',
     async prepare(page) {
       await openExample(page, 'programs', 'python', 'my-algorithm.py');
-      await page.getByText('missing').first().waitFor();
+      await page.locator('.cm-content').getByText('missing').waitFor();
+      await page.waitForLoadState('networkidle');
       await page.locator('body').press('End');
     },
   },

@@ -1,6 +1,6 @@
 """Makes the animation and the figures of README.md and docs/figures.md, with the Python package.
 
-The picture docs/NAME shows the run of the README's link [NAME]. pictures.js takes the screenshots.
+The picture docs/pictures/NAME shows the run of the README's link [NAME]. pictures.js takes the screenshots.
 """
 
 import io
@@ -12,7 +12,8 @@ import bivouac
 from PIL import Image
 
 GIF_BYTES_MAX = 2_000_000
-SCREENSHOTS = ["check", "lottery"]
+# These links of the README have a screenshot, or no picture.
+WITHOUT_FIGURE = ["check", "lottery", "raft", "seven"]
 
 
 def save_png(figure, path, shrink=1):
@@ -23,9 +24,9 @@ def save_png(figure, path, shrink=1):
 
 readme = Path("README.md").read_text(encoding="utf-8")
 for name, link in re.findall(r"^\[(\w+)\]: (.*)", readme, re.MULTILINE):
-    if name in SCREENSHOTS:
+    if name in WITHOUT_FIGURE:
         continue
-    path = f"docs/{name}.{'gif' if name == 'generals' else 'png'}"
+    path = f"docs/pictures/{name}.{'gif' if name == 'generals' else 'png'}"
     address = urlsplit(link)
     [view] = parse_qs(address.query).get("view", ["stage"])
     scenario, _, at = address.fragment.partition("&at=")

@@ -1,5 +1,5 @@
 //! `cargo xtask build`: compiles the core, lets `www/build/site.js` bundle the page around
-//! it, and adds the version and the licences of what the site contains.
+//! it, and adds the guides, the version and the licences of what the site contains.
 
 use std::fs::{self, File};
 use std::path::Path;
@@ -24,6 +24,8 @@ pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
     bindings::generate(&small, profile, bindings::SMALL)?;
     println!("Bundling the page");
     shell::run(&["node", "www/build/site.js", shell::text(&folder)?])?;
+    println!("Building the guides");
+    shell::run(&["cargo", "run", "--package=bivouac-book", shell::text(&folder.join("docs"))?])?;
     notices::of_site(&folder)?;
     fs::write(folder.join("version.txt"), version()).context("cannot write version.txt")?;
     if let Some(out) = out {

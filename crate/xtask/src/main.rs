@@ -30,11 +30,11 @@ cargo xtask dev [--port N]       serves the page on this machine, and reloads it
 cargo xtask format               formats Rust, JavaScript, CSS and Python
 cargo xtask lint                 checks their format and their lints
 cargo xtask test                 tests the core, the CLI, the package and the page, with a few cases
-                 [AREA]          only generals, neighbours, lottery or programs
+                 [AREA]          only generals, neighbours, lottery, programs or lessons
                  [--all]         adds cases, slow tests, lints, Firefox and WebKit; a skip is a failure
                  [--long]        tests all cases, the slow tests, the optimised site and a release
 cargo xtask wheel                builds the Python package for this machine, and says how to install it
-cargo xtask links ADDRESS        points the links of the README and the guides at a published site
+cargo xtask links URL            points the links of the README and the guides at a published site
 cargo xtask release              packs the site, the CLI and the wheel for Python into
                                  target/release-files/, and tests them as people install them
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md

@@ -24,13 +24,15 @@ struct Notice {
     texts: Vec<String>,
 }
 
-/// Writes the notices into the site, from what was compiled and what was bundled.
+/// Writes the notices into the site: those of what was compiled, of what was bundled, and of the
+/// scripts and icons in the guides and decks.
 pub(crate) fn of_site(site: &Path) -> Result<()> {
     let list = site.join("packages.json");
     let mut notices = crates("bivouac-wasm", setup::TARGET)?;
     notices.extend(packages(&list)?);
     fs::remove_file(&list).context("cannot remove the list of packages")?;
-    fs::write(site.join("LICENSES.txt"), page(&notices)?).context("cannot write LICENSES.txt")
+    let text = page(&notices)? + include_str!("../../book/LICENSES.txt");
+    fs::write(site.join("LICENSES.txt"), text).context("cannot write LICENSES.txt")
 }
 
 /// Writes the licence notices for the CLI, as built for `platform`, to `file`.

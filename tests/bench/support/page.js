@@ -80,49 +80,35 @@ ${bars.join('\n')}
 
 const page = `# Speed
 
-\`cargo xtask bench\` measures all of this and writes this page. Times are medians; p95 marks the 95th percentile.
-On a virtual machine that shares its processor, times have differed by a factor of two between two runs of the bench.
+This page shows how long runs, sweeps and checks take, so that you can estimate what is feasible. \`cargo xtask bench\` measures all
+these figures and writes the page. Times are medians, unless they are marked p95 for the 95th percentile. They are only a rough guide,
+because on our shared virtual machine they can vary by a factor of two.
 
 ## Against other tools
 
-![How many times faster or slower Bivouac is than each tool of the table below](speed.svg)
+![How many times faster or slower Bivouac is than each tool of the table below](pictures/speed.svg)
 
-Builds of CPython differ much in speed. The bench takes the \`python3\` that is first on the path when it first runs, so put
-the fastest one there. The scale is logarithmic. Each tool has one thread, and they take turns.
+Each tool runs on a single thread, and the scale of the chart is logarithmic.
 
 | work | against | Bivouac | the other | Bivouac is |
 |---|---|--:|--:|--:|
 ${lines(peers.map((row) => [row.work, row.peer, time(row.ours), time(row.theirs), factor(row)]))}
 
-The tools do not work in the same way:
+The other tools usually do less work than Bivouac, so keep these differences in mind:
 
-* **OM(4)** has 12 generals, 4 of them traitors. JavaScript and CPython compute it by recursion, and must come to the
-  same decisions. A [sweep](sweeps.md) does not simulate the network either: it keeps the receivers of a message as the
-  bits of a word, and counts the last round by a formula. It leaves no path out. \`bivouac run\` gives each message a
-  delay and records it, and its time includes the start of the process.
-* **Blocks** are sent over 4,000 random links. The event loop uses \`heapq\`, and simpy has a timeout for each message.
-  Both only pass blocks on, while Bivouac also keeps each node's chain. The graphs and delays are drawn from the same
-  distributions, and the numbers of messages differ by less than those of one block.
-* **Handlers** are Python programs that Bivouac and CPython both run, with equal output. One sends itself 100,000 votes, and counts
-  them with classes, sets and lists. The other three call a handler in the style of Raft 300,000 times. Bivouac
-  interprets them, counts their steps and memory, and simulates the network. CPython has a list in place of the network.
-* **A grid** of 32 by 32 nodes votes until it freezes, one node after the other. The plain loop knows only this graph and
-  this rule, and draws other random numbers.
-* **Double spends and lotteries** are sweeps with 100 and 20 blocks. The plain loop sends as many messages through a binary heap, on one
-  such graph. It keeps no chains, and judges nothing.
-* **The voter model** has 1,000 nodes of degree 10, which vote at once. Bivouac's time includes the start of the process and
-  the graphs, while numpy's is that of its loops alone. After 300 rounds, the more common value must lead by about as much in both.
-* **A synchronous vote** on a grid of 64 by 64 nodes lasts until its values repeat. scipy repeats \`x = sign(A @ x)\` with one sparse
-  matrix, and must need as many rounds on average.
+* **OM(4)** is run with 12 generals and 4 traitors. The other tools and Bivouac's [sweeps](sweeps.md) only compute the decisions, whereas
+  a run with a trace also simulates and records every message.
+* **Blocks and lotteries** in the other tools only pass messages on. Bivouac also maintains each node's chain and checks the properties.
+* **Handlers** are the same Python programs in both tools. Bivouac also counts their steps and memory, and simulates the network.
+* **Votes** in the other tools are written for one rule, while Bivouac supports all its rules and graphs.
 
-The times against Rust are wall time. The others are the processor time of a process, divided by its runs. The other
-tools' code is in \`tests/bench/peers\` and \`tests/bench/loops\`.
+You can find the code for the other tools in \`tests/bench/peers\` and \`tests/bench/loops\`.
 
 ## How time and memory grow
 
-The processor time of one run, and the peak resident memory of the command. \`bivouac run\` records a trace, which may
-have a million messages. \`bivouac sweep\` records none; its figures are for one thread. Neighbour majority with more than
-256 nodes is computed round by round, and its trace has only the changes of values.
+These tables show the processor time and peak memory of one run. \`bivouac run\` records a trace of up to a million messages, while
+\`bivouac sweep\` records none, so it is much faster. Votes among more than 256 neighbours are an exception, because their trace contains
+only the changes of values.
 ${[...new Set(growth.map(({ algorithm }) => algorithm))]
   .map((name) => growth.filter(({ algorithm }) => algorithm === name))
   .map(
@@ -144,16 +130,16 @@ ${lines(
 
 ## The checker
 
-The random runs of [a check](check.md) in a second of processor time, with one thread.
+This table shows how many random runs [the checker](check.md) tries per second on one thread.
 
 | program | runs a second |
 |---|--:|
 ${lines(checks.map(({ program, rate }) => [`\`${program}\``, short(rate, 2)]))}
 
-## The page
+## In the browser
 
-In Chromium without a graphics card, served from the same machine. The goals are a frame at 60 a second, 100 ms for the
-answer to a click, and one second for a wait.
+These times were measured in Chromium without a graphics card, with the site served from the same machine. We aim to draw 60 frames per
+second, to respond to a click within 100 ms, and to finish longer tasks within a second.
 
 | what | measured | goal | |
 |---|--:|--:|---|
@@ -173,11 +159,11 @@ ${lines(ratios.map(({ what, ratio }) => [what, short(ratio)]))}
 
 ## The machine
 
-${cpus()[0].model} with ${availableParallelism()} cores. Its load average was ${short(loadavg()[1], 2)} in the last five minutes of the bench.
-${version(BIVOUAC)}, ${version('rustc')}, Node ${process.versions.node}, \
-${version(PYTHON)}, ${version(String(find('chromium')))}.
+The processor was an ${cpus()[0].model} with ${availableParallelism()} cores, and its load average was ${short(loadavg()[1], 2)} during the last
+five minutes of the benchmarks. We used ${version(BIVOUAC)}, ${version('rustc')}, Node ${process.versions.node}, \
+${version(PYTHON)} and ${version(String(find('chromium')))}.
 `;
 
-writeFileSync(join(folder, 'speed.svg'), picture());
+writeFileSync(join(folder, 'pictures/speed.svg'), picture());
 writeFileSync(join(folder, 'speed.md'), page);
 console.log(`\nThe results are in ${join(folder, 'speed.md')}.`);

@@ -56,7 +56,10 @@ fn the_commands_of_the_guides_print_their_output() {
     follow("clients", include_str!("../../../docs/clients.md"));
     follow("sweeps", include_str!("../../../docs/sweeps.md"));
     follow("origins", include_str!("../../../docs/origins.md"));
-    follow("scenarios", include_str!("../../../docs/scenarios.md"));
+    follow("command-line", include_str!("../../../docs/command-line.md"));
+    follow("neighbours", include_str!("../../../docs/scenarios/neighbours.md"));
+    follow("lottery", include_str!("../../../docs/scenarios/lottery.md"));
+    follow("faults", include_str!("../../../docs/scenarios/faults.md"));
 }
 
 #[test]
@@ -119,5 +122,7 @@ fn the_guide_to_assignments_grades_its_starting_code() {
     fs::write(folder.file("minimum.toml"), source).expect("a folder");
     fs::create_dir(folder.file("submissions")).expect("a folder");
     fs::write(folder.file("submissions/start.py"), start).expect("a folder");
-    assert_eq!(printed(&folder, blocks(guide, &["sh"])[0].1), blocks(guide, &["text"])[0].1);
+    // Grading exits with 1 if a case fails.
+    let command = format!("{} || test $? = 1", blocks(guide, &["sh"])[0].1.trim_end());
+    assert_eq!(printed(&folder, &command), blocks(guide, &["text"])[0].1);
 }

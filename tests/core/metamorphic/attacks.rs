@@ -1,5 +1,5 @@
-//! What "Attacks on the lottery" in `docs/scenarios.md` says about each strategy and about the
-//! merchant, as invariants of the trace.
+//! What "Attacks on the lottery" in `docs/scenarios/lottery.md` says about each strategy and about
+//! the merchant, as invariants of the trace.
 
 use bivouac::gossip::ledger::{self, Block, BlockId, GENESIS_BLOCK, PaymentId};
 use bivouac::trace::EventKind;

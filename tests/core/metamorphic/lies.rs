@@ -1,5 +1,5 @@
-//! Tests the table "Lying about values" in `docs/scenarios.md`. The examples are read from the
-//! table, so they cover each new strategy. `follows` adds what an example cannot show, such as
+//! Tests the table "Lying about values" in `docs/scenarios/faults.md`. The examples are read from
+//! the table, so they cover each new strategy. `follows` adds what an example cannot show, such as
 //! later rounds.
 
 use bivouac::trace::{EventKind, Outcome};
@@ -157,14 +157,15 @@ fn example(scenario: &str) -> String {
 
 #[test]
 fn each_strategy_sends_what_its_examples_in_the_guide_show() {
-    let guide = std::fs::read_to_string(repository::path("docs/scenarios.md")).expect("the guide");
-    let (_, table) = guide.split_once("### Lying about values").expect("the heading");
+    let path = repository::path("docs/scenarios/faults.md");
+    let guide = std::fs::read_to_string(path).expect("the guide");
+    let (_, table) = guide.split_once("## Lying about values").expect("the heading");
     let inputs = ["rounds=2&inputs=a,a,b,a,b", "rounds=2&inputs=b,a,b,a,b"];
     let orders = ["order=attack", "order=retreat"];
     for (algorithm, true_values) in [("om", orders), ("majority", inputs), ("ben-or", inputs)] {
         for strategy in choices(algorithm, "strategy") {
             let row = table.lines().find(|line| line.starts_with(&format!("| `{strategy}` |")));
-            let row = row.unwrap_or_else(|| panic!("docs/scenarios.md has no row for {strategy}"));
+            let row = row.unwrap_or_else(|| panic!("the guide has no row for {strategy}"));
             let scenario = format!("v=2&alg={algorithm}&n=5&faulty=0&strategy={strategy}");
             let [a, b] = true_values.map(|keys| example(&format!("{scenario}&{keys}")));
             let sent = format!("| `{a}` | `{b}` |");

@@ -1,6 +1,6 @@
 //! Tests of the models themselves. The oracles of the page compare its claims with the trace, so
 //! they cannot notice that the trace is wrong. These tests compare runs that must agree, and check
-//! the trace against what `docs/scenarios.md` says.
+//! the trace against what the guides in `docs/scenarios/` say.
 //!
 //! The fast evaluations are compared with the engine in the folders `generals` and `neighbours`.
 

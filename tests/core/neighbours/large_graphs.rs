@@ -147,7 +147,8 @@ fn the_guide_says_who_wins_with_tie_first_and_what_is_valid() {
     let text =
         format!("alg=neighbours&n=3&edges=0-1,0-2&inputs=b,a,b&update=sync&rounds=1&{network}");
     assert_eq!(report(&text).nodes[0].holds.as_deref(), Some("a"));
-    let guide = include_str!("../../../docs/scenarios.md");
-    assert!(guide.contains("the value of the neighbour with the lowest id"));
-    assert!(guide.contains("In a majority vote, `validity`"));
+    let settings = include_str!("../../../docs/scenarios/settings.md");
+    assert!(settings.contains("the value of the neighbour with the lowest id"));
+    let properties = include_str!("../../../docs/scenarios/properties.md");
+    assert!(properties.contains("In a majority vote, `validity`"));
 }

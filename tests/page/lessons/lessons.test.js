@@ -361,7 +361,7 @@ test('closing a lesson in an older tab keeps the line that was typed in another 
   assert.deepEqual(newer.read(lessonAt('own-rule', 0)).lines, { 2: 'me.send(' });
 });
 
-const GUIDE = ['lessons', 'embedding']
+const GUIDE = ['lessons', 'embedding', 'homework', 'tour']
   .map((name) => readFileSync(new URL(`../../../docs/${name}.md`, import.meta.url), 'utf8'))
   .join('\n');
 
@@ -404,7 +404,9 @@ test('every frame and every button that the guide for lecturers names is there',
     else assert.deepEqual(parse(splitNamedMoment(hash.slice(1)).plain).errors, []);
   }
   const sentences = JSON.stringify([...sentencesOf('en').values()]);
+  // Bold text is the label of a button, unless it is a sentence or the icon of the menu.
   for (const [, name] of GUIDE.matchAll(/\*\*([^*]+)\*\*/g)) {
+    if (name.endsWith('.') || name === '⋯') continue;
     assert.ok(sentences.includes(`"${name.replaceAll('\n', ' ')}"`), name);
   }
 });

@@ -1,5 +1,5 @@
 // Which steps count towards finishing a lesson, and what a framed lesson tells about them. The rule is
-// that of docs/teaching.md, "Homework in Moodle".
+// that of docs/homework.md, "What counts".
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// The section of the dialog "Share" that saves the open lesson as homework.
+// The section of the "Share" dialog that saves the open lesson as homework.
 
 import { html } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
@@ -34,12 +34,12 @@ async function save(lesson) {
 }
 
 /**
- * Renders the section.
+ * Renders the homework section, with its save button and a link to the teaching guide.
  * @param {import('./package.js').Lesson} lesson
  * @param {import('../../ui/save-status.js').SaveStatus} status
  */
 export const homeworkSection = (lesson, status) => html`<p>${t('homework-about')}</p>
     <p class="buttons homework-buttons">
       ${button('save-homework', t('homework-save'), () => status.track(() => save(lesson)))}
-      ${guideLink('teaching', t('homework-guide'), '#homework-in-moodle')}</p>
+      ${guideLink('homework', t('homework-guide'))}</p>
     ${status.render()}`;

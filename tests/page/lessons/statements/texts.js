@@ -1,6 +1,6 @@
 // Finds the general statements in the English lessons, the decks and the view "How it works".
 
-import { readOutlines } from '../../../../www/build/decks.js';
+import { DECKS } from '../../support/decks.js';
 import { t } from '../../../../www/i18n/index.js';
 import { sentencesOf as translationsOf } from '../../support/fluent.js';
 import { lessonNames, lessonText } from '../../support/lessons.js';
@@ -13,7 +13,7 @@ const sentencesOf = (text) =>
   text
     .replace(/> \*\*Remember:|\*|^\d\. /g, '')
     .replace(/:[abr]\[(.*?)\]/g, '$1')
-    .split(/\.(?=\s|<|$)|(?<=\?)(?!”)|<br>|\n/)
+    .split(/\.(?=\s|<|$)|(?<=\?)(?!”)|\n/)
     .map((sentence) => sentence.replace(/\s/g, ' ').trim())
     .filter(Boolean);
 
@@ -39,9 +39,9 @@ const lessonLines = () =>
 
 /** The titles and texts of all slides. A slide does not show the text of its link. */
 const slideLines = () =>
-  readOutlines()
-    .flatMap(({ slides }) => slides)
-    .flatMap(({ title, content, fragment }) => (fragment ? title : [title, content]));
+  DECKS.flatMap(({ slides }) => slides).flatMap(({ title, content, fragment }) =>
+    fragment ? title : [title, content],
+  );
 
 /**
  * Algorithms promise the same in the same words, so a sentence of "How it works" counts only together

@@ -1,0 +1,27 @@
+// Connects the book to Bivouac. It adds a link to the menu bar, and turns each link to a run that
+// stands alone in its paragraph into a frame that shows the run. On GitHub, that stays a link.
+
+const site = new URL(`${path_to_root}../index.html`, location.href).href;
+
+const back = document.createElement('a');
+Object.assign(back, { href: site, className: 'open-bivouac', textContent: 'Open Bivouac' });
+document.querySelector('.right-buttons').append(back);
+
+for (const link of document.querySelectorAll('main a')) {
+  if (!link.href.startsWith(site)) continue;
+  // A run opens in another tab, so that the reader can follow the guide's instructions beside it.
+  link.target = '_blank';
+  const paragraph = link.closest('main > p');
+  if (paragraph?.textContent !== link.textContent) continue;
+  const frame = Object.assign(document.createElement('iframe'), {
+    loading: 'lazy',
+    src: link.href.replace('#', '#controls=basic&lang=en&'),
+    title: link.textContent,
+    allow: 'fullscreen',
+  });
+  const caption = document.createElement('figcaption');
+  const figure = Object.assign(document.createElement('figure'), { className: 'run' });
+  paragraph.replaceWith(figure);
+  caption.append(link);
+  figure.append(frame, caption);
+}
