@@ -24,13 +24,13 @@ test('the menu leads to the guides, and they lead back @main', async ({ page }) 
 test('each guide fits a phone, plays its runs, and has no broken or outside links', async ({
   page,
   request,
-  baseURL = '',
+  baseURL,
 }) => {
   test.slow();
   /** @type {string[]} */
   const problems = [];
   page.on('request', (one) => {
-    const isOwn = one.url().startsWith(baseURL) || /^(blob|data):/.test(one.url());
+    const isOwn = one.url().startsWith(String(baseURL)) || /^(blob|data):/.test(one.url());
     if (!isOwn) problems.push(`outside request: ${one.url()}`);
   });
   page.on('response', (one) => one.status() >= 400 && problems.push(`missing: ${one.url()}`));
@@ -59,7 +59,7 @@ test('each guide fits a phone, plays its runs, and has no broken or outside link
 
   for (const link of links) {
     if (link.startsWith('https://')) continue;
-    expect(link.startsWith(baseURL), link).toBe(true);
+    expect(link.startsWith(String(baseURL)), link).toBe(true);
     const response = await request.get(link);
     const { pathname, hash } = new URL(link);
     const isHeading = hash && pathname.includes('/docs/');

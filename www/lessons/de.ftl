@@ -190,7 +190,8 @@ lesson-problem-out-of-reach = Die Lösung { $solution } lässt sich mit den aufg
 lesson-problem-puzzle = Ein Rätsel braucht change="inputs", "edges" oder "faulty" und eine
     Abstimmung unter Nachbarn mit höchstens { $max } Knoten.
 lesson-problem-moves = Die Lösung darf nur { $key } setzen und muss vom Lauf des Schritts aus mit so
-    vielen Zügen erreichbar sein, wie moves="{ $moves }" erlaubt.
+    vielen Zügen erreichbar sein, wie moves="{ $moves }" erlaubt. Prüfe, ob auch das Szenario des
+    Schritts { $key } setzt, denn von dort aus werden die Züge gezählt.
 lesson-problem-reached-before = Das Ziel ist schon erreicht, bevor etwas geändert wurde.
 lesson-problem-not-reached = Mit der Lösung { $solution } wird das Ziel nicht erreicht.
 

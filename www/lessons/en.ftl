@@ -181,7 +181,8 @@ lesson-problem-out-of-reach = The student cannot reach the solution { $solution 
 lesson-problem-puzzle = A puzzle requires change="inputs", "edges" or "faulty", and a vote among
     neighbours with at most { $max } nodes.
 lesson-problem-moves = The solution may set only { $key }, and must be reachable from the step’s run
-    within the number of moves allowed by moves="{ $moves }".
+    within the number of moves allowed by moves="{ $moves }". Check that the step’s scenario also sets
+    { $key }, because the moves are counted from there.
 lesson-problem-reached-before = The goal is already reached before the student has changed anything.
 lesson-problem-not-reached = The solution { $solution } does not reach the goal.
 

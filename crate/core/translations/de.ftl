@@ -225,7 +225,7 @@ core-allowed =
     .digest = 8 bis 16 Hexadezimalziffern (0 bis 9 und a bis f)
     .pair = die Form Schlüssel=Wert, etwa n=4. Ein Schlüssel besteht aus Kleinbuchstaben, Ziffern
         und Unterstrichen
-    .first = v=2 als erste Einstellung
+    .first = v=2 ganz am Anfang, vor allen anderen Einstellungen
     .once = jeden Eintrag nur einmal
     .either = entweder { $one } oder { $other }, aber nicht beides
     .only_with = diesen Schlüssel nur zusammen mit { $needs }

@@ -213,7 +213,7 @@ core-allowed =
     .digest = 8 to 16 hexadecimal digits (0 to 9 and a to f)
     .pair = the form key=value, such as n=4. A key consists of lower-case letters, digits and
         underscores
-    .first = v=2 as the first setting
+    .first = v=2 only at the beginning, and put all other settings after it
     .once = each entry only once
     .either = either { $one } or { $other }, but not both
     .only_with = this key only together with { $needs }

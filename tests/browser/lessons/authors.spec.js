@@ -231,3 +231,15 @@ test('given answers are asked and explained', async ({ page }) => {
   await goToEnd(page);
   await expect(outcome).toHaveText(/Correct\s*One of three\./);
 });
+
+test('markup does not break the question of a blank into several lines', async ({ page }) => {
+  const worksheet = `## Count\n\n::run{scenario="${THREE}"}\n\n:::worksheet\n- \`messages\` Is :a[it] *few*?\n:::`;
+  await page.goto(`./#lesson-text=${pack(lessonText(worksheet))}`);
+  const question = page.locator('.lesson-question');
+  await expect(question).toHaveText('Is it few?');
+  expect(await question.innerText()).toBe('Is it few?');
+  await page.locator('.typed-answer input').fill('4');
+  await page.keyboard.press('Enter');
+  await page.locator('.solution-working').waitFor();
+  expect(await question.innerText()).toBe('Is it few?');
+});

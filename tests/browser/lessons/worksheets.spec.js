@@ -1,5 +1,5 @@
-// The exercises of Practice by touch, with the keyboard and with a screen reader, their links, and
-// the tree of OM(2). homework.spec.js completes them in a package, and tests/page checks the answers.
+// Tests that the exercises of Practice work by touch, with the keyboard and with a screen reader. Also
+// tests their links and the tree of OM(2). The answers themselves are checked in tests/page.
 
 import { sum } from 'd3-array';
 import { byLevel } from '../../page/support/level.js';

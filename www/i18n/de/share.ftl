@@ -9,8 +9,8 @@ share-part =
 share-digest = Läufe mit demselben Digest bestehen aus denselben Ereignissen.
 share-copy = Kopieren
     .done = Kopiert
-share-copied = Der Link wurde kopiert. Er öffnet diesen Lauf zu diesem Zeitpunkt.
-share-not-copied = Kopiere diesen Link. Er öffnet diesen Lauf zu diesem Zeitpunkt.
+share-copied = Der Link wurde kopiert. Er öffnet Bivouac genau an dieser Stelle.
+share-not-copied = Kopiere diesen Link. Er öffnet Bivouac genau an dieser Stelle.
 share-link = Link
 share-local = Dieser Link funktioniert nur auf diesem Computer. Um den Lauf mit anderen zu teilen,
     veröffentliche Bivouac auf einem Webserver oder schicke ihnen den Lauf als Datei.

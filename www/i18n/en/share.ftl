@@ -9,8 +9,8 @@ share-part =
 share-digest = Runs with the same digest have the same events.
 share-copy = Copy
     .done = Copied
-share-copied = The link has been copied. It opens this run at this moment.
-share-not-copied = Copy this link. It opens this run at this moment.
+share-copied = The link has been copied. It opens Bivouac at the point where you are now.
+share-not-copied = Copy this link. It opens Bivouac at the point where you are now.
 share-link = Link
 share-local = This link works only on this computer. To share the run with others, publish Bivouac
     on a web server or send them the run as a file.

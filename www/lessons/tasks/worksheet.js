@@ -112,7 +112,7 @@ function answeredBlank({ label, explanation }, solution, text) {
   );
   const isCorrect = isRight(solution, text);
   const verdict = isCorrect ? 'lesson-right' : text === null ? 'lesson-answer-is' : 'lesson-wrong';
-  return html`<p class="lesson-question">${renderMarkdown(label)}</p>
+  return html`<div class="lesson-question"><p>${renderMarkdown(label)}</p></div>
     <p class="lesson-guess" ?hidden=${text === null}
       >${t('lesson-your-guess')}: ${letters.length > 0 ? letters.map(marked) : text}</p>
     ${taskFeedback(
@@ -158,7 +158,8 @@ function render(task, control) {
     submit: (text) => fillBlank(task, control, text),
     ...(kind === 'letters' && { letters }),
   });
-  return html`<p class="lesson-question" id="lesson-question">${renderMarkdown(blank.label)}</p>${field}`;
+  return html`<div class="lesson-question" id="lesson-question"><p>${renderMarkdown(blank.label)}</p></div>
+    ${field}`;
 }
 
 /**

@@ -1,5 +1,5 @@
-// Connects the book to Bivouac. It adds a link to the menu bar, and turns each link to a run that
-// stands alone in its paragraph into a frame that shows the run. On GitHub, that stays a link.
+// Adds to mdBook's pages: a link back to Bivouac, and a live frame for each link to a run that
+// stands alone in its paragraph. It also fixes two gaps in mdBook's keyboard and screen reader support.
 
 const site = new URL(`${path_to_root}../index.html`, location.href).href;
 
@@ -25,3 +25,7 @@ for (const link of document.querySelectorAll('main a')) {
   caption.append(link);
   figure.append(frame, caption);
 }
+
+document.querySelector('#mdbook-sidebar-toggle').role = 'button';
+// Wide code and tables scroll sideways, which works with the keyboard only if they can have the focus.
+for (const box of document.querySelectorAll('pre > code, .table-wrapper')) box.tabIndex = 0;
