@@ -1,5 +1,5 @@
 // The registry of the algorithms' UIs. Each UI is loaded lazily, with its texts, when a scenario
-// needs it. No other module outside algorithms/ and programs/ imports one.
+// needs it. Outside algorithms/ and programs/, only this module imports these UIs.
 
 import { loadTranslations } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';

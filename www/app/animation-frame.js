@@ -1,4 +1,4 @@
-// Schedules all work of the page in one shared animation frame. Tasks that change the state run
+// Schedules all of the page's work in one shared animation frame. Tasks that change the state run
 // before tasks that draw, so a change is visible in the same frame.
 
 /**

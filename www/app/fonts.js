@@ -1,5 +1,5 @@
-// Loads the page's web fonts. Until they arrive, and for characters that they lack, the page uses
-// the system fonts listed in style/tokens.css.
+// Loads the page's web fonts. The system fonts in style/tokens.css are used while the web fonts
+// load, and for any characters that the web fonts lack.
 
 import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2';
 import serifItalic from '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-italic.woff2';

@@ -74,8 +74,8 @@ function showParameterNotices(store, query) {
 }
 
 /**
- * Removes the embedding parameters from a URL, so that a link out of the frame opens the page with
- * all controls.
+ * Removes the embedding parameters from a URL, so that the link opens the full page with all
+ * controls.
  * @param {string} href
  * @returns {string}
  */
@@ -90,8 +90,8 @@ export function withoutFrameParameters(href) {
  * Playback does not resume if the user paused it or the run has ended.
  * @param {Store} store
  * @param {(seen: IntersectionObserverCallback) => Pick<IntersectionObserver, 'observe'>}
- *   createObserver creates an observer that calls its callback whenever the element's visibility
- *   crosses 50 %
+ *   createObserver creates an observer that fires whenever the visible part of the element rises
+ *   above or falls below 50 %
  * @param {Element} el
  */
 export function playWhileVisible(store, createObserver, el) {

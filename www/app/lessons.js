@@ -16,8 +16,8 @@ const FIRST_LESSON = 'three-generals';
 /**
  * Chooses the lesson to open when the URL names no scenario.
  * @param {import('../platform/documents.js').Documents} documents
- * @returns {string | null} the name of the lesson that the user left open, or of the first lesson
- *   on a first visit; null if the user closed the lesson
+ * @returns {string | null} the name of the lesson that the user left open, or null if the user
+ *   closed it. A new visitor gets the first lesson
  */
 export const lessonToResume = (documents) =>
   (documents.read('visit', 'last') ?? { open: FIRST_LESSON }).open;

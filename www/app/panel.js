@@ -1,5 +1,5 @@
-// The panel next to the stage: five tabs, the buttons that switch between the algorithm's own
-// diagrams and the space-time diagram, and the active view.
+// The panel next to the stage, with its five tabs and the active view. It also has buttons to
+// switch between the algorithm's own diagrams and the space-time diagram.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';

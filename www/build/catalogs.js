@@ -1,6 +1,6 @@
 // Defines the Vite plugin that delivers the UI texts to browsers. It replaces www/i18n/catalogs.js,
-// which reads them from disk. Each language is split into groups that are downloaded separately;
-// the `Part` type in that file lists them.
+// which reads the texts from disk. Each language is split into groups that are downloaded
+// separately. The `Part` type in i18n/catalogs.js lists the groups.
 
 import { dirname, join } from 'node:path';
 import { catalogFiles, LANGUAGES, readCatalog } from '../i18n/catalogs.js';
@@ -68,8 +68,7 @@ function partOfFile(path) {
 }
 
 /**
- * Returns the parsed Fluent messages of one language that belong to one separately downloaded
- * group.
+ * Reads one group of a language's Fluent messages. Browsers download each group separately.
  * @param {string} language
  * @param {string} part the group, such as `first` or `lessons`
  */

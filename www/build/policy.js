@@ -1,5 +1,5 @@
 // Defines the Content-Security-Policy of the site and of embed.html. The policy lists the scripts
-// that may run, and forbids loading from or sending to other hosts.
+// that may run, and forbids any traffic to or from other hosts.
 
 import { createHash } from 'node:crypto';
 
@@ -50,7 +50,8 @@ export const embedPolicy = (script, style) =>
 const CHARSET = '<meta charset="utf-8">';
 
 /**
- * Inserts a policy as a `<meta>` tag right after the charset, before anything that it governs.
+ * Inserts a policy as a `<meta>` tag. The tag goes right after the charset, because a policy
+ * applies only to what follows it.
  * @param {string} html
  * @param {string} policy
  * @returns {string}

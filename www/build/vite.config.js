@@ -164,8 +164,8 @@ export const embed = {
 };
 
 /**
- * Returns the configuration that builds a worker's script, as a classic script rather than a
- * module. Each core needs its own script, because it has its own JavaScript bindings.
+ * Returns the build configuration for a worker's script, which is a classic script rather than a
+ * module. Each core has its own JavaScript bindings and therefore needs its own script.
  * @param {string} core the base name of the core's files
  * @returns {UserConfig}
  */

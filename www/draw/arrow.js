@@ -76,7 +76,7 @@ export function distanceToSegment({ from, to }, point) {
 /**
  * Returns the first part of a line or curve, computed with De Casteljau's algorithm.
  * @param {Path} path
- * @param {number} fraction the parameter of the curve at which the part ends, from 0 to 1
+ * @param {number} fraction where to cut the curve, from 0 (its start) to 1 (its end)
  * @returns {Path}
  */
 export function pathPrefix({ from, to, bend = pointBetween(from, to, 0.5) }, fraction) {

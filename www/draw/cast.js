@@ -46,7 +46,7 @@ addStyles({
  * Draws one of the shapes in `PARTS`, such as a coat or a helmet, at the pen's origin.
  * @param {Pen} pen
  * @param {keyof typeof PARTS} name
- * @param {string} [colour] the letter of the value whose colour to use, or `RED`
+ * @param {string} [colour] a value's letter, to use that value's colour, or `RED`
  */
 export function drawPart(pen, name, colour = 'u') {
   for (const [style, outline] of PARTS[name]) pen.shape(outline).paint(`${style}.${colour}`);

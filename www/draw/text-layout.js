@@ -19,10 +19,10 @@ export function boxAround({ x, y }, rx, ry = rx) {
 }
 
 /**
- * Tests two boxes for overlap. Boxes that only touch do not overlap.
+ * Returns true if two boxes overlap. Boxes that only touch do not overlap.
  * @param {Box} a
  * @param {Box} b
- * @returns {boolean} whether the boxes overlap
+ * @returns {boolean}
  */
 export function overlaps(a, b) {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
@@ -108,12 +108,12 @@ const isInside = ({ x, y, width, height }, picture) =>
   x >= 0 && y >= 0 && x + width <= picture.width && y + height <= picture.height;
 
 /**
- * Returns the boxes in which a label could be placed near the box `anchor`, in order of preference:
- * below it, above it, at its sides, and at its corners.
+ * Lists the possible positions for a label next to `anchor`, in order of preference: below, above,
+ * at the sides and at the corners.
  * @param {Box} anchor
  * @param {Size} label
  * @param {Size} picture
- * @param {number[]} gaps between anchor and label, in px
+ * @param {number[]} gaps the distances to try between the anchor and the label, in px
  * @returns {Box[]}
  */
 export function boxesBeside(anchor, { width, height }, picture, gaps) {

@@ -149,8 +149,9 @@ export const valueCountText = (value, count, label = valueStyle(value).letter) =
 export const KIND_LENGTH_MAX = 24;
 
 /**
- * The label of a message in a picture: the kind that a program gave it, the letter of its value, or
- * both. A message with neither is labelled with its fields.
+ * Returns a message's label for a picture. It shows the kind that a Python program gave the
+ * message, the letter of the message's value, or both. A message with neither is labelled with its
+ * fields.
  * @param {import('../trace/decode.js').Trace} trace
  * @param {number} id a message
  * @returns {string}

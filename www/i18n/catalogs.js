@@ -1,7 +1,6 @@
 // Finds the languages and their Fluent files on disk. A catalog holds the parsed files of one
-// language. This module runs only in Node. For browsers, www/build/catalogs.js replaces it with a
-// module that has the same exports, but splits each catalog into parts that are downloaded
-// separately.
+// language. This module runs only in Node. For browsers, www/build/catalogs.js substitutes a module
+// with the same exports, which downloads each catalog in several parts.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -71,7 +70,7 @@ function readLanguageName(tag) {
 }
 
 /**
- * The name of each language in that language, by its tag. English comes first.
+ * Maps each language tag to the language's native name. English comes first.
  * @type {Record<string, string>}
  */
 export const LANGUAGES = Object.fromEntries(

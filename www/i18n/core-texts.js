@@ -50,7 +50,7 @@ export function errorText(error) {
 }
 
 /**
- * The message for the user about a request that the core refused or that failed.
+ * Returns the message to show when a request to the core has failed or was refused.
  * @param {{ errors?: InputError[], message: string }} failure
  * @returns {string}
  */
@@ -76,9 +76,8 @@ export const unappliedFaultText = (fault) =>
 const LISTED_NODES_MAX = 8;
 
 /**
- * Returns the displayed name of a property, such as "Agreement". A property that a program defines
- * as a Python function has no UI text, so the function's name is used, without `invariant_` or
- * `eventually_`, and with spaces for underscores.
+ * Returns the displayed name of a property, such as "Agreement". A property defined in Python has
+ * no translation, so it is named after its function: `invariant_one_leader` becomes "one leader".
  * @param {string} name
  */
 export const propertyTitle = (name) =>
@@ -121,8 +120,8 @@ export function violationText(
 }
 
 /**
- * Appends to a violation's text the reason why the run ended, if the violation records such a
- * reason.
+ * Extends a violation's text with a sentence about why the run ended, if the violation records
+ * that.
  * @param {string} text
  * @param {Pick<Violation, 'end' | 'ms'>} violation
  * @returns {string}
@@ -138,8 +137,8 @@ export const withEndReason = (text, { end, ms }) =>
 export const limitText = (limit) => t(`core-limit.${limit.code}`, limit);
 
 /**
- * Returns the algorithm name that appears in the keys of an algorithm's help texts and step
- * descriptions. All Python programs of the library share the texts of `program`.
+ * Returns the name under which an algorithm's help texts and step descriptions are translated. All
+ * Python programs in the library share the name `program`.
  * @param {string} algorithm
  */
 export const helpKeyPrefix = (algorithm) =>
@@ -170,8 +169,7 @@ const EXAMPLE_BY_TITLE = new Map(
 );
 
 /**
- * Translates a scenario's title if it is the title of an example, and otherwise returns it
- * unchanged.
+ * Translates the title of an example. Any other title is returned unchanged.
  * @param {string} title
  * @returns {string}
  */

@@ -117,9 +117,9 @@ function toVariables(args) {
 export const hasTranslation = (id) => bundles.some((bundle) => findPattern(bundle, id) !== null);
 
 /**
- * Returns the UI text with the key `id` in the user's language, or else in English, with `args`
- * filled in. An unknown key or a missing argument throws in Node. In a browser it is logged, and
- * the key or the argument's name is shown.
+ * Translates the key `id` and fills in `args`. English is the fallback if the user's language lacks
+ * the key. In Node, an unknown key or a missing argument throws an error. In a browser, the error
+ * is logged and the text shows the name of the key or argument.
  * @param {string} id `message` or `message.attribute`
  * @param {Arguments} [args]
  * @returns {string}
@@ -127,8 +127,9 @@ export const hasTranslation = (id) => bundles.some((bundle) => findPattern(bundl
 export const t = (id, args) => format(bundles, id, args);
 
 /**
- * Returns the most specific key of a UI text for an algorithm: `<algorithm>-<id>` if that exists,
- * or else `<family>-<id>` for its group of related algorithms (such as `votes`), or else `id`.
+ * Returns the most specific translation key that exists for an algorithm. It tries
+ * `<algorithm>-<id>`, then `<family>-<id>`, and falls back to `id`. A family is a group of related
+ * algorithms, such as `votes`.
  * @param {{ family: string, algorithm?: string }} subject a scenario, or the header of a run
  * @param {string} id
  */
@@ -152,8 +153,8 @@ export const tFor = (subject, id, args) => t(mostSpecificKey(subject, id), args)
 export const inEnglish = (id) => format([englishBundle], id);
 
 /**
- * Lists the keys of the English UI texts that start with a prefix, in file order and without the
- * prefix. For example, `term-` gives the names of all glossary terms.
+ * Finds the English translation keys that start with `prefix`, and returns the rest of each key, in
+ * file order. For example, `term-` gives the names of all glossary terms.
  * @param {string} prefix
  */
 export const translationKeySuffixes = (prefix) =>

@@ -19,7 +19,8 @@ export function supportedLanguage(tag) {
 }
 
 /**
- * The tag of the language in which to show the page; English if no preference is supported.
+ * Returns the tag of the language to use. It falls back to English if none of the user's preferred
+ * languages is supported.
  * @param {Window} browserWindow
  * @param {URLSearchParams} query
  * @returns {string}
@@ -45,8 +46,8 @@ export function translateMarkup(document) {
 }
 
 /**
- * Reloads the page in another language. The language is put in the URL only if the browser cannot
- * store it, or if the URL already had one.
+ * Reloads the page in another language. The language is added to the URL only if the browser cannot
+ * store the choice, or if the URL already names a language.
  * @param {string} language
  * @param {string} href the URL of what the page currently shows
  */

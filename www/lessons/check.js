@@ -72,8 +72,8 @@ async function drawSteps(lesson, core, report) {
 }
 
 /**
- * Checks that each scenario of a lesson is valid and small enough, and that the nodes and settings
- * that its steps name exist.
+ * Checks that each scenario of a lesson is valid and small enough, and that the steps refer only to
+ * nodes and settings that exist.
  * @param {Lesson} lesson
  * @param {Core} core
  * @returns {Promise<Problem[]>}
@@ -169,8 +169,8 @@ async function toPlainScenario(scenario, preview) {
 }
 
 /**
- * Parses a lesson, typesets its formulas and validates its runs. The result has either the lesson
- * or its problems.
+ * Parses a lesson, typesets its formulas and validates its runs. Returns either the lesson or the
+ * errors found in it.
  * @param {string} text
  * @param {Core} core
  * @returns {Promise<ParseResult>}
@@ -190,8 +190,8 @@ export async function readLesson(text, core) {
 }
 
 /**
- * Checks with the core that the answer to each of a lesson's questions is among its choices, and
- * that the author's solution of each task works.
+ * Uses the core to check a lesson's tasks. Each question must offer the correct answer as a choice,
+ * and each of the author's solutions must work.
  * @param {Lesson} lesson
  * @param {Core} core
  * @returns {Promise<Problem[]>}

@@ -48,11 +48,12 @@ export const playToNextRemark = (store) =>
 /**
  * Handles Page Down or Page Up in a lesson. Successive presses of Page Down reveal the step's
  * answer or solution, go through its remarks, and then open the next step. Page Up goes to the
- * previous step, but on a slide it first resets a step that has been started.
+ * previous step. On a slide, it first restarts the current step if the user has already begun it.
  * @param {Store} store
  * @param {LessonController} control
  * @param {1 | -1} direction
- * @param {string} [slide] `hold` on a slide with a whole lesson, `step` on one with a single step
+ * @param {string} [slide] `hold` if the slide shows a whole lesson, or `step` if it shows a single
+ *   step
  * @returns {boolean} false if there is no further step in that direction
  */
 export function handleClickerPress(store, control, direction, slide) {

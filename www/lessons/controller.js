@@ -364,8 +364,8 @@ const hasShownAnswer = ({ lesson, phase, now, ticks }) =>
 /**
  * Creates the lesson controller.
  * @param {Store} store
- * @param {Services & { names: readonly string[], firstRun: string }} services `names` are the
- *   built-in lessons in their order, and `firstRun` is shown if there is no lesson and no run
+ * @param {Services & { names: readonly string[], firstRun: string }} services `names` lists the
+ *   built-in lessons in order. `firstRun` is the scenario to show when no lesson or run is open
  */
 export function createLessonController(store, services) {
   const { commands, progress, names, firstRun } = services;

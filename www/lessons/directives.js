@@ -100,8 +100,8 @@ export function timeAttribute(node, name, report) {
 }
 
 /**
- * Splits a task's content at `---` into the task's text and the explanation that is shown once the
- * task is done.
+ * Splits a task's content at `---`. The first part is the task's text, and the second is the
+ * explanation to show once the task is done.
  * @param {Directives} node
  * @returns {{ text: RootContent[], explanation: RootContent[] }}
  */

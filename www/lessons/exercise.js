@@ -1,6 +1,6 @@
-// Turns a lesson step into an exercise. The core picks the step's settings at random and computes
-// the answers for its blanks, and this module fills in the placeholders in the step's texts, such
-// as {{n}}.
+// Turns a lesson step into an exercise. The core picks random settings for the step and computes
+// the answers for its blanks. This module then fills in placeholders such as {{n}} in the step's
+// texts.
 
 import { sum } from 'd3-array';
 import { requestErrorText } from '../i18n/core-texts.js';
@@ -56,8 +56,8 @@ function problemFor(reason, { draw, runLine }, blanks) {
 }
 
 /**
- * Picks the random settings for a step's scenario, and computes the answers for the blanks of all
- * steps that share its run. Those steps therefore get the same scenario for the same seed.
+ * Picks the random settings for a step's scenario, and computes the answers for its blanks. Steps
+ * that share a run are computed together, so the same seed gives them all the same scenario.
  * @param {Lesson} lesson
  * @param {Step} step
  * @param {string | null} seed ignored if the step's run has no random settings

@@ -1,5 +1,5 @@
-// Inlines the Python programs of the built-in lessons. They are files in lessons/content/programs,
-// which a lesson's scenario names as `py=NAME.py`.
+// Inlines the Python programs of the built-in lessons. The programs are files in
+// lessons/content/programs, and a scenario refers to one with `py=NAME.py`.
 
 /**
  * Replaces each `py=NAME.py` in a lesson's text with the URL-encoded content of that file.

@@ -1,5 +1,5 @@
-// Saves the user's progress in each lesson, and which lesson is open, for the next visit. Inside an
-// iframe, it also reports the progress to the host page (docs/embedding.md).
+// Remembers the user's progress in each lesson, and which lesson is open. Inside an iframe, it also
+// reports the progress to the host page (docs/embedding.md).
 
 import { toString } from 'mdast-util-to-string';
 import { fnv1a } from '../store/share-link.js';
@@ -19,11 +19,11 @@ import { fnv1a } from '../store/share-link.js';
 
 /**
  * Returns a hash of a lesson's tasks, their runs and their step numbers. Progress is stored by step
- * number, so it is valid only as long as this hash stays the same.
+ * number, so saved progress becomes invalid when this hash changes.
  * @param {Lesson} lesson
- * @param {boolean} [isCustom] if true, the hash includes the wording of the tasks, because an
- *   author may change a question by rewording it. Built-in lessons omit the wording, so that their
- *   hash is the same in all languages
+ * @param {boolean} [isCustom] true to hash the wording of the tasks too, since rewording can change
+ *   what a question asks. Pass false for built-in lessons, whose hash must be the same in all
+ *   languages
  */
 export function taskFingerprint({ steps }, isCustom = false) {
   const tasks = steps.map(
@@ -60,8 +60,8 @@ const hasDoneTask = ({ phase, guess, answer, isRevealed }) =>
  * Creates the functions that read and save lesson progress.
  * @param {Documents} documents
  * @param {(message: object) => unknown} [tellHost]
- * @param {number[]} [countedByHost] the steps that the iframe's host page has already recorded as
- *   completed. They apply to the first lesson that is opened
+ * @param {number[]} [countedByHost] the completed steps that the host page has on record. They are
+ *   credited to the first lesson that is opened
  */
 export function createProgress(documents, tellHost, countedByHost = []) {
   /** What was last saved, so that nothing is saved or told twice in a row. */

@@ -1,4 +1,5 @@
-// Applies the settings that a lesson lets the user change to the scenario of a step.
+// Some lesson steps let the user change settings. This module applies those changes to the step's
+// scenario.
 
 import { noticeText } from '../i18n/core-texts.js';
 import { parseAmount, withParams, parseParams } from '../trace/scenario.js';
@@ -13,7 +14,7 @@ export const MISSING_LINE = 'line';
 const MISSING_LINE_PATTERN = /^( *)pass$/m;
 
 /**
- * Splits a program at its missing line, the first `pass`.
+ * Splits a program at the first `pass`, which marks the line that the user must write.
  * @param {string} program
  * @returns {[string, string, string]} the text before that line, its indentation, and the text
  *   after it
@@ -46,8 +47,8 @@ const RANGE_STEPS_MAX = 20;
 /**
  * Expands a range into the values that a stepper offers.
  * @param {string} text such as `3..7`, `0%..50%` or `10ms..2s`
- * @returns {string[] | null} both ends and round values between them; null if the text is not a
- *   range
+ * @returns {string[] | null} the two endpoints, with round values in between; null if the text is
+ *   not a range
  */
 export function expandRange(text) {
   const ends = /^(\d[\w.%]*?)\.\.(\d[\w.%]*)$/.exec(text)?.slice(1) ?? [];

@@ -77,9 +77,9 @@ export function withDirective(step, node, report) {
 }
 
 /**
- * Returns the scenario of one of a lesson's side-by-side runs: the step's scenario, with first the
- * user's `settings` and then that run's own `changes` applied. An empty value in `changes` removes
- * a setting.
+ * Returns the scenario for one of a step's side-by-side runs. It starts from the step's scenario,
+ * applies the user's `settings`, and then applies the run's own `changes`. An empty value in
+ * `changes` removes a setting.
  * @param {string} scenario the step's scenario
  * @param {Pick<World, 'changes'>} world
  * @param {Record<string, string>} [settings] the settings that the user has changed

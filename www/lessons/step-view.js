@@ -1,5 +1,6 @@
-// Shows the view that a lesson step asks for: either instead of the stage, or next to it if the
-// algorithm's UI supplies one. Side-by-side runs are drawn by views/worlds.js.
+// Shows the view that a lesson step asks for. The view either replaces the stage or, if it comes
+// from the algorithm's UI, appears next to the stage. Side-by-side runs are drawn by
+// views/worlds.js.
 
 import { nothing } from 'lit';
 import { t } from '../i18n/index.js';

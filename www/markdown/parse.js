@@ -1,6 +1,6 @@
 // Parses the Markdown of lessons and assignments: CommonMark with tables, formulas and directives.
 // HTML is treated as text. Links must be web or mail addresses, and images must be embedded as data
-// URLs. Only raster images are shown, up to a number of pixels.
+// URLs. Only raster images are shown, and their total number of pixels is limited.
 
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { directiveFromMarkdown } from 'mdast-util-directive';
@@ -70,8 +70,8 @@ const definitionsIn = (node) =>
       : [];
 
 /**
- * Parses Markdown into a syntax tree, with the URLs of links and images resolved and validated, and
- * with each formula as a `Formula`.
+ * Parses Markdown into a syntax tree. Resolves and validates the URLs of links and images, and
+ * turns each formula into a `Formula` node.
  * @param {string} markdown
  * @param {Map<string, string>} pictures the data URLs that `preprocessSource` replaced with
  *   placeholders
@@ -141,7 +141,7 @@ export function parseMarkdown(markdown, pictures, report) {
 }
 
 /**
- * Converts the formulas of a text to MathML, loading the converter if there are any.
+ * Converts a text's formulas to MathML. The converter is loaded only if it is needed.
  * @param {{ formulas: Formula[] }} text
  * @returns {Promise<Problem[]>} the mistakes in the formulas
  */

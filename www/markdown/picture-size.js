@@ -63,10 +63,9 @@ const FRAME_COUNTERS = {
 };
 
 /**
- * Returns the number of pixels in one frame of an image, and in all frames together. A frame counts
- * in full even if it changes only one pixel, because the browser stores it in full. Unsupported
- * formats count as infinitely large, because a short SVG, for example, can keep a browser drawing
- * for hours.
+ * Returns the number of pixels in one frame of an image, and in all frames together. Browsers store
+ * whole frames, so a frame counts in full even if it changes only one pixel. Unsupported formats
+ * count as infinitely large, since even a short SVG can keep a browser busy for hours.
  * @param {string} url a data URL in base64
  * @returns {{ perFrame: number, total: number }}
  */

@@ -122,8 +122,8 @@ function checkNesting(lines) {
 }
 
 /**
- * Replaces the long scenarios and the images of a text with placeholders, and checks the size
- * limits of the rest.
+ * Replaces long scenarios and images with placeholders, then checks the remaining text against the
+ * size limits.
  * @param {string} text
  * @returns {{ markdown: string, scenarios: Map<number, string>, pictures: Map<string, string>,
  *   problems: Problem[] }} `scenarios` is keyed by line number, and `pictures` by placeholder

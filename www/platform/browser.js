@@ -57,9 +57,9 @@ const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);
 const TRACKING_PARAMETERS = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
 
 /**
- * Normalizes a URL: moves page parameters from anywhere in the fragment to the query, and removes
- * tracking parameters. Embedding code puts these parameters in the fragment, so that iframes with
- * different parameters share one cached download.
+ * Removes tracking parameters from a URL, and moves page options such as `theme` from the fragment
+ * to the query. Embedding code puts the options in the fragment, so that iframes with different
+ * options can share one cached download.
  * @param {string} href
  */
 export function normalizeAddress(href) {

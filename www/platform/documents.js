@@ -1,5 +1,4 @@
-// Stores the user's work, which consists of programs and progress in lessons. No other module
-// stores these.
+// Stores the user's programs and lesson progress. No other module saves this data.
 //
 // Each stored item (a document) is one entry in `localStorage`, which writes synchronously, so the
 // user can close the tab at any moment. Entries are not cached, because another tab may change

@@ -1,7 +1,7 @@
-// Shows the progress of downloads that the user is waiting for, and lets the user retry them, in
-// the #loading element of index.html. Every such download goes through `withRetry`. After a network
-// failure, its promise stays pending until the user retries, so callers keep their state and need
-// no error handling.
+// Manages the #loading element of index.html, which shows the progress of any download that the
+// user is waiting for and offers to retry it. Every such download goes through `withRetry`. After a
+// network failure, the download's promise stays pending until the user retries, so callers keep
+// their state and need no error handling.
 
 /**
  * The element that shows the state of downloads. It is undefined in tests under Node, which have no
@@ -106,7 +106,7 @@ export async function withRetry(load) {
 const failureListeners = [];
 
 /**
- * Resolves as soon as a failed download is waiting for the user to try again.
+ * Resolves once a download has failed and is waiting for the user to retry.
  * @returns {Promise<void>}
  */
 export const whenDownloadFails = () =>

@@ -26,8 +26,8 @@ export const decompress = (base64, format) =>
 /**
  * Decompresses a text that `pack` has compressed.
  * @param {string} packed
- * @param {number} maxBytes the maximum size of the text in bytes, because a short link can expand
- *   to gigabytes
+ * @param {number} maxBytes the maximum size of the result. Without a limit, a short link could
+ *   expand to gigabytes
  * @returns {Promise<string | null>} null if the data is damaged, truncated or too long
  */
 export async function unpack(packed, maxBytes) {

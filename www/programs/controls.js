@@ -1,4 +1,4 @@
-// Defines the controls above the stage for a Python program, which set its nodes and network.
+// Defines a Python program's controls above the stage. They configure the nodes and the network.
 
 import { t } from '../i18n/index.js';
 import {
@@ -52,9 +52,9 @@ export const controls = (parsed) => [
 ];
 
 /**
- * Returns the settings that must change along with the number of nodes. For PBFT, `f` becomes the
- * most faults that the new size can tolerate, as in the paper. For an election, adding nodes resets
- * the inputs, because no two nodes may have the same input.
+ * Returns the settings that must change along with the number of nodes. For PBFT, `f` is set to the
+ * largest number of faults that the nodes can tolerate, as in the paper. For an election, adding
+ * nodes resets the inputs, because no two nodes may have the same input.
  * @type {NonNullable<import('../store/algorithm-ui.js').AlgorithmUi['changesWithSize']>}
  */
 export function changesWithSize({ algorithm, n, values }, newSize) {

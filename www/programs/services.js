@@ -44,11 +44,10 @@ export function createProgramServices({ store, client, pool, queue }, storage) {
 }
 
 /**
- * Starts the editor, checker and assignment services in a browser, with the programs that the user
- * has saved there.
+ * Starts the editor, checker and assignment services, using the browser's storage for drafts.
  * @param {ProgramDependencies} parts
  * @param {Documents} documents
- * @param {HTMLElement} warningContainer where drafts that could not be stored are offered as files
+ * @param {HTMLElement} warningContainer where to show the warning if a draft cannot be stored
  */
 export function startProgramServices(parts, documents, warningContainer) {
   const storage = { documents, drafts: createDrafts(window, documents) };

@@ -1,4 +1,5 @@
-// Fast-forwards the periods in which a program changes no state, such as a series of heartbeats.
+// Fast-forwards playback while no node changes its state, for example during a series of
+// heartbeats.
 
 import { bisectRight } from 'd3-array';
 import { memoizeWeak } from '../trace/memoize.js';

@@ -1,6 +1,6 @@
 // Builds the Story of a Python program's run. Bivouac cannot know what the program's messages mean,
-// so the Story covers only lies, decisions, client commands, and changes of the conventional fields
-// that docs/programs.md lists.
+// so the Story covers only lies, decisions, client commands, and changes to conventional fields
+// such as `role` (see docs/programs.md).
 
 import { group, range } from 'd3-array';
 import { t } from '../i18n/index.js';

@@ -69,8 +69,8 @@ export const DIAGRAM_VIEWS = ['blocks', 'diagram', 'spacetime'];
 export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? Infinity : 0);
 
 /**
- * The URL fragment, without #, that reproduces the current run and playhead, or the current step of
- * a lesson.
+ * Returns the URL fragment (without #) that reproduces the current run and playhead. In a lesson,
+ * the fragment names the current step instead.
  * @param {State} state
  * @param {string} [view] the view that the link will name
  * @returns {string}
@@ -85,15 +85,15 @@ export function linkFragment(state, view) {
 }
 
 /**
- * Adds the parameter `compare` to a scenario, which makes the page show two runs side by side.
+ * Adds the `compare` parameter to a scenario, so that the page shows two runs side by side.
  * @param {string} text a scenario
  * @param {string} [compare] the scenario of the earlier run; undefined removes the parameter
  */
 export const withComparison = (text, compare) => withParams(text, { compare });
 
 /**
- * Splits the `compare` parameter off a scenario, which reverses `withComparison`. A text without
- * that parameter is returned unchanged.
+ * Splits the `compare` parameter off a scenario. This is the inverse of `withComparison`. A text
+ * without that parameter is returned unchanged.
  * @param {string} text
  * @returns {{ text: string, compare?: string }}
  */
@@ -114,7 +114,7 @@ export function linkTo(href, state) {
 
 /**
  * Builds a link to the page with `text` as its fragment.
- * @param {string} href the page's own address
+ * @param {string} href the page's own URL
  * @param {string} text
  * @param {ViewOptions} [options] view options, if the link should contain them
  * @returns {string | null} null if `text` is longer than `LINK_LENGTH_MAX`
@@ -146,9 +146,9 @@ export function isLocalLink(link) {
  */
 
 /**
- * Returns the URL fragment for a step of a lesson. For a custom lesson, the step number is always
- * included, because the compressed text may end in punctuation, which chat tools strip from the end
- * of a link.
+ * Returns the URL fragment for a step of a lesson. A custom lesson always gets a step number.
+ * Without one, its compressed text could leave punctuation at the end of the link, and chat tools
+ * would strip that off.
  * @param {LessonAddress} lesson
  * @returns {string} the fragment, without #
  */

@@ -1,8 +1,8 @@
 // Defines the interface between the shell (the algorithm-independent part of the page) and the UI
 // of an algorithm. Each folder of algorithms/ exports one `AlgorithmUi`, and so does programs/.
 //
-// app/algorithms.js loads the UI that a scenario needs, and is the only module of the shell that
-// imports one. Views call it through `run.ui` without checking which algorithm it belongs to.
+// app/algorithms.js loads the UI that a scenario needs. No other module of the shell imports an
+// algorithm's UI. Views use `run.ui` without checking which algorithm is running.
 
 /** @import { Size } from '../draw/pen.js' */
 /** @import { ParsedScenario } from '../pkg/types.js' */

@@ -86,15 +86,14 @@ export const settingControl = ({ values }, key, presentation) => ({
 });
 
 /**
- * Returns the scenario changes that make `count` of `n` nodes faulty. Nodes that the user made
- * faulty individually stay faulty where possible, and any further faulty nodes are those with the
- * highest ids.
+ * Returns the scenario changes that make `count` of `n` nodes faulty. Nodes that the user picked
+ * stay faulty where possible. If more are needed, the nodes with the highest ids are chosen.
  * @param {ParsedScenario} parsed
  * @param {number} n
  * @param {number} count
  * @param {{ keepsRoles?: boolean }} [options] set `keepsRoles` to keep the same nodes faulty when
- *   nodes are added. Without it, a new node may become faulty instead of an old one, because the
- *   setting `t` makes the last nodes faulty
+ *   nodes are added. Otherwise a new node may take over the role, because by default the last nodes
+ *   are the faulty ones
  * @returns {Changes}
  */
 export function changesForFaultyCount(parsed, n, count, { keepsRoles = false } = {}) {
@@ -117,8 +116,8 @@ export function changesForFaultyCount(parsed, n, count, { keepsRoles = false } =
 const isImportedNetwork = ({ values }) => values.edges && (!values.positions || values.names);
 
 /**
- * Returns the algorithm's controls that the page shows. The control for the number of nodes is left
- * out if the network was imported.
+ * Returns the controls to show for an algorithm. The control for the number of nodes is left out if
+ * the network was imported.
  * @param {import('./algorithm-ui.js').AlgorithmUi} ui
  * @param {ParsedScenario} parsed
  */
@@ -129,8 +128,9 @@ export const visibleControls = (ui, parsed) =>
  * Returns the stepper controls for the number of nodes and the number of faulty nodes. They always
  * leave at least one node correct.
  * @param {ParsedScenario} parsed
- * @param {{ nodesMax: number, faultyMax?: number, keepsRoles?: boolean }} options the maximum
- *   numbers of nodes and of faulty nodes, and the option of `changesForFaultyCount`
+ * @param {{ nodesMax: number, faultyMax?: number, keepsRoles?: boolean }} options `nodesMax` and
+ *   `faultyMax` are the upper limits of the two steppers. Set `keepsRoles` to keep the same nodes
+ *   faulty when nodes are added
  * @returns {Control[]}
  */
 export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1, keepsRoles }) => [
@@ -173,7 +173,8 @@ export const lossControl = (parsed) =>
   });
 
 /**
- * The slider for the message delay. Moving it replaces any delays by region.
+ * The slider for the message delay. Moving it replaces any region-specific delays with a single
+ * delay.
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
@@ -211,8 +212,7 @@ export const settingAxis = (key, values, overrides) => ({
 });
 
 /**
- * Returns the chart axis along which the "Many runs" tab varies the probability that a message is
- * lost.
+ * Returns the axis for the probability of message loss in the "Many runs" tab.
  */
 export const lossAxis = (values = [0, 0.1, 0.2, 0.3, 0.4]) =>
   settingAxis('loss', values, { unit: 'share' });

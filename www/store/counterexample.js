@@ -1,14 +1,13 @@
-// Provides the selectors that relate a counterexample found by the checker to the displayed
-// scenario.
+// Provides the selectors for counterexamples, which are violating runs that the checker has found.
 
 import { isSameRunScenario } from '../trace/scenario.js';
 
 /** @import { State } from './state.js' */
 
 /**
- * The scenario that the user set up. While a counterexample is displayed, this is the scenario from
- * before the check, so that the settings chosen by the checker do not restrict the next edit or
- * check.
+ * Returns the scenario that the user set up. While a counterexample is displayed, this is the
+ * scenario from before the check, so that the checker's choices do not carry over into the next
+ * edit or check.
  * @param {State} state
  * @returns {string}
  */

@@ -92,9 +92,9 @@ function formatEntry({ run, now }, fault) {
 const entryTexts = (entries) => entries.map(({ text }) => text);
 
 /**
- * Returns the scenario changes that remove the lies that the user chose for individual messages. If
- * no such lie remains in the schedule, `strategy=honest` is removed too, so that the faulty nodes
- * follow their default strategy again.
+ * Returns the scenario changes that remove individually chosen lies from the schedule. If none
+ * remain, `strategy=honest` is removed too, so that the faulty nodes follow their default strategy
+ * again.
  * @param {ParsedScenario} parsed
  * @param {number} [node] if given, only this node's lies are removed
  * @returns {Changes} empty if the schedule has no such lie
@@ -151,9 +151,10 @@ const extendsRun = ({ ui }, { kind }) =>
 export const isAtEnd = ({ run, now }) => now >= run.trace.header.ticks;
 
 /**
- * Returns the tick at which a fault that the user adds takes effect. That is normally the playhead.
- * For a message that is not in transit, it is the tick at which the message is sent; at the end of
- * the run, it is 0 for most kinds of fault.
+ * Returns the tick at which a fault that the user adds takes effect. This is normally the playhead,
+ * with two exceptions. If the fault affects a message that is not in transit, it applies when that
+ * message is sent. If the playhead is at the end of the run, most other faults apply from the
+ * start.
  * @param {RunAtPlayhead} moment
  * @param {FaultTiming} fault
  */
@@ -201,7 +202,7 @@ export function addFault(moment, fault) {
 }
 
 /**
- * Crashes a node that is up, and restarts one that has crashed.
+ * Crashes a node, or restarts it if it has already crashed.
  * @param {RunAtPlayhead} moment
  * @param {number} node
  */
@@ -250,8 +251,8 @@ export function removeFault({ run, scenario }, entry) {
 
 /**
  * Returns an unused name for the command in the next client request: x, y, z, p, q, r, s, t, then
- * x2 and so on. The letters from a on are avoided, because they name the values that nodes start
- * with and decide.
+ * x2 and so on. The first letters of the alphabet are avoided, because they already stand for the
+ * nodes' values.
  * @param {RunAtPlayhead} moment
  * @returns {string}
  */
@@ -307,9 +308,9 @@ export function toggleFaulty({ run, scenario, parsed, now }, node) {
 }
 
 /**
- * Returns true if `toggleRole` would take effect at the playhead, and false if it would apply to
- * the whole run. It applies to the whole run if the playhead is at the start or the end, if the
- * node has crashed, or if the node is honest and sends no more messages in which it could lie.
+ * Returns true if `toggleRole` would take effect at the playhead rather than for the whole run. For
+ * that, the playhead must be somewhere between the start and the end, and the node must not have
+ * crashed. An honest node must also have messages left to send, or it would have no chance to lie.
  * @param {RunAtPlayhead} moment
  * @param {number} node
  */
@@ -322,7 +323,7 @@ export function roleChangesNow(moment, node) {
 }
 
 /**
- * Makes a node honest if it is faulty at the playhead, and otherwise faulty.
+ * Toggles a node between honest and faulty, based on its role at the playhead.
  * @param {RunAtPlayhead} moment
  * @param {number} node
  */
@@ -387,7 +388,7 @@ export function setLies({ run, scenario }, node, targets, value) {
  * `strategy=honest`, cycling back to the true value removes the lie from the schedule.
  * @param {RunAtPlayhead} moment
  * @param {number} message
- * @returns {EditedRun | null} null if the message is not one in which its sender can lie
+ * @returns {EditedRun | null} null if the sender cannot lie in this message
  */
 export function flipLie({ run, scenario, parsed }, message) {
   const { header, messages } = run.trace;
@@ -434,7 +435,7 @@ export function flipLie({ run, scenario, parsed }, message) {
  * phase, or by relay path.
  * @param {Run} run
  * @param {number} node
- * @returns {MessageGroup[]} by round, then in the order of sending
+ * @returns {MessageGroup[]} sorted by round, and then in the order in which they were sent
  */
 export function faultyMessageGroups({ trace, index, report }, node) {
   const { messages, hops } = trace;

@@ -55,11 +55,10 @@ export function reachableStep(state, direction) {
 }
 
 /**
- * Returns the step of the undo history whose run the "Compare" button shows next to the current
- * run.
+ * Returns the undo step before the user's last change. The "Compare" button shows this step's run
+ * next to the current one.
  * @param {History} history
- * @returns {Step | null} the undo step before the user's last change, or null if there is none or
- *   it ran another algorithm
+ * @returns {Step | null} null if there is no such step, or if it used a different algorithm
  */
 export function comparableStep(history) {
   const before = history.steps[history.currentIndex - 1] ?? null;
@@ -72,8 +71,7 @@ export function comparableStep(history) {
 
 /**
  * Removes the digest (`d`) and the title from an edited scenario, because they describe the
- * original run. A title that the user typed is kept. To tell the two apart, this checks whether the
- * title first appeared in the undo history with a link, a file or an example.
+ * original run. The title is kept if the undo history shows that the user typed it.
  * @param {History} history
  * @param {string} text
  * @returns {string}

@@ -119,8 +119,8 @@ export const DEFAULT_SHOW = {
 export const ANSWERED_PHASES = ['checking', 'playing', 'trying', 'done'];
 
 /**
- * Derives the rules of a lesson step, such as which gestures are allowed, from the elements that
- * the step shows.
+ * Returns the rules of a lesson step, such as which gestures are allowed. They depend on which
+ * elements the step shows.
  * @param {Show} show
  * @returns {Rules}
  */
@@ -212,7 +212,7 @@ export const stepShowsPart = ({ lesson }, part) =>
   (lesson?.show ?? DEFAULT_SHOW).parts.includes(part);
 
 /**
- * Whether a lesson is open, and its step lets the user change the run now.
+ * Returns true if the current lesson step allows the user to change the run at this moment.
  * @param {Pick<State, 'lesson'>} state
  */
 export const allowsMoves = ({ lesson }) => lesson?.rules.phases.includes(lesson.phase) ?? false;
@@ -246,9 +246,9 @@ export function movesLeft({ key, moves, scenario: original }, scenario) {
 }
 
 /**
- * Returns the edited scenario with the user's previous move undone, if the puzzle allows only one
- * move. A second guess thus replaces the first. If the puzzle allows several moves, `edited` is
- * returned unchanged, because the user must choose which move to undo.
+ * Undoes the user's previous move in a puzzle that allows only one, so that a second guess replaces
+ * the first. If the puzzle allows several moves, `edited` is returned unchanged, because the user
+ * must choose which move to undo.
  * @param {MoveLimit} limit
  * @param {string} current the scenario before the new move
  * @param {string} edited the scenario after it
@@ -269,8 +269,8 @@ export function withoutReplacedMove({ key, moves, scenario }, current, edited) {
 }
 
 /**
- * The tick at which playback pauses for the user to act, which is the tick of the next action in
- * the step's solution.
+ * Returns the tick of the next action in the step's solution. Playback pauses there so that the
+ * user can act.
  * @param {State} state
  * @returns {number} Infinity if none lies ahead
  */
@@ -301,9 +301,9 @@ export function initialTimeline({ lesson, ui }, { ticks, at, moment }) {
 }
 
 /**
- * Returns the node named by the lesson's most recent comment on the run (`::remark`), or null. It
- * reads the comments directly rather than from the Story, because the Story omits them while a
- * question is open and after the user has acted.
+ * Returns the node that the lesson's latest `::remark` is about, or null. The remarks are read from
+ * the lesson itself, because the Story omits them while a question is open and after the user has
+ * acted.
  * @param {State} state
  * @returns {number | null}
  */
@@ -313,8 +313,8 @@ export const remarkedNode = ({ lesson, now, ticks }) =>
 
 /**
  * Returns the node whose viewpoint the stage shows, or null. Normally the algorithm's UI chooses
- * it, but a lesson step can name a node instead. The user can then follow another node by selecting
- * it, except while a question is open. A lesson step does not follow a faulty node.
+ * this node. If a lesson step names one instead, the user can switch to another by selecting it,
+ * except while a question is open. In such a step, faulty nodes cannot be followed.
  * @param {State} state
  * @param {Run} run
  * @returns {number | null}
@@ -328,8 +328,8 @@ export function followedNode(state, run) {
 }
 
 /**
- * Returns the stage's options with the currently followed node set explicitly, so that the stage
- * keeps following that node when the selection or the run changes.
+ * Records the followed node in the stage's options, so that the stage keeps following it when the
+ * selection or the run changes.
  * @param {State} state
  * @param {Run} run
  * @returns {State['stage']}
@@ -362,8 +362,9 @@ export const withLessonChange = (lesson, change) => ({ ...INITIAL_LESSON, ...les
 const REVEALING_ACTIONS = ['play', 'seek', 'tick'];
 
 /**
- * Whether the open lesson forbids an action. Lessons block the "All settings" dialog, and block
- * playing, seeking and selecting a message until the user has answered the question.
+ * Whether the open lesson forbids an action. The "All settings" dialog is blocked throughout a
+ * lesson. Playing, seeking and selecting a message are blocked until the user has answered the
+ * question.
  * @param {Pick<State, 'lesson'>} state
  * @param {Action} action
  * @returns {boolean}

@@ -44,8 +44,8 @@ const errorNotices = ({ errors, parsed }) =>
 const hasWrongChecksum = ({ notices }) => notices.some(({ code }) => code === 'E_CUT');
 
 /**
- * Returns the notices about the parser's errors and warnings. If editing or cutting off a link has
- * broken both its checksum and a setting, one notice reports both.
+ * Returns the notices about the parser's errors and warnings. A link that was edited or truncated
+ * may have both a wrong checksum and a broken setting. These are reported in a single notice.
  * @param {Pick<RunRequest, 'notice'>} request
  * @param {Preview} preview
  * @returns {Notice[]}
@@ -101,8 +101,8 @@ export function noticesAfterRun({ from, isEdited }, preview, report) {
 }
 
 /**
- * Returns the notice for a link that opens at a named moment, such as `at=first-lie`, which does
- * not occur in the run.
+ * A link can open at a named moment, such as `at=first-lie`. Returns the notice to show if the run
+ * has no such moment.
  * @param {string} moment
  * @param {{ momentNames?: string[] }[]} story the entries of the run's Story
  * @returns {Notice}

@@ -1,5 +1,5 @@
-// Builds the link for the "Share" dialog. The link has a checksum, so that the page notices when a
-// chat tool has truncated it, and it is compressed if that makes it much shorter.
+// Builds the link for the "Share" dialog. The link includes a checksum, so that the page can tell
+// if a chat tool has truncated it. Links are compressed when that makes them much shorter.
 
 import { pack } from '../platform/packed-text.js';
 import { memoizeLast } from '../trace/memoize.js';
@@ -69,7 +69,7 @@ export const withDigest = (scenario, digest) =>
 /**
  * The scenario for a shared link. It includes the run's digest, so that the page can detect if a
  * later version computes a different run. If the user has edited the program without running it,
- * the link gets the edited program instead.
+ * the scenario contains the edited program and no digest.
  * @param {State} state
  * @param {string} [digest] the digest of the displayed run
  */

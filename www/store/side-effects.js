@@ -104,7 +104,8 @@ const countRemovedEntries = ({ before, after }) =>
 
 /**
  * Returns a single notice that lists all side effects of a change. If the number of faulty nodes
- * has changed, the notice may also offer settings that tolerate them (`AlgorithmUi.offer`).
+ * has changed, the notice may also suggest settings that can tolerate the new number
+ * (`AlgorithmUi.offer`).
  * @param {AlgorithmUi} ui
  * @param {Change} change
  * @param {number} [count] the number of schedule entries that were removed as a side effect

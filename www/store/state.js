@@ -288,7 +288,7 @@ export const longestRun = (store) =>
   );
 
 /**
- * Whether a changed run is being fast-forwarded to its end.
+ * Returns true while a run is being fast-forwarded to its end after an edit.
  * @param {State} state
  */
 export const isReplaying = ({ playing, stop }) => playing && stop?.isFastForward === true;
@@ -354,13 +354,13 @@ export function clampTick(state, tick) {
 }
 
 /**
- * Whether an error is a mistake in the scenario, not just the refusal of a run that is too large.
+ * Returns true if an error means that the scenario is invalid, rather than just too large to run.
  * @param {{ code: string }} error
  */
 export const isScenarioError = ({ code }) => code !== 'E_COST';
 
 /**
- * The error in the program of a parsed scenario, if there is one.
+ * Returns the error in a scenario's Python program, if there is one.
  * @param {State['preview']} preview
  */
 export const programError = (preview) => preview?.errors.find(({ key }) => key === 'py');

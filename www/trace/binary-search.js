@@ -1,11 +1,11 @@
-// Provides binary searches over sorted arrays, which are used to find what has happened up to a
-// tick. `Groups` stores one sorted list per group (such as per node) in a single typed array.
+// Provides the binary searches that find what has happened up to a tick. `Groups` packs many sorted
+// lists, such as one per node, into a single typed array.
 
 /** @typedef {ArrayLike<number>} Numbers */
 
 /**
- * Binary search: the first index in items[from..to) for which `key[item]` exceeds `limit`, or `to`
- * if there is none. The keys are looked up indirectly, so a trace column need not be copied.
+ * Finds the first item in items[from..to) whose key exceeds `limit`. Returns its index, or `to` if
+ * there is none. The keys are looked up indirectly, so a trace column need not be copied.
  * @param {Numbers} items  sorted by key
  * @param {Numbers} key the key of each item, indexed by item
  * @param {number} limit
@@ -48,7 +48,7 @@ export function groupItems(items, groupOf, count) {
 }
 
 /**
- * Groups the rows of a table by one of its columns, and keeps their order.
+ * Groups the rows of a table by one column. Within a group, the rows keep their order.
  * @param {ArrayLike<number>} column
  * @param {number} count the number of groups
  * @returns {Groups}
@@ -66,7 +66,7 @@ export function groupRows(column, count) {
 export const rowsByNode = ({ node }, n) => groupRows(node, n);
 
 /**
- * The items of a group whose key is at most `limit`, such as the events of a node up to a tick.
+ * Returns a group's items with keys up to `limit`, such as a node's events up to a tick.
  * @param {Groups} groups
  * @param {number} group
  * @param {Numbers} key the key of each item, indexed by item
@@ -91,12 +91,13 @@ export function lastUpTo({ start, items }, group, key, limit) {
 }
 
 /**
- * Precomputes prefix sums, so that the total weight of a group's items up to a limit takes only one
- * binary search.
+ * Precomputes prefix sums, so that adding up the weights of a group's items takes only one binary
+ * search.
  * @param {Groups} groups
  * @param {Numbers} key the key of each item, indexed by item
  * @param {(item: number) => number} weight
- * @returns {(limit: number, group: number) => number} the sum over `itemsUpTo`
+ * @returns {(limit: number, group: number) => number} a function that returns the total weight of
+ *   the group's items with keys up to `limit`
  */
 export function indexPrefixSums({ start, items }, key, weight) {
   const sums = new Float64Array(items.length + 1);
@@ -114,8 +115,9 @@ const INTERVALS_PER_BLOCK = 128;
  * @param {Numbers} ids   sorted by their start
  * @param {Numbers} from the start of each interval, indexed by id
  * @param {Numbers} to the end of each interval, indexed by id
- * @returns {(tick: number, until?: number) => number[]}  the ids whose interval contains the tick,
- *   or any moment from the tick to `until`, sorted by their start
+ * @returns {(tick: number, until?: number) => number[]} a function that lists the intervals
+ *   containing `tick`, sorted by start. With `until`, it lists all intervals that overlap the range
+ *   from `tick` to `until`
  */
 export function indexIntervals(ids, from, to) {
   const latestEnds = new Float64Array(Math.ceil(ids.length / INTERVALS_PER_BLOCK));

@@ -68,7 +68,7 @@ export const commandsUpTo = (run, client, tick) =>
   commandHistory(run).filter((command) => command.client === client && command.requestedAt <= tick);
 
 /**
- * Formats the answer to a client's command as it is known at a tick.
+ * Formats the answer that a client has received to a command by the given tick.
  * @param {Command} command
  * @param {number} tick
  * @returns {string} such as `→ None`, or `→ ?` if the command is unanswered at the tick

@@ -41,8 +41,8 @@ const ARRAY_TYPES = {
 };
 
 /**
- * Returns the sentinel value that marks an empty cell in a column. It has all bits set in an
- * integer column, and is the number closest to 2^64 - 1 in an f64 column.
+ * Returns the sentinel value that marks an empty cell. In an integer column, all its bits are set.
+ * In an f64 column, it is the number closest to 2^64 - 1.
  * @param {Column} column
  * @returns {number}
  */
@@ -77,7 +77,8 @@ export function readString({ length, start, end }, { byte }, at) {
 
 /**
  * Decodes a trace buffer from the core.
- * @param {ArrayBuffer} buffer from the answer to a `run` request. The columns are views into it
+ * @param {ArrayBuffer} buffer the buffer that a `run` request returned. It is not copied, so the
+ *   columns are views into it
  * @returns {Trace}
  * @throws {RangeError} if the buffer is truncated
  */

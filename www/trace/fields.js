@@ -24,8 +24,8 @@ export function messageKind({ header, messages }, id) {
 }
 
 /**
- * Returns true if the messages of a run carry values, such as votes. In other runs, such as gossip,
- * each kind of message is instead assigned a class, such as `control`.
+ * Returns true if the messages of a run carry values, such as votes. In other runs, for example
+ * with gossip, each kind of message has a class such as `control` instead.
  * @param {Pick<Trace, 'header'>} trace
  */
 export const messagesCarryValues = ({ header }) =>
@@ -57,8 +57,8 @@ export function readMessageFields(trace, id) {
 }
 
 /**
- * The field `value` of a program's message as short text. A message has this field when its value
- * is structured data, such as a list.
+ * Formats the `value` field of a Python program's message as short text. A message has this field
+ * only if it carries structured data, such as a list.
  * @param {Trace} trace
  * @param {number | null} id
  * @returns {string} empty if there is no such field

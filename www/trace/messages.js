@@ -195,9 +195,9 @@ function indexProvenance({ header, messages, hops, signatures }, departures, inj
 }
 
 /**
- * Finds the messages that arrived after their receiver had stopped waiting for them, and returns a
- * map from each message's id to its arrival event, the earliest first. Only generals stop waiting.
- * In lockstep, the trace records such an arrival as a `late` event. In other runs, it is an arrival
+ * Finds the messages that arrived after their receiver had stopped waiting, which happens only with
+ * the generals. Returns a map from message ids to arrival events, in chronological order. In
+ * lockstep, the trace records such an arrival as a `late` event. In other runs, it is an arrival
  * that follows the receiver's `silence` event for that round.
  */
 export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
@@ -214,8 +214,8 @@ export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * How a message ended: its outcome in the trace, such as `delivered` or `lost`, or `late` if it is
- * one of the `lateArrivals`.
+ * Returns what became of a message, such as `delivered` or `lost`. Unlike `recordedOutcome`, it
+ * returns `late` for every message in `lateArrivals`.
  * @param {Trace} trace
  * @param {number} id
  */

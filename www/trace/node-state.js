@@ -134,7 +134,8 @@ export function changesUpTo(trace, tick, node) {
 }
 
 /**
- * All assignments to each state field, by field name, across all nodes and in chronological order.
+ * Returns the history of each state field, by name. A history lists the assignments on all nodes in
+ * chronological order.
  */
 export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
   const assignments = changeIndex(trace).all.filter(({ kind, json }) => kind === 'field' && json);

@@ -45,9 +45,9 @@ export function playbackStart(trace) {
 }
 
 /**
- * Returns the typical transit time of a message in ticks, estimated as the longest transit time
- * among the first messages. For a Python program with timers, it uses the `delay` setting instead,
- * so that adding a fault does not change the result.
+ * Estimates how many ticks a typical message is in flight, by taking the slowest of the run's early
+ * messages. For a Python program with timers, the `delay` setting is used instead, so that adding a
+ * fault does not change the result.
  */
 export const transitTicks = memoizeWeak((/** @type {Trace} */ trace) => {
   const { messages, header } = trace;
@@ -66,8 +66,8 @@ export const transitTicks = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * Returns the base playback speed of a run, in ticks per millisecond of real time. Renderers use it
- * to time short effects, so these effects are quicker where the run is fast-forwarded.
+ * Returns the base playback speed of a run, in ticks per millisecond of real time. Renderers use
+ * this speed to time short effects, which therefore speed up when the run is fast-forwarded.
  */
 export const baseSpeed = memoizeWeak((/** @type {Trace} */ trace) => {
   const transit = transitTicks(trace);

@@ -1,6 +1,6 @@
-// Defines the `Run` type, which is what views read. It combines a finished run's trace, the index
-// for queries about a tick, the core's report, and the algorithm's UI. This file also has helpers
-// for the network graph.
+// Defines the `Run` type, which is what views read. It combines the trace of a finished run, an
+// index for querying that trace, the core's report, and the algorithm's UI. This file also has
+// helpers for the network graph.
 
 import { range } from 'd3-array';
 
@@ -24,8 +24,8 @@ export function listNeighbours({ complete, edges, n }, node) {
 }
 
 /**
- * The default node for a view when the user has selected none: a node that is not faulty and
- * receives messages. The `preferred` nodes are tried first, and the fallback is node 0.
+ * Chooses the node to show when the user has not selected one. It looks for a node that is not
+ * faulty and receives messages. The `preferred` nodes are tried first, and the fallback is node 0.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number[]} [preferred]
  */

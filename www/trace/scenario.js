@@ -141,9 +141,9 @@ export const scenarioWith = (params) => withParams('v=2', params);
  * Sets the tick at which a scenario opens.
  * @param {string} text
  * @param {number} tick
- * @param {number} [defaultTick] the tick at which the scenario opens without `at`. If `tick` is the
- *   same, `at` is omitted
- * @returns {string} the scenario with its initial playhead (`at`) set to the tick
+ * @param {number} [defaultTick] the tick at which the scenario would open anyway. If `tick` equals
+ *   it, the `at` parameter is omitted
+ * @returns {string} the scenario with its `at` parameter updated
  */
 export const withStartTick = (text, tick, defaultTick = 0) =>
   withParams(text, { at: tick === defaultTick ? null : formatScenarioTime(tick) });
@@ -152,7 +152,8 @@ export const withStartTick = (text, tick, defaultTick = 0) =>
  * Separates a named moment, such as `at=first-lie`, from a scenario, because the core accepts only
  * times for `at`. The page looks the name up in the Story once the run is computed.
  * @param {string} text
- * @returns {{ plain: string, moment: string | null }} the text for the core, and the name
+ * @returns {{ plain: string, moment: string | null }} `plain` is the scenario to send to the core,
+ *   and `moment` is the name
  */
 export function splitNamedMoment(text) {
   const { at = '' } = parseParams(text);
@@ -178,9 +179,9 @@ const runKey = (text) =>
 export const isSameRunScenario = (one, other) => runKey(one) === runKey(other);
 
 /**
- * Abbreviates a scenario for bug reports and other displays.
+ * Shortens a scenario for display, for example in a bug report.
  * @param {string} text
- * @returns {string} the scenario for display, with program code replaced by an ellipsis
+ * @returns {string} the scenario with its program code replaced by an ellipsis
  */
 export function withCodeElided(text) {
   const elideCode = (/** @type {string} */ pair) =>
@@ -225,9 +226,8 @@ export function withoutSizeDependentParams(text) {
 }
 
 /**
- * Returns the algorithm of which `algorithm` is a variant, such as `om` for `sm`, or else
- * `algorithm` itself. Variants share their examples and their button in the header, and their runs
- * can be compared.
+ * Maps a variant to its base algorithm, such as `sm` to `om`. Any other algorithm maps to itself.
+ * Variants share their examples and their button in the header, and their runs can be compared.
  * @param {string} [algorithm]
  */
 export const baseAlgorithm = (algorithm = '') => (algorithm === 'sm' ? 'om' : algorithm);

@@ -103,8 +103,9 @@ export function linearScale(times, positions) {
 }
 
 /**
- * A scale from 0 to 1 for the timeline slider. It averages a proportional scale with one that
- * spaces the given ticks evenly, so that ticks that lie close together can be told apart.
+ * Returns the scale for the timeline slider, which runs from 0 to 1. To separate ticks that lie
+ * close together, it averages two scales: one is proportional to time, and the other spaces the
+ * given ticks evenly.
  * @param {number[]} ticks ascending
  * @param {number} end the last tick
  * @returns {TimeScale}

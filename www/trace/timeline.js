@@ -24,9 +24,9 @@ import { tickOf } from './time.js';
 const OPEN_VERDICT = { verdict: 'open' };
 
 /**
- * Returns true if the playhead `tick` has reached the time of an item in the run's report. A time
- * after the last event, such as a deadline, counts as reached at the end of the run, because the
- * playhead stops there.
+ * Returns true if `tick` has reached a time given in the run's report. Some times, such as
+ * deadlines, lie after the last event. These count as reached at the end of the run, because the
+ * playhead can go no further.
  * @param {{ ticks: number }} header
  * @param {{ ms: number }} moment
  * @param {number} tick

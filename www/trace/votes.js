@@ -47,8 +47,8 @@ export const NO_PROPOSAL = 254;
 export const TAMPERED = 253;
 
 /**
- * Converts a value as the trace stores it (a number) to the text that the core's reports use, such
- * as `a`.
+ * Converts a value's numeric code from the trace to the text that the core's reports use, such as
+ * `a`.
  * @param {{values: string[]}} header
  * @param {number | null} value an index into `header.values`, `NO_PROPOSAL` or `TAMPERED`
  * @returns {string | null} "u" for an empty proposal, "t" for an altered payment, null for no value
@@ -65,7 +65,7 @@ export const VALUE_LETTERS = 'abcdefgh';
  * Returns the name by which views refer to a value, which is normally a letter. The name of a
  * Python literal has the form `c:(1, 2)`, where the letter before the colon determines the colour.
  * @param {{values: string[]}} header
- * @param {number | null} value the value as the trace stores it, normally an index into
+ * @param {number | null} value the numeric code from the trace, which is normally an index into
  *   `header.values`
  */
 export function valueName(header, value) {
@@ -75,9 +75,9 @@ export function valueName(header, value) {
 }
 
 /**
- * Lists the values that nodes can hold in a run, by the names that views use, such as `a` and `b`.
+ * Lists the names of all values that nodes can hold in a run, such as `a` and `b`.
  * @param {{values: string[]}} header
- * @returns {string[]} the `valueName` of each value of a run, indexed by value code
+ * @returns {string[]} in the same order as `header.values`
  */
 export const valueNames = (header) => header.values.map((_, i) => valueName(header, i) ?? '');
 
@@ -155,7 +155,7 @@ export function indexVotes(trace, kinds) {
 }
 
 /**
- * The nodes that are neither Byzantine nor crashed at a tick, without clients.
+ * Lists the nodes that are neither Byzantine nor crashed at a tick. Clients are not included.
  * @param {Pick<import('./run.js').Run, 'trace' | 'index'>} run
  * @param {number} tick
  */

@@ -95,8 +95,8 @@ export function refusalText(preview) {
 }
 
 /**
- * Renders a warning for an expensive scenario, with buttons for similar scenarios that are cheap
- * enough. Returns null if the cost is low.
+ * Renders a warning that a scenario is expensive to simulate, with buttons that offer cheaper
+ * alternatives. Returns null if the cost is low.
  * @param {ParsedScenario} parsed
  * @param {(changes: Record<string, string | null>) => void} change
  */

@@ -9,8 +9,8 @@
  * @param {object} drag
  * @param {() => void} drag.stop makes the rest of the drag have no effect
  * @param {() => void} [drag.revert] undoes what the drag has changed so far
- * @param {import('../store/scenario-sources.js').SourceName} [drag.source] the source name under
- *   which the drag itself opens scenarios. These scenarios do not stop it
+ * @param {import('../store/scenario-sources.js').SourceName} [drag.source] pass this if the drag
+ *   opens scenarios itself. Scenarios from this source do not stop the drag
  */
 export function watchDrag(store, { stop, revert, source }) {
   const before = store.state();

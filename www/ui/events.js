@@ -1,6 +1,5 @@
-// Describes the events of a trace in words. An event's kind selects a UI text in events.ftl. Its
-// circumstances, such as whether the run has rounds, can select a variant of that text (a Fluent
-// attribute).
+// Describes the events of a trace in words. Each kind of event has a translation in events.ftl.
+// Some have variants, written as Fluent attributes, for example for runs with rounds.
 
 import { bisectRight, group } from 'd3-array';
 import { errorText } from '../i18n/core-texts.js';
@@ -213,8 +212,7 @@ export function eventTextWithOutput(run, event) {
 }
 
 /**
- * Describes the error that ended a Python program, including the node and the time at which it
- * occurred.
+ * Describes the error that ended a Python program, and says when and on which node it occurred.
  * @param {Run} run
  * @returns {string} empty if there was no error
  */

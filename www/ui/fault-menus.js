@@ -1,5 +1,5 @@
-// Renders the less common ways to edit the fault schedule, which appear in the "Details" tab: a
-// menu for a node, a menu for a message, and the list of the run's faults. The main actions are in
+// Renders the controls in the "Details" tab that edit the fault schedule: a menu for a node, a menu
+// for a message, and the list of the run's faults. The most common actions are not here but in
 // views/stage/actions.js.
 
 import { range, sort } from 'd3-array';
@@ -94,14 +94,14 @@ export const faultSection = (
  * Renders the label of an action's button, with a second line that says when the action applies or
  * why it is disabled.
  * @param {unknown} label
- * @param {string} note an attribute of the translation `fault-note`
+ * @param {string} note selects the second line, which is the translation `fault-note.<note>`
  */
 export const withNote = (label, note) =>
   html`<span class="action-label">${label} <small>${t(`fault-note.${note}`)}</small></span>`;
 
 /**
- * Returns the `note` argument for `withNote` that says when a fault would take effect: `start`
- * (from the start), `now`, or `sent` (when the message is sent).
+ * Returns when a fault would take effect: at the `start`, `now`, or when the message is `sent`.
+ * Pass the result to `withNote`.
  * @param {RunAtPlayhead} moment
  * @param {FaultTiming} fault
  */
@@ -163,8 +163,8 @@ export const sendableValues = ({ run, parsed }) => [
 ];
 
 /**
- * Returns the label of a value that a faulty node can send, such as "attack", or of sending
- * nothing.
+ * Returns the label for one of a faulty node's choices: sending a value, such as "attack", or
+ * staying silent.
  * @param {Run['trace']['header']} header
  * @param {string} value the name of the value that the node says, or `x` if it stays silent
  * @returns {string} text with value markup, to be rendered with `coloredText`
@@ -215,9 +215,9 @@ function cutForm(menu, node) {
 }
 
 /**
- * Returns true if the user can send a node a request with any text. That requires a Python program
- * with a `request` handler and no simulated clients, because a program with clients accepts only
- * their commands.
+ * Returns true if the user can send free-form requests to a node. This requires a Python program
+ * with a `request` handler. The program must not have simulated clients, because it would then
+ * accept only their commands.
  * @param {Run} run
  */
 export const acceptsFreeTextRequests = ({ trace: { header } }) =>
@@ -337,8 +337,8 @@ export const lessonButtons = defineView(({ store }, commands) => ({
 }));
 
 /**
- * Whether a fault can be applied to a message at all. That excludes lost, withheld, duplicated and
- * injected messages.
+ * Returns true if the user can apply a fault to a message. This is not possible for lost, withheld,
+ * duplicated or injected messages.
  * @param {Run} run
  * @param {number} message
  */
@@ -408,8 +408,8 @@ export function messageFaultMenu(store, run, message, commands) {
 }
 
 /**
- * Describes what a schedule entry did and when. For an entry that had no effect, returns its raw
- * text.
+ * Describes what a schedule entry did and when. If the entry had no effect, its raw text is
+ * returned.
  * @param {Run} run
  * @param {NonNullable<Run['report']['schedule']>[number]} entry
  */
@@ -423,8 +423,8 @@ export function faultText(run, { event, ms, text }) {
 }
 
 /**
- * Renders the fault schedule as a list with Remove buttons. An entry that had no effect is shown
- * with the reason.
+ * Renders the fault schedule as a list with Remove buttons. If an entry had no effect, the list
+ * explains why.
  * @param {Store} store
  * @param {Run} run
  * @param {Commands} commands

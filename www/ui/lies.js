@@ -87,9 +87,9 @@ export function lieToggles(run, legend, { messages }, toggle) {
 }
 
 /**
- * Returns the edit that changes some messages of a faulty node to the next possible value, cycling
- * through all values and then silence. Silence is skipped on the first click, while a message still
- * follows the node's strategy.
+ * Returns the edit that makes a faulty node send the next value in the given messages. Repeated
+ * clicks cycle through all values and then silence. The first click, which overrides the node's
+ * strategy, never chooses silence.
  * @param {RunAtPlayhead} moment
  * @param {number} node
  * @param {string[]} targets the names of the messages in the schedule
@@ -129,8 +129,8 @@ const splitIntoSections = memoizeLast((/** @type {Run} */ run, /** @type {number
  * Renders the section of the "Details" tab in which the user chooses a faulty node's lies.
  * @param {Menu} menu
  * @param {number} node
- * @param {{ title: string, pick: (title: string) => void }} sectionChoice the title of the round
- *   that is shown, and a callback to change it
+ * @param {{ title: string, pick: (title: string) => void }} sectionChoice `title` names the round
+ *   that is shown, and `pick` switches to another round
  */
 export function liesSection({ run, editRun }, node, sectionChoice) {
   const { sections, showsOneAtATime } = splitIntoSections(run, node);

@@ -27,8 +27,8 @@ function closeAfterChoice({ target, currentTarget }) {
 
 /**
  * Renders a button with a drop-down menu.
- * @param {{ id: string, label: unknown, name?: string, isCurrent?: boolean }} button `name` is for
- *   screen readers, if the label is an icon
+ * @param {{ id: string, label: unknown, name?: string, isCurrent?: boolean }} button if the label
+ *   is an icon, pass a `name` for screen readers
  * @param {unknown} items
  */
 export const menu = ({ id, label, name, isCurrent = false }, items) =>

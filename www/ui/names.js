@@ -43,8 +43,7 @@ export function nodePhrase(header, node) {
 }
 
 /**
- * Returns a function that gives the name of any node of one run for use in a sentence, such as
- * "node 5".
+ * Returns a version of `nodePhrase` that is bound to one run, and so takes only the node.
  * @type {(header: Header) => (node: number) => string}
  */
 export const nodePhraseFor = (header) => (node) => nodePhrase(header, node);
@@ -80,7 +79,7 @@ export function nodesPhrase(header, nodes) {
  * Names a node of the displayed scenario for a heading, such as "Node 5".
  * @param {Pick<State, 'preview'>} state
  * @param {number} node
- * @returns {string} the node's capitalized name, for headings
+ * @returns {string} the name, capitalized
  */
 export function nodeHeading({ preview }, node) {
   const parsed = preview?.parsed;
@@ -88,7 +87,8 @@ export function nodeHeading({ preview }, node) {
 }
 
 /**
- * The title of the displayed run: the scenario's own, or one made from its algorithm and size.
+ * Returns the title of the displayed run. If the scenario has no title, one is generated from the
+ * algorithm and the number of nodes.
  * @param {State} state
  * @returns {string}
  */
@@ -135,11 +135,11 @@ export function timeText(tick) {
 }
 
 /**
- * Formats a moment of a run in the algorithm's own terms if its UI defines `timeText`, and
- * otherwise as a time.
+ * Formats a tick of a run as a time. The algorithm's UI can override the format by defining
+ * `timeText`.
  * @param {import('../trace/run.js').Run} run
  * @param {number} tick
- * @param {number} [event] the event at that tick, if the text is about one
+ * @param {number} [event] pass this if the text describes a particular event
  */
 export const timeInRun = (run, tick, event) =>
   run.ui.timeText?.(run, tick, event) ?? timeText(tick);

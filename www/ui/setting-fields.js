@@ -48,9 +48,8 @@ export const choiceControl = (parsed, key, choices) =>
   });
 
 /**
- * Returns a drop-down control for the strategies that the algorithm declares in the core. The
- * `honest` strategy is left out, because it is useful only together with lies that the user chooses
- * on the stage.
+ * Returns a drop-down control for the faulty nodes' strategy. It omits `honest`, which is useful
+ * only when the user picks individual lies on the stage.
  * @param {ParsedScenario} parsed
  */
 export const strategyDropDown = (parsed) =>
@@ -61,7 +60,7 @@ export const strategyDropDown = (parsed) =>
   );
 
 /**
- * Renders a row of buttons, of which the one for `pressedValue` is shown as pressed.
+ * Renders a row with one button per value. The button for `pressedValue` appears pressed.
  * @template {string} T
  * @param {string} label the accessible name of the row
  * @param {readonly T[]} values

@@ -60,8 +60,8 @@ export function letterLabel(letter) {
 }
 
 /**
- * The markup for a value inside a sentence, such as `{a:attack}`, which `coloredText` renders. It
- * uses the algorithm's word for the value, or else its letter.
+ * Returns the markup that `coloredText` needs to show a value in a sentence, such as `{a:attack}`.
+ * If the algorithm has no word for the value, the value's letter is used.
  * @param {{ family: string }} subject
  * @param {string | null} letter
  */
@@ -74,16 +74,15 @@ export function valueMarkup(subject, letter) {
 }
 
 /**
- * Converts a value as the trace stores it (a number) to markup for a sentence, such as
- * `{a:attack}`, which `coloredText` renders.
+ * Like `valueMarkup`, but takes the value's numeric code from the trace.
  * @param {Header} header
  * @param {number | null} value
  */
 export const valueText = (header, value) => valueMarkup(header, valueName(header, value));
 
 /**
- * Renders a value, given as the number that the trace stores. The result shows the value's coloured
- * shape, followed by the algorithm's word for the value or else its letter.
+ * Renders a value from the trace as a coloured shape, followed by the value's word (such as
+ * “attack”) or letter.
  * @param {Header} header
  * @param {number | null} value
  */
@@ -95,7 +94,7 @@ export function valueLabel(header, value) {
 }
 
 /**
- * Counts how often each value occurs, in the run's order of values.
+ * Counts how often each value occurs. The counts are in the same order as `header.values`.
  * @param {Header} header
  * @param {(number | null)[]} values
  */
@@ -154,8 +153,8 @@ export function replaceMarkup(text, pattern, replace) {
 }
 
 /**
- * Renders a sentence, showing each value in its markup (such as `{a:attack}`) in that value's
- * colour.
+ * Renders a sentence that contains value markup, such as `{a:attack}`. Each value appears in its
+ * own colour.
  * @param {string} sentence
  */
 export const coloredText = (sentence) =>

@@ -62,8 +62,8 @@ const GROUP_SELECTOR = '[role=group][tabindex]';
 const mountedViews = new WeakMap();
 
 /**
- * Returns the `figure` callback of the view that is mounted in an element. A view has this callback
- * if it offers its own figure for export.
+ * Returns the `figure` callback of the view that is mounted in `el`. Only views that export their
+ * own figure have one.
  * @param {Element} el
  * @returns {View['figure']}
  */
@@ -183,8 +183,8 @@ const hasFocusOrScroll = (el) =>
 
 /**
  * Keeps Lit working when the browser auto-translates the page. Translation replaces text nodes with
- * `font` elements, but Lit updates text by setting `data`. So this gives `font` elements a `data`
- * setter that turns them back into text.
+ * `font` elements, but Lit updates text by setting `data`. This function therefore gives `font`
+ * elements a `data` setter that turns them back into text.
  */
 export function tolerateBrowserTranslation() {
   Object.defineProperty(Object.getPrototypeOf(document.createElement('font')), 'data', {
@@ -270,8 +270,8 @@ export function paintCanvas(canvas, { size, draw }, scale = measurePictureArea(c
 }
 
 /**
- * Returns the node or message on which a DOM event occurred, according to the nearest `data-node`
- * or `data-message` attribute.
+ * Returns the node or message that a DOM event refers to. It looks for the closest element with a
+ * `data-node` or `data-message` attribute.
  * @param {Pick<Event, 'target'>} event
  * @returns {Target | null}
  */
@@ -286,7 +286,8 @@ export function targetOfEvent({ target }) {
 }
 
 /**
- * Selects the clicked node or message. Clicking the button of the current selection deselects it.
+ * Selects the clicked node or message. If it is already selected, a click on its button deselects
+ * it.
  * @param {Store} store
  * @param {Event} event
  */
@@ -321,7 +322,7 @@ export function trackHover({ el, store, signal }, hitTest = targetOfEvent) {
 export const isHovered = (el) => el.matches(':hover') && !matchMedia('(pointer: coarse)').matches;
 
 /**
- * Makes an event handler that passes on the value of the `input` or `select` that fired the event.
+ * Returns an event handler for an `input` or `select`, which calls `use` with the element's value.
  * @param {(value: string) => unknown} use
  * @returns {(event: Event) => unknown}
  */
@@ -341,8 +342,8 @@ function canvasPixelRatio({ devicePixelRatio, document }) {
 }
 
 /**
- * Calls a function when the resolution changes: the window moved to another screen, or the page was
- * zoomed.
+ * Calls `onChange` when the pixel ratio changes, which happens when the user zooms or moves the
+ * window to another screen.
  * @param {Window} browserWindow
  * @param {() => void} onChange
  * @param {AbortSignal} [signal] stops watching when aborted

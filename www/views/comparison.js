@@ -137,8 +137,8 @@ const comparisonTitles = memoizeLast(
 
 /**
  * Computes the caption above one of two runs that are compared side by side.
- * @param {State} state must have a comparison with both runs computed
- * @param {number} side 0 for the run before the change, and 1 for the run on the page
+ * @param {State} state both runs of its comparison must already be computed
+ * @param {number} side 0 for the run before the change, 1 for the run after it
  * @returns {import('./worlds.js').Caption}
  */
 export function comparisonCaption(state, side) {

@@ -2,9 +2,9 @@
 // depends only on the run, the playhead, the selected node and the stage's options, so a link can
 // reproduce it.
 //
-// A figure can also be saved without its answers, as an exam question. It must then still show
-// everything needed to solve it, so this is allowed only for the figures that the algorithm lists
-// in its `Exam`.
+// A figure can also be saved without its answers, as an exam question. Not every figure shows
+// enough for a student to work out the answers, so each algorithm lists the suitable ones in its
+// `Exam`.
 
 import { wrapText } from '../draw/text-layout.js';
 import { t } from '../i18n/index.js';

@@ -17,8 +17,8 @@ import * as story from './story/list.js';
 export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 
 /**
- * Creates a view whose code is loaded when it is first opened. The group of translations called
- * `later` is loaded at the same time, so the view can use them.
+ * Creates a view whose code is loaded when it is first opened. The translations in the `later`
+ * group are loaded along with it.
  * @param {(state: State) => Promise<{ mount: View }>} load
  * @returns {View}
  */
@@ -50,9 +50,9 @@ export const worlds = switchView(({ lesson, comparison }) =>
 );
 
 /**
- * Returns the view for the "Diagram" tab that is specific to the current algorithm.
+ * Returns the algorithm's own view for the "Diagram" tab.
  * @param {Pick<Store, 'run'>} store
- * @returns {View | null} the algorithm's own diagram for the current run, if it has one
+ * @returns {View | null} null if the algorithm has no diagram for the current run
  */
 export function algorithmDiagram(store) {
   const run = store.run();
@@ -91,8 +91,8 @@ export const firstView = ({ ui }, tab) => (tab === 'diagram' && ui?.blocks ? 'bl
 export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
 
 /**
- * Returns the names of the views that the current run has. Not every algorithm has blocks or a
- * diagram of its own.
+ * Lists the views that are available for the current run, by name. Not every algorithm has blocks
+ * or a diagram of its own.
  * @param {Pick<Store, 'run'>} store
  */
 export function availableViews(store) {
@@ -102,8 +102,8 @@ export function availableViews(store) {
 }
 
 /**
- * Returns the name of the view to show when `name` is requested. If the run does not have that
- * view, this falls back to the algorithm's own diagram, and then to the space-time diagram.
+ * Returns the name of the view to show when `name` is requested. If that view is not available for
+ * this run, the fallback is the algorithm's own diagram, or else the space-time diagram.
  * @param {Pick<Store, 'run'>} store
  * @param {string} name
  */
@@ -120,9 +120,9 @@ export function shownView(store, name) {
 export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'story');
 
 /**
- * Returns the last part of the translation key for the title of a tab or view. This is `name`,
- * except that `code` becomes `algorithm` for a built-in algorithm, whose tab shows a description
- * instead of code.
+ * Returns the name under which the title of a tab or view is translated. This is normally `name`
+ * itself. A built-in algorithm has a description instead of code, so its `code` tab uses the name
+ * `algorithm`.
  * @param {Pick<State, 'preview'>} state
  * @param {string} name
  */

@@ -37,8 +37,8 @@ function progressBar({ progress }, commands) {
 }
 
 /**
- * Returns the result of a scenario that has too many messages to simulate, if the core can compute
- * that result directly. Returns null in all other cases.
+ * Some scenarios have too many messages to simulate, but their result can be computed directly.
+ * Returns that result, or null for any other scenario.
  * @param {State} state
  */
 export function resultWithoutRun({ phase, preview, ui }) {

@@ -44,9 +44,10 @@ export function reasonText(header, violation) {
 }
 
 /**
- * Returns a neutral label to show instead of a red one, for a violation that is a normal outcome in
- * a run without faulty nodes. Returns false for any other violation. An algorithm opts in by
- * defining a UI text with the key `neutral.<reason>`. The verdict itself does not change.
+ * Some violations are a normal outcome even without faulty nodes, and should not be shown in red.
+ * Returns the neutral label for such a violation, or false for any other. An algorithm opts in by
+ * defining the translation `neutral.<reason>`, which is used only in runs without faulty nodes. The
+ * verdict itself does not change.
  * @param {Header} header
  * @param {Violation} violation
  * @returns {string | false}
@@ -202,8 +203,8 @@ function countRows(all, width) {
 }
 
 /**
- * Renders the row of badges. If they do not fit, it shows one summary badge that opens the full
- * list.
+ * Renders the row of badges. If the badges do not fit, they are replaced by a summary badge that
+ * opens the full list.
  * @param {State} state
  * @param {Run | null} run
  * @param {number} [width] the available width, in px

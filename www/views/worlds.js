@@ -1,6 +1,6 @@
 // Shows several runs side by side at the same playhead: the variants of a lesson step (called
-// worlds), or the two sides of a comparison. Each is a small stage with its verdict. In a lesson,
-// the algorithm's UI may draw it differently.
+// worlds), or the two sides of a comparison. Each run is drawn as a small stage with its verdict.
+// In a lesson, the algorithm's UI can supply its own drawing.
 
 import { html, nothing } from 'lit';
 import { propertyTitle } from '../i18n/core-texts.js';

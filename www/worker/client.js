@@ -3,8 +3,8 @@
 // run at a time: a new run cancels the previous one, and queries refer to the latest.
 //
 // The site has two builds of the core. The small one (Cargo feature `small`) leaves out Python
-// programs, the checker and sweeps, and is used until a request needs the full one. Once the full
-// core has answered a request, it also computes all later runs. The development server and
+// programs, the checker and sweeps. The client uses it until a request needs the full build. Once
+// the full core has answered a request, it also computes all later runs. The development server and
 // embed.html have only the full core.
 
 import { SupervisedWorker } from './supervised-worker.js';

@@ -1,5 +1,5 @@
-// Loads and compiles the WebAssembly cores, from files next to the page or from inside embed.html,
-// and provides what is needed to start their workers.
+// Loads and compiles the WebAssembly cores, and prepares their workers. The site downloads the
+// cores as separate files, whereas embed.html has its core built in.
 //
 // Workers start from a Blob and share no memory, so the page works in sandboxed frames, from local
 // files, and on any static host.
@@ -126,8 +126,8 @@ function createEnvironment(core, toTrustedUrl) {
 /** @typedef {ReturnType<typeof startEngine>} Engine */
 
 /**
- * Creates the client for the core, and starts its worker early, so that it is ready when the page
- * has loaded.
+ * Creates the client for the core. If it is already clear which build of the core is needed, the
+ * worker is started right away, so that it is ready when the page has loaded.
  */
 export function startEngine() {
   // With Trusted Types, the address of a script must come from a policy.

@@ -31,8 +31,8 @@
 const TASKS_PER_CELL = 10;
 
 /**
- * Runs a sweep in the worker pool, and calls `onCell` as the runs for each combination of settings
- * finish.
+ * Runs a sweep in the worker pool. Calls `onCell` whenever all runs for one combination of settings
+ * have finished.
  * @param {Pick<Pool, 'request'>} pool
  * @param {Sweep} sweep
  * @param {SweepOptions} [options]

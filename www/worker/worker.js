@@ -1,5 +1,5 @@
-// This script runs in each worker. The first message that it receives contains the compiled
-// WebAssembly core, which then handles all further messages.
+// This script runs in each worker. The first message delivers the compiled WebAssembly core, which
+// handles all messages after that.
 
 import { compute_slice, on_message, initSync, serve } from '../pkg/bivouac_wasm.js';
 

@@ -251,7 +251,7 @@ class TheGuideToSweeps(unittest.TestCase):
         for language, block in blocks:
             if language == "python":
                 # The commands of the guide call its last block of Python by this name.
-                Path(folder, "minimum.py").write_text(block, encoding="utf-8")
+                Path(folder, "election.py").write_text(block, encoding="utf-8")
             program = ["sh", "-ec"] if language == "sh" else [sys.executable, "-c"]
             subprocess.run([*program, block], cwd=folder, env=env, check=True, capture_output=True)
 

@@ -28,15 +28,18 @@ fn printed(folder: &Folder, commands: &str) -> String {
     String::from_utf8(output.stdout).expect("text")
 }
 
-/// Follows a guide as a reader does. Its Python is the file `minimum.py`, and a text is how the
-/// output of the commands before it begins.
+/// Follows a guide as a reader does. Each block of Python is saved under the file name that the
+/// guide's commands use, and each block of text must be the start of the previous command's output.
 fn follow(name: &str, guide: &str) {
     let (folder, mut output) = (Folder::new(name), String::new());
     let blocks = blocks(guide, &["python", "sh", "text"]);
     assert!(blocks.iter().any(|(language, _)| *language == "sh"), "{name}");
+    let commands = blocks.iter().filter(|(language, _)| *language == "sh");
+    let mut words = commands.flat_map(|(_, block)| block.split_whitespace());
+    let program = words.find(|word| word.contains(".py")).unwrap_or("unused.py");
     for (language, block) in blocks {
         match language {
-            "python" => fs::write(folder.file("minimum.py"), block).expect("a writable folder"),
+            "python" => fs::write(folder.file(program), block).expect("a writable folder"),
             "text" => assert!(output.starts_with(block), "said:\n{block}printed:\n{output}"),
             // A check that finds a violation exits with 1.
             _ if block.starts_with("bivouac check") => {

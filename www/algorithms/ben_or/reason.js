@@ -12,9 +12,9 @@ import { groupByValue, lastEvent, liesText } from '../../views/details/reason.js
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * Explains why a node holds its value at a tick. The text describes the round in which the node
- * decided or, if it has not decided yet, the last round in which it adopted a value or tossed a
- * coin.
+ * Explains why a node holds its value at a tick. If the node has decided, the text describes the
+ * round of that decision. Otherwise it describes the last round in which the node adopted a value
+ * or tossed a coin.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

@@ -1,7 +1,8 @@
 // Works out which branch of the tree of reports the user has selected. OM(m) is recursive, so each
-// branch is a smaller run, in which the last general on the branch's path commands the generals
-// that are not on the path (Lamport, Shostak and Pease 1982, section 3, step 2). The tree expands
-// the selected branch, and the table on the stage highlights its column.
+// branch is a smaller run of its own. The last general on the branch's path is the commander of
+// that run, and the generals outside the path are the lieutenants (Lamport, Shostak and Pease 1982,
+// section 3, step 2). The tree expands the selected branch, and the table on the stage highlights
+// its column.
 
 import { range } from 'd3-array';
 import { COMMANDER, hasTree, usesFlatMajority } from './orders.js';
@@ -16,7 +17,7 @@ import { COMMANDER, hasTree, usesFlatMajority } from './orders.js';
  */
 
 /**
- * Returns the name by which a link refers to a branch, such as `0-6-1`.
+ * Returns a branch's name for use in URLs, such as `0-6-1`.
  * @param {number[]} path
  */
 export const branchName = (path) => path.join('-');
@@ -67,8 +68,8 @@ export function branchInTree(scene, node) {
 
 /**
  * Returns a copy of the scene in which a branch of the general's tree is expanded. If the user has
- * not selected one, it uses the branch of the selected message, of the first traitor, or of the
- * first other lieutenant, in that order of preference.
+ * not selected a branch, the selected message's branch is expanded. Failing that, the first
+ * traitor's or another lieutenant's is used.
  * @param {Scene} scene
  * @param {number} node
  * @returns {Scene}

@@ -1,5 +1,5 @@
-// Adds information about the generals to the "Details" tab: the reason for a decision, the reports
-// that a lieutenant received, the table of all lieutenants, and a message's relay path.
+// Fills the "Details" tab for the generals. The tab explains decisions, and shows a lieutenant's
+// reports, a table of all lieutenants, and the path along which a message was relayed.
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';

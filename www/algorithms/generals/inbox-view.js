@@ -1,6 +1,6 @@
-// Shows the messages that one general received and how it decides. They are shown as a table or, in
-// OM(m) with m > 1, as a tree of relayed orders. The view appears in the "Details" tab, and lessons
-// with a small army also show the table next to the stage.
+// Shows which messages one general received, and how it reaches its decision. OM(m) with m > 1 uses
+// a tree of relayed orders, and all other runs use a table. The view appears in the "Details" tab.
+// Lessons with a small army also show the table next to the stage.
 
 import { range } from 'd3-array';
 import { html, noChange, nothing } from 'lit';
@@ -129,11 +129,11 @@ function treeSection(scene, node, tree, height) {
 }
 
 /**
- * Renders the heading and the inbox table or report tree of a general.
+ * Renders a general's inbox under a heading, either as a table or as a tree of reports.
  * @param {Scene} scene
  * @param {number} node
- * @param {ReportTree | null} tree null until the core has answered
- * @param {number} height available for the tree, in px
+ * @param {ReportTree | null} tree null while the core is still computing the tree
+ * @param {number} height the height available for the tree, in px
  */
 export function inboxContent(scene, node, tree, height) {
   const { header } = scene.trace;
@@ -160,8 +160,7 @@ export function treeLegendEntries({ trace: { header }, index }, tree) {
 }
 
 /**
- * Returns the tree of the relayed orders that the selected lieutenant received, as a printable
- * figure.
+ * Returns a printable figure of the selected lieutenant's tree of reports.
  * @type {import('../../views/figures.js').Figure}
  */
 export async function figure(scene, commands) {

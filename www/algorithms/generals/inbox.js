@@ -117,7 +117,7 @@ export function inboxTable(run, tick, node) {
 }
 
 /**
- * Renders a general's vote counts or its set V, and its decision.
+ * Renders a general's decision, together with its vote counts or, in SM(m), its set V of orders.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -135,8 +135,8 @@ export function resultLine(run, tick, node) {
 }
 
 /**
- * Renders a short summary of a general's inbox: its votes or its set V, or the receipts it got in
- * the two generals problem.
+ * Renders a short summary of a general's inbox: the votes in OM(m), the set V of orders in SM(m),
+ * or the receipts in the two generals problem.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

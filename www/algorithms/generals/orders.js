@@ -49,8 +49,8 @@ export const hasTree = (run) => isOral(run) && Number(run.trace.header.settings.
 /**
  * Returns the report of a run. The function exists only to give the report a more specific type.
  * @param {Run} run
- * @returns {RunReport & Partial<GeneralsExtension>} the run's report, typed with the additional
- *   fields that runs of OM(m) have
+ * @returns {RunReport & Partial<GeneralsExtension>} the same report, with a type that includes the
+ *   extra fields of OM(m)
  */
 export const generalsReport = ({ report }) => report;
 
@@ -68,9 +68,9 @@ const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * Returns the order that a general holds at a tick, as an index into `header.values`. This is its
- * decision or, until it decides, the order that it gave or received. Returns null if the general
- * has no order yet or is a traitorous commander, which has no true order.
+ * Returns the order that a general holds at a tick, as an index into `header.values`. Until the
+ * general decides, this is the order that it gave or received; afterwards, it is the decision.
+ * Returns null if the general has no order yet, or is a traitorous commander.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -87,7 +87,7 @@ export function heldOrder(run, tick, node) {
 }
 
 /**
- * The events up to a tick in which a general notices that a message is missing.
+ * Returns the events in which a general notices a missing message, up to the given tick.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} tick
  * @param {number} node
@@ -112,7 +112,8 @@ export const roleName = (id) =>
   id === COMMANDER ? t('generals-node-name.label') : t('node-general', { name: String(id) });
 
 /**
- * Returns a few words on why a message is marked as false, or `false` if it is not marked.
+ * Returns a short label that says why a message is marked as untrue, or `false` for an unmarked
+ * message.
  * @param {Pick<Run, 'index'>} run
  * @param {number} id
  * @returns {string | false}

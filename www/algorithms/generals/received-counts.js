@@ -1,6 +1,7 @@
-// Renders a table of the orders that each lieutenant has received, and of its decision under two
-// rules: one majority over all messages (flat), and the recursive majorities of OM(m). The core can
-// compute the table without sending messages, even for a scenario that is too large to run.
+// Renders a table that compares two decision rules: one majority over all messages (flat), and the
+// recursive majorities of OM(m). It shows the orders that each lieutenant has received, and the
+// decision under each rule. The core can compute the table without sending messages, even for a
+// scenario that is too large to run.
 
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -53,8 +54,7 @@ function countsTable(generals, heard, { flat, recursive }) {
 }
 
 /**
- * Renders the table of how many orders each lieutenant has received up to a tick, and what each has
- * decided by then.
+ * Renders the lieutenants' order counts and decisions as they stand at a tick.
  * @param {Run} run a run of OM(m)
  * @param {number} tick
  */
@@ -80,8 +80,8 @@ export function receivedCountsTable(run, tick) {
 }
 
 /**
- * Renders the table of the lieutenants' received orders and decisions for a scenario that has too
- * many messages to run. Renders nothing unless the core has computed the outcome.
+ * Renders the predicted order counts and decisions for a scenario that is too large to run. Renders
+ * nothing if the core has not predicted the outcome.
  * @param {ParsedScenario | null} [parsed]
  */
 export function forecastTable(parsed) {

@@ -1,5 +1,5 @@
-// Draws the reports that a general received as a tree, with the commander's order as the root at
-// the left. A leaf is a message, and an inner circle is the majority of its children. The core
+// Draws the reports that a general received as a tree, whose root, on the left, is the commander's
+// order. A leaf is a message, and an inner circle is the majority of its children. The core
 // computes all majorities. Levels that do not fit are omitted. If a branch is selected, only the
 // circles on its path are expanded.
 
@@ -62,8 +62,7 @@ export const shownLevels = ({ levels }, height) =>
 /**
  * Returns a copy of a tree with its majorities hidden, so that the user can work them out.
  * @param {ReportTree} tree
- * @param {number} [known] the number of top-level branches, counted from the first, whose
- *   majorities stay visible
+ * @param {number} [known] keep the majorities of the first `known` top-level branches visible
  * @returns {ReportTree}
  */
 export const hideMajorities = (tree, known = 0) => ({
@@ -156,7 +155,7 @@ function measureTree(tree, height, branch) {
 }
 
 /**
- * Returns the tree of the relayed orders that a general received, as a picture.
+ * Returns a picture of a general's tree of reports.
  * @param {Scene} scene
  * @param {ReportTree} tree
  * @param {Size & { isFigure?: boolean }} maxSize `isFigure` is true for a static figure, which

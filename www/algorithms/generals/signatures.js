@@ -29,7 +29,7 @@ export const chainText = ({ trace, index }, id, value = sentValue(trace, id)) =>
   value ? `{${value}:${[orderName(value), ...index.relayPath(id)].join(':')}}` : '';
 
 /**
- * The first general whose signature on a message is forged, if there is one.
+ * Returns the general named by the first forged signature on a message, if there is one.
  * @param {Trace} trace
  * @param {number} id
  */
@@ -63,7 +63,7 @@ export function shownFate({ trace, index }, id) {
 }
 
 /**
- * Whether a message has reached its receiver in time, even if it was rejected there.
+ * Whether a message has reached its receiver in time. A rejected message also counts as arrived.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} id
  */

@@ -80,8 +80,8 @@ const roundsWithMessages = memoizeWeak(
 );
 
 /**
- * Returns the status line, which says how many of the loyal, running lieutenants have decided by a
- * tick. In a round without messages, it says that instead.
+ * Returns the status line, which says how many loyal lieutenants have decided by a tick, not
+ * counting crashed ones. During a round without messages, the line says that nothing is being sent.
  * @type {NonNullable<AlgorithmUi['status']>}
  */
 export function status(run, tick) {

@@ -90,8 +90,8 @@ function majorityBlank(scene, kind, { node, votes, result }) {
 }
 
 /**
- * Builds the exercise from the final state of a run of OM(2). If the run would not make a fair
- * question, returns a text that says why.
+ * Builds the exercise from the final state of a run of OM(2). If the run is unsuitable for the
+ * exercise, returns a text that says why.
  * @param {Scene} scene
  * @param {number} node the lieutenant whose tree is shown
  * @returns {TreeExercise | string}

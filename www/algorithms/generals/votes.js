@@ -41,8 +41,8 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * Returns the arguments for a UI text about a general's votes: the numbers of votes for attack
- * (`a`) and retreat (`r`), the names of the two orders, and whether the votes are tied.
+ * Returns the arguments for a UI text about a general's votes. They give the counts for attack
+ * (`a`) and retreat (`r`), the names of the two orders, and whether there is a tie.
  * @param {{ trace: Trace }} run
  * @param {number} tick
  * @param {number} node

@@ -38,8 +38,8 @@ function paymentsFact({ run }, id) {
  * Returns what gossip and the lottery add to a node's card in the "Details" tab.
  * @param {Context} context
  * @param {number} node
- * @param {(context: Context, node: number) => string} explainNode explains the node's state; not
- *   called for clients
+ * @param {(context: Context, node: number) => string} explainNode explains the node's state. It is
+ *   not called if the node is a client
  * @param {string | false} [role] the first part of the subtitle, such as "merchant"
  */
 export function nodeDetails(context, node, explainNode, role) {

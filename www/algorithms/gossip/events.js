@@ -17,8 +17,8 @@ import { gossipQueries } from './queries.js';
 const WAIT_TICKS_MIN = 100;
 
 /**
- * Chooses the wording and the arguments for the description of a gossip event. Where other
- * algorithms name a message's value, gossip names the version of a payment.
+ * Chooses the wording and the arguments for the description of a gossip event. The description
+ * names a payment's version instead of a message's value.
  * @type {NonNullable<AlgorithmUi['eventWording']>}
  */
 export function event(run, { kind, tick, message, about, letter, held }) {

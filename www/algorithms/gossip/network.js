@@ -1,5 +1,5 @@
-// Queries about a gossip network at a tick: which nodes listen to which, what waits in each inbox,
-// and which messages have failed to arrive. All answers come from the events of the trace.
+// Queries about a gossip network at a tick: who listens to whom, what is waiting in each inbox, and
+// which messages have failed to arrive. All answers come from the events of the trace.
 
 import { group, range } from 'd3-array';
 import { indexIntervals, bisectRightBy } from '../../trace/binary-search.js';

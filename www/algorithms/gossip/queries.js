@@ -1,4 +1,4 @@
-// Provides the queries about the payments and the network of a run, and builds them once per run.
+// Builds and caches the queries about a run's payments and network.
 
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -23,15 +23,15 @@ const buildQueries = memoizeWeak((/** @type {Trace} */ trace) => {
 export const gossipQueries = ({ trace }) => buildQueries(trace);
 
 /**
- * The payment that the user has chosen to watch spreading on the stage, or null.
+ * The payment that the user has chosen to follow on the stage, or null.
  * @param {{ trace: Trace, options: StageOptions }} scene
  */
 export const selectedPayment = (scene) =>
   gossipQueries(scene).payments.spread(Number(scene.options.follow));
 
 /**
- * The payment whose spread the stage shows: the one that the user chose, or else the run's only
- * payment. Null if there are several and none is chosen.
+ * Returns the payment that the stage follows as it spreads. This is the user's choice, or else the
+ * run's only payment. Returns null if there are several and the user has not chosen one.
  * @param {{ trace: Trace, options: StageOptions }} scene
  */
 export function followedPayment(scene) {

@@ -6,8 +6,8 @@ import { paymentName, versionText } from './names.js';
 import { followedPayment, gossipQueries } from './queries.js';
 
 /**
- * Explains how a node got its version of the payment whose spread the stage shows. If the stage
- * shows no single payment, explains the last payment that the node received.
+ * Explains how a node got its version of a payment. It uses the payment that the stage is
+ * following, or else the last one that the node received.
  * @param {import('../../views/details/parts.js').Context} context
  * @param {number} node
  */

@@ -1,5 +1,5 @@
-// Builds the Story of a gossip run. Also renders the buttons below the Story, which open a
-// consensus algorithm to decide between two conflicting versions of a payment.
+// Builds the Story of a gossip run. Also renders the buttons below the Story, which let the user
+// settle a conflicting payment with a consensus algorithm.
 
 import { sum } from 'd3-array';
 import { html } from 'lit';
@@ -147,9 +147,9 @@ export const asLottery = (scenario) =>
   withParams(withoutParams(scenario, [...GOSSIP_KEYS, ...FAULT_KEYS]), { alg: 'lottery' });
 
 /**
- * Renders buttons that open a consensus algorithm to decide between the conflicting versions of a
- * payment. They use the payment that the user is watching if it is contested, or else the first
- * contested one.
+ * Renders the buttons that let the user settle a conflicting payment with a consensus algorithm. If
+ * several payments have conflicting versions, the one that the user is following is preferred, and
+ * otherwise the first.
  * @type {NonNullable<AlgorithmUi['nextSteps']>}
  */
 export function decideButtons({ report: { payments = [], scenario } }, { stage }, commands) {

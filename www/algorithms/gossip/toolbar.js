@@ -1,4 +1,4 @@
-// The toolbar of the stage, with a menu for choosing the payment whose spread the stage shows.
+// The toolbar of the stage, with a menu for choosing which payment to follow.
 
 import { nothing } from 'lit';
 import { t } from '../../i18n/index.js';

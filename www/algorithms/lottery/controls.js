@@ -1,4 +1,4 @@
-// Defines the controls above the stage for a lottery, which set its miners, attacker and timing.
+// Defines the lottery's controls above the stage. They set the miners, the attacker and the timing.
 
 import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -48,8 +48,8 @@ export function attackerPower({ n, faulty, values }) {
 const listsPowers = ({ power }) => splitList(power).length > 1;
 
 /**
- * Removes the `power` setting when the last attacker is removed, unless it lists each miner's hash
- * power. A single number is the attackers' share, and means nothing without them.
+ * Clears the attackers' share of the hash power when the last attacker is removed. If the `power`
+ * setting lists a value for each miner, it is kept.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithFaulty']>}
  */
 export const changesWithFaulty = ({ values }, count) =>

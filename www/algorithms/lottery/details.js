@@ -1,5 +1,5 @@
-// Extends gossip's details and event descriptions for the lottery, by adding the merchant and the
-// names of blocks.
+// The lottery's details and event descriptions. They are based on gossip's, and add the merchant
+// and the names of blocks.
 
 import { t } from '../../i18n/index.js';
 import { messageKind } from '../../trace/fields.js';

@@ -43,7 +43,7 @@ import { chainOf } from './chain.js';
 /**
  * The merchant's ledger for a run or scene; cached per trace.
  * @param {{ trace: Trace }} run
- * @returns {Ledger | null} null if there is no merchant, or nobody who could pay
+ * @returns {Ledger | null} null if the run has no merchant, or nobody who could pay the merchant
  */
 export const ledgerOf = ({ trace }) => buildLedger(trace);
 

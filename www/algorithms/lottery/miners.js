@@ -1,5 +1,5 @@
 // Looks up what the trace records about the miners of a lottery: their shares of the hash power,
-// the block that each mines on, and which blocks are secret.
+// the block that each one is extending, and which blocks are secret.
 
 import { group, range } from 'd3-array';
 import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';

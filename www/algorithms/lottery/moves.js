@@ -21,7 +21,8 @@ export const MINER_ACTIONS = ['win', 'publish'];
 export const RACING_STRATEGIES = ['private', 'selfish'];
 
 /**
- * The double spender or selfish miner that has a secret chain at the playhead, if any.
+ * Returns the attacker that has a secret chain at the playhead, if there is one. It is either a
+ * double spender or a selfish miner.
  * @param {Pick<RunAtPlayhead, 'run' | 'now'>} moment
  */
 export function secretChainOwner({ run, now }) {
@@ -53,9 +54,8 @@ export function publish(moment) {
 const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?.text ?? '');
 
 /**
- * Returns the tick at which to pause after the user has made a miner win. This is when the block
- * has reached every miner to which it was relayed without interruption. A secret block is not sent,
- * so playback then pauses at once.
+ * Returns the tick at which to pause after the user has made a miner win. Playback pauses when the
+ * new block stops spreading, or at once if the block is kept secret.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['pauseAfter']>}
  */
 export function pauseAfter(run, { kind, tick }) {
@@ -87,8 +87,8 @@ export const minerMoveButtons = (menu, node) =>
   ];
 
 /**
- * Renders the buttons for a lesson step in which the user chooses the winners. A button that cannot
- * be used is only marked as disabled, so that it stays in place and keeps the focus.
+ * Renders the buttons for a lesson step in which the user chooses the winners. An unavailable
+ * button is marked as disabled rather than removed, so that it stays in place and keeps the focus.
  * @param {Menu} menu
  */
 export function winnerButtons(menu) {

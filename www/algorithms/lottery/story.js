@@ -1,5 +1,5 @@
-// Builds the Story of a lottery, which covers blocks, forks, secret chains, and what happens to the
-// merchant.
+// Builds the Story of a lottery run. The Story covers blocks, forks, secret chains, and what
+// happens to the merchant.
 
 import { group, rollup, sort, sum } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';

@@ -1,5 +1,5 @@
-// Draws the block tree without the miners as a printable figure, and defines its exam question:
-// which blocks are stale?
+// Draws a printable figure of the block tree, without the miners. Also defines the exam question
+// for this figure: which blocks are stale?
 
 import { sum } from 'd3-array';
 import { t } from '../../i18n/index.js';

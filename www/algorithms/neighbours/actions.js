@@ -16,11 +16,11 @@ import { isSmallVote } from './stage-choice.js';
 /** @import { EditedRun, RunAtPlayhead } from '../../store/fault-schedule.js' */
 
 /**
- * Returns the edit that adds or removes the edge between one node and each of some others. The new
- * scenario lists all edges and all node positions, so that no node moves on the stage.
+ * Returns the edit that toggles the edges from one node to the other given nodes. The new scenario
+ * lists all edges and all node positions, so that no node moves on the stage.
  * @param {Pick<RunAtPlayhead, 'run' | 'scenario'>} moment
  * @param {number[]} nodes the node, followed by the nodes at the other ends of the edges
- * @returns {EditedRun | null} null if there is only one node
+ * @returns {EditedRun | null} null if no other nodes are given
  */
 export function toggleEdges({ run, scenario }, [node, ...peers]) {
   if (peers.length === 0) return null;

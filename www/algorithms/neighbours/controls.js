@@ -120,7 +120,8 @@ function samplingControl({ values }) {
 }
 
 /**
- * The control for the faulty nodes' strategy. Choosing one adds a faulty node if there is none.
+ * The control for the faulty nodes' strategy. If no node is faulty yet, choosing a strategy also
+ * adds one.
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
@@ -134,9 +135,9 @@ export const strategyControl = (parsed) => ({
 });
 
 /**
- * Adjusts the strategy when the number of liars among neighbours changes. Unless the scenario names
- * a strategy, the first liars get `split`, as in the lesson, so they send different values to
- * different neighbours. Removing the last liar removes the strategy.
+ * Adjusts the strategy when the number of liars among neighbours changes. When the first liars are
+ * added, the strategy defaults to `split`, which sends different values to different neighbours.
+ * Removing the last liar removes the strategy.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithFaulty']>}
  */
 export function changesWithFaulty({ algorithm, faulty, given }, count) {
@@ -146,9 +147,9 @@ export function changesWithFaulty({ algorithm, faulty, given }, count) {
 }
 
 /**
- * Returns the settings with which a control or a chart adds liars to a vote that has none. The
- * liars are placed at random, because the last nodes of a grid are on its border, where they do
- * less harm.
+ * Returns the settings to apply when a control or a chart adds the first liars to a vote. The liars
+ * are placed at random, because the last nodes of a grid are on its border, where they do less
+ * harm.
  * @param {ParsedScenario} parsed
  */
 export const firstLiars = (parsed) => ({ ...changesWithFaulty(parsed, 1), faulty: 'random' });
@@ -195,8 +196,7 @@ function controlsAmongNeighbours(parsed) {
 }
 
 /**
- * Wraps controls so that changing any of them also limits the scenario's setting `rounds` to
- * `ROUNDS_MAX`.
+ * Wraps controls so that changing any of them also caps the `rounds` setting at `ROUNDS_MAX`.
  * @param {ParsedScenario} parsed
  * @param {Control[]} controls
  * @returns {Control[]}

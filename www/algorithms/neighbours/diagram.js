@@ -45,8 +45,8 @@ const COLUMN_WIDTH_MIN = 4;
 const COLUMN_WIDTH_MAX = 96;
 
 /**
- * Lays out the table for a given width in px. If the nodes do not all fit, only every k-th is
- * shown.
+ * Lays out the table for a given width in px. If the nodes do not all fit, an evenly spaced
+ * selection is shown.
  * @param {Run} run
  * @param {number} width
  * @returns {Table}
@@ -108,8 +108,8 @@ export function noteText(run, width) {
 }
 
 /**
- * Returns the table of each node's value by round, up to the current tick, as a printable figure.
- * If there are too many rounds, it shows the latest ones.
+ * Returns a printable figure of the table, filled in up to the current tick. If there are too many
+ * rounds, it shows the latest ones.
  *
  * For an exam question, it returns the stage at tick 0 with an empty table instead, because the
  * student needs to see the network. That figure omits names, because the rules refer to node ids.

@@ -1,5 +1,5 @@
-// The UI of the majority vote among neighbours. It is also used for the majority vote among all
-// nodes, which is the special case in which every node is a neighbour. Ben-Or's UI extends it.
+// The UI of the majority vote among neighbours. It also handles the vote among all nodes, where
+// every node is a neighbour of every other. Ben-Or's UI is built on this one.
 
 import { t } from '../../i18n/index.js';
 import { joinSentences } from '../../ui/events.js';

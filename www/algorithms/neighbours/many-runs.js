@@ -1,7 +1,6 @@
-// Defines the charts that the "Many runs" tab offers for votes. The initial chart shows whether
-// agreement lasts despite liars or, if the nodes decide by themselves, how many rounds they need.
-// For a sampled vote without liars, it shows the probability that A wins, either for the scenario's
-// list of initial values or, if there is no list, for each initial share of A.
+// Defines the charts that the "Many runs" tab offers for votes. The initial chart usually shows
+// whether agreement lasts despite liars. If the nodes decide by themselves, it shows how many
+// rounds they need. For a sampled vote without liars, it shows the probability that A wins.
 
 import { mean, range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -40,8 +39,8 @@ export const SWEEP_NODE_COUNTS = [4, 6, 8, 11, 16, 21];
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
 
 /**
- * The numbers of faulty nodes that a sweep tries for `n` nodes: up to six evenly spaced numbers,
- * from 0 to at most n / 2.
+ * Returns how many faulty nodes to try in a sweep with `n` nodes. The result has up to six evenly
+ * spaced counts between 0 and n / 2.
  * @param {number} n
  */
 export const faultyCounts = (n) =>

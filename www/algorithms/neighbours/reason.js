@@ -1,5 +1,5 @@
-// Explains a node's value in a vote for the "Details" tab, by describing the votes that it counted
-// and the result. Both are read from the trace.
+// Explains in the "Details" tab why a node holds its value. The explanation describes the votes
+// that the node counted and their result, as recorded in the trace.
 
 import { groups } from 'd3-array';
 import { formatList, t } from '../../i18n/index.js';

@@ -1,5 +1,5 @@
-// Chooses the initial values of nodes that are added to a vote, and their positions if the user has
-// drawn the network.
+// Chooses the initial values for nodes that are added to a vote. If the user has drawn the network
+// by hand, it also chooses their positions.
 
 import { cross, maxIndex, min, range } from 'd3-array';
 import { distanceBetween } from '../../draw/points.js';

@@ -36,7 +36,7 @@ export const isDrawnAsField = ({ trace: { header } }) =>
   header.n > (header.settings.graph === 'grid' ? SMALL_VOTE_MAX : DISCS_MAX);
 
 /**
- * Whether a large vote is drawn as a force layout with edges, instead of as squares ordered by id.
+ * Whether a large vote is drawn as a network with edges, instead of as squares ordered by id.
  * @param {Pick<Run, 'trace'>} run
  */
 export function isDrawnAsNetwork(run) {

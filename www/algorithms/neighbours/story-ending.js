@@ -9,9 +9,8 @@ import { valueText } from '../../ui/values.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * Returns a sentence if a sampled vote agreed on a value that was not the most common one at the
- * start. The verdicts do not point this out, because any initial value is a valid result of a
- * sampled vote.
+ * Returns a sentence that points out when the winner of a sampled vote was not the most common
+ * initial value. The verdicts do not mention this, because any initial value is a valid result.
  * @param {Run} run
  */
 export function rarerWinnerText({ trace: { header }, index: { votes } }) {
@@ -38,8 +37,8 @@ export function ringText({ trace: { header } }) {
 }
 
 /**
- * Returns a sentence that warns that the observer ended the run as soon as the nodes agreed,
- * although faulty nodes might have undone the agreement later.
+ * Returns a warning for a run that was stopped as soon as the nodes agreed. Faulty nodes might have
+ * undone the agreement if the run had continued.
  * @param {Run} run
  */
 export const observerText = ({ trace: { header }, report }) =>

@@ -1,6 +1,6 @@
-// Draws the table of a vote, with a column for each node and a row for the nodes' values after each
-// round. The table also says whether the run ends in agreement, in a fixed point or in a cycle. The
-// stage shows only the latest rounds, and the "Diagram" tab shows more.
+// Draws the table of a vote, which shows the nodes' values with a column for each node and a row
+// for each round. The table also says whether the run ends in agreement, in a fixed point or in a
+// cycle. The stage shows only the latest rounds, and the "Diagram" tab shows more.
 //
 // Beside a network, the table can be transposed ("upright"). In the code, rows and columns always
 // refer to the untransposed table, and `pointAt` swaps the coordinates.
@@ -167,8 +167,7 @@ function finishedRounds({ run, index, now }, node) {
 }
 
 /**
- * Returns the latest round that at least one of the given nodes has finished. The table shows this
- * as its newest finished round.
+ * Returns the latest round that at least one of the given nodes has finished.
  * @param {Scene} scene
  * @param {number[]} [nodes]
  * @returns {number}
@@ -196,7 +195,7 @@ function visibleRounds(scene, { nodes, rows, showsLater }) {
 }
 
 /**
- * The node whose column is at a point, or null.
+ * Returns the node whose column contains the given point, or null.
  * @param {Table} table
  * @param {number} x
  * @param {number} y
@@ -209,7 +208,7 @@ export function nodeInTable({ nodes, rows, cell, left, top, isUpright }, x, y) {
 }
 
 /**
- * The round whose row is at a y coordinate.
+ * Returns the round whose row contains the given y coordinate.
  * @param {Scene} scene
  * @param {Table} table
  * @param {number} y
@@ -219,7 +218,7 @@ export const roundInTable = (scene, table, y) =>
   visibleRounds(scene, table).rounds[Math.floor((y - table.top) / table.cell.height)];
 
 /**
- * Draws the table of nodes by rounds.
+ * Draws the table of the nodes' values in each round.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Table} table

@@ -104,7 +104,8 @@ export function inputTargets({ trace, selection, layout: { nodes, outline } }) {
 }
 
 /**
- * Returns a click target for each node if a lesson lets the user make a move by clicking a node.
+ * Returns a click target for each node, for lessons in which the user makes moves by clicking
+ * nodes. Otherwise the list is empty.
  * @param {Frame} frame
  * @returns {StageTarget[]}
  */

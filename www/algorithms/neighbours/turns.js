@@ -1,7 +1,7 @@
 // Queries about the turns of a majority vote. In a turn, one node counts the votes that it has
 // heard and updates its value. The core records turns in the trace
-// (crate/algorithms/src/neighbours/trace_tables.rs). A trace without messages has only the turns
-// that change a value, and no individual votes.
+// (crate/algorithms/src/neighbours/trace_tables.rs). A trace without messages omits the individual
+// votes, as well as the turns that change nothing.
 
 import { group, rollup } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -52,8 +52,8 @@ export function countFinishedRounds({ index: { votes }, report: { limit } }, tic
 }
 
 /**
- * Describes a moment by its round and turn. Returns null for a vote with timed faults, so that
- * times are shown in milliseconds, as in the schedule.
+ * Describes a moment by its round and turn. If the vote has faults scheduled at specific times,
+ * returns null so that the moment is shown in milliseconds too.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['timeText']>}
  */
 export function turnText(run, tick) {
@@ -68,8 +68,7 @@ export function turnText(run, tick) {
 }
 
 /**
- * Returns the last occasion up to a tick on which a node counted its neighbours' votes and updated
- * its value.
+ * Returns a node's most recent turn at the given tick.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -104,16 +103,16 @@ const arrivalsByLink = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /**
- * Returns the votes that a node would count at a tick, which are the latest from each neighbour.
+ * Returns the votes that a node would count at a tick: the latest one from each neighbour.
  *
- * If all nodes vote at once, counting consumes the votes. They are then returned only at the tick
- * of the count, or at the end of a run that is stuck in a fixed point. Showing them later, next to
- * values that have since changed, would make a cycle look stable.
+ * If all nodes vote at once, a vote disappears after the tick at which it is counted. Otherwise old
+ * votes would appear next to new values, and a cycle would look stable. As an exception, the votes
+ * remain at the end of a run that is stuck in a fixed point.
  * @param {Run} run a vote without `sample`, whose trace has messages
  * @param {number} tick
  * @param {number} node
- * @returns {{ own: number | null, messageFrom: (sender: number) => number }} the node's own value,
- *   and a function that gives the id of a neighbour's message, or -1 if there is none
+ * @returns {{ own: number | null, messageFrom: (sender: number) => number }} `own` is the node's
+ *   own value. `messageFrom` returns the id of a neighbour's message, or -1 if there is none
  */
 export function votesToCount(run, tick, node) {
   const { header, messages } = run.trace;
@@ -152,8 +151,8 @@ export function findFlaw({ trace: { messages }, index }, turn, id) {
 }
 
 /**
- * Returns sentences about anything unusual when a node counted votes: its own vote, a tie, too few
- * votes, senders that were down, and false or late votes, such as "Late vote from node 2."
+ * Returns notes on a node's turn, such as "Late vote from node 2." They mention the node's own
+ * vote, false or late votes, senders that were down, a tie, or too few votes.
  * @param {Run} run
  * @param {Turn} turn
  */
@@ -195,12 +194,12 @@ const messagesBySender = memoizeWeak((/** @type {Run} */ { trace, index }) => {
 });
 
 /**
- * The values in the last messages that a node sent up to a tick. The stage shows these for a liar
- * instead of its own value.
+ * Returns the values that a node sent most recently, as of a tick. For a liar, the stage shows
+ * these instead of the node's own value.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
- * @returns {string[]} their names, in alphabetical order
+ * @returns {string[]} the names of the values, in alphabetical order
  */
 export function lastSentValues(run, tick, node) {
   const { header, messages } = run.trace;

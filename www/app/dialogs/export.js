@@ -110,7 +110,8 @@ const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sand
  * @param {Commands} commands
  * @param {import('../../ui/save-status.js').SaveStatus} status
  * @param {() => void} redraw
- * @returns {(link: string) => unknown} renders the section, given the link to the run
+ * @returns {(link: string) => unknown} a function that takes the link to the run and renders the
+ *   section
  */
 export function createExportSection(store, commands, status, redraw) {
   /**

@@ -47,7 +47,7 @@ function onDismiss(el, isShown, close) {
  * @param {Store} store
  * @param {{ commands: Commands, href: () => string,
  *   lessons: import('../lessons.js').Lessons }} services
- * @returns {() => void} ends the subscription to the store
+ * @returns {() => void} a function that unsubscribes from the store
  */
 export function mount(el, store, services) {
   const { commands } = services;

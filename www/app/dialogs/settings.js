@@ -55,8 +55,8 @@ function hasField({ key, role, kind, prominent, algorithms, default: defaultValu
 }
 
 /**
- * The parameters to show for a scenario: those that have an effect given its other settings, and
- * those that it sets explicitly.
+ * Returns the parameters to show for a scenario. A parameter is shown if the scenario sets it
+ * explicitly, or if it would affect the run.
  * @param {Description} description
  * @param {ParsedScenario} parsed
  * @param {Record<string, string>} explicitValues

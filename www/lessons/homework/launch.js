@@ -2,10 +2,10 @@
 // It shows the lesson in an iframe, and forwards the lesson's messages to the learning management
 // system (LMS) through the SCORM 1.2 run-time API.
 //
-// That API cannot tell whether a value has reached the server. Moodle reports success even if its
-// server is down, and never resends a value unless it has changed. This script therefore holds
-// values back while the server does not answer, and keeps a copy of the progress in the browser for
-// the next visit.
+// The SCORM API does not reveal whether a value has reached the server. Moodle reports success even
+// if its server is down, and never resends a value unless it has changed. This script therefore
+// holds values back while the server is unreachable, and keeps a copy of the progress in the
+// browser for the next visit.
 
 /**
  * @typedef {object} Api each function answers with a string, which is "true" after a success

@@ -1,6 +1,6 @@
-// Implements the goal task, in which the user changes settings, writes a line of a program, or acts
-// on the nodes until the run meets a condition that the core checks. The tasks in lies.js,
-// puzzle.js and winners.js build on it.
+// Implements the goal task, in which the user must make the run meet a condition. The user can
+// change settings, write a line of a program, or act on the nodes, and the core checks the result.
+// The tasks in lies.js, puzzle.js and winners.js build on this one.
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
@@ -140,8 +140,7 @@ function parseSettings(items) {
 }
 
 /**
- * Returns true if the user can enter the author's solution of a lesson task with the controls that
- * the task offers.
+ * Returns true if the task's controls allow the user to enter the author's solution.
  * @param {Pick<Goal, 'solution' | 'settings'>} goal
  */
 export const canEnterSolution = ({ solution, settings }) =>
@@ -217,8 +216,8 @@ export async function changeSettings({ want }, control, changes, judge = atOnce)
  * run keeps playing meanwhile.
  * @param {Goal} task
  * @param {LessonController} control
- * @param {Record<string, string>} [settings] the user's moves as scenario settings, for tasks whose
- *   controls show them
+ * @param {Record<string, string>} [settings] the same moves, expressed as scenario settings. Pass
+ *   these if the task's controls should reflect the moves
  * @param {Judge} [judge]
  */
 export async function judgeMove({ want }, control, settings = {}, judge = afterTheRun) {
@@ -324,8 +323,8 @@ const settingControls = (task, control) =>
     });
 
 /**
- * Renders the status of a goal task: a waiting note, a progress bar, or why the last attempt
- * failed.
+ * Renders the status of a goal task: a note that playback is waiting for the user, a progress bar,
+ * or the reason why the last attempt failed.
  * @param {LessonController} control
  * @param {string} [advice] the sentence to show after a failed attempt
  */

@@ -1,6 +1,6 @@
 // Implements the "Be the traitor" task, a goal in which the user chooses the traitors' lies. Each
-// button toggles one message between a lie and the truth, whereas the "Details" tab offers more
-// choices.
+// button toggles one message between a lie and the truth. More choices are available in the
+// "Details" tab.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';

@@ -1,5 +1,5 @@
-// Implements the puzzle task, a goal in which the user has a limited number of moves to set up a
-// vote, and then plays the run.
+// Implements the puzzle task, a variant of the goal task (goal.js). The user sets up a vote in a
+// limited number of moves, and then plays the run.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';

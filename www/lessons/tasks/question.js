@@ -130,7 +130,7 @@ function isWithinTolerance(text, answer, tolerance) {
 }
 
 /**
- * The correct answer to a question: the author's, or else the one that the core computes. A
+ * Returns the correct answer to a question. If the author gave none, the core computes it. A
  * computed number is mapped to the nearest choice within the tolerance.
  * @param {Question} question
  * @param {string} scenario
@@ -176,10 +176,10 @@ async function checkAnswer(task, scenario, core) {
 }
 
 /**
- * Records the user's guess, and plays the step's run. The run starts at once, because finding the
- * correct answer may require a download or a search. If the answer comes with a run of its own,
- * such as a counterexample, that run plays next. The verdict is held back until the run ends only
- * if the question asked the user to predict this run.
+ * Records the user's guess, and plays the step's run. The run starts without waiting for the
+ * correct answer, which may require a download or a search. If the answer comes with a run of its
+ * own, such as a counterexample, that run plays next. If the user was asked to predict the step's
+ * run, the verdict waits until that run ends.
  * @param {Question} task
  * @param {LessonController} control
  * @param {string | null} guess null if the presenter reveals the answer without a guess

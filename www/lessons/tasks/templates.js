@@ -1,4 +1,4 @@
-// The templates that the tasks of lessons share.
+// Lit templates that are shared by the different kinds of lesson task.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -44,8 +44,8 @@ export const checkingProgress = (text = t('lesson-checking')) =>
   html`<label class="working">${text}<progress></progress></label>`;
 
 /**
- * Renders the prompt to watch the run. Once the run has ended, it renders a progress bar instead,
- * for the time until the answer is computed.
+ * Renders the prompt to watch the run. If the run ends before the answer has been computed, renders
+ * a progress bar instead.
  * @param {import('../controller.js').LessonController} control
  */
 export function watchPart({ store, jumpToEnd }) {
@@ -55,8 +55,8 @@ export function watchPart({ store, jumpToEnd }) {
 }
 
 /**
- * Whether the user has made an attempt on the stage. It counts only once its run has ended, because
- * the user may still add actions.
+ * Whether the user has finished an attempt on the stage. An attempt is not finished until the run
+ * ends, because the user can still add actions.
  * @param {State} state
  */
 export const hasEndedMove = (state) => showsMove(state) && hasEnded(state);

@@ -93,8 +93,7 @@ function positionOf(lesson) {
  * until the user picks the right answer.
  * @param {TreeTask} task
  * @param {LessonController} control
- * @param {string | null} guess null if a presenter reveals the answer, or continues after revealing
- *   it
+ * @param {string | null} guess null when a presenter reveals the answer or moves on from it
  */
 export function fillBlank(task, control, guess) {
   const lesson = control.state();

@@ -26,9 +26,9 @@ const readingsOf = (text) =>
 /**
  * Reads a typed number, such as 0.208, 0,208, 26/125, 20.8 % or 3,609.
  * @param {string} text
- * @param {AnswerKind | 'number'} kind `number` is for the answer to a question, whose unit is
- *   unknown
- * @returns {number[]} all numbers of that kind that the text can mean; empty if it is unreadable
+ * @param {AnswerKind | 'number'} kind the expected kind of number. Questions pass `number`, because
+ *   they do not know the unit
+ * @returns {number[]} every valid interpretation of the text; empty if there is none
  */
 export function readNumbers(text, kind) {
   const [, top, bottom = '1', unit] =
@@ -42,7 +42,7 @@ export function readNumbers(text, kind) {
 }
 
 /**
- * Returns the letters of a typed text as capitals, without its spaces and commas.
+ * Converts a typed answer to upper case, and removes spaces and commas.
  * @param {string} text
  */
 export const readLetters = (text) => text.replace(/[\s,]/g, '').toUpperCase();

@@ -1,6 +1,5 @@
 // Implements a goal task in which the user chooses the winners of a lottery, block by block.
-// Reaching the goal takes several moves, so a single move is never reported as a failed attempt,
-// and playback does not wait for the next one.
+// Reaching the goal takes several moves, so a single move is never reported as a failed attempt.
 
 import { goal } from './goal.js';
 import { taskText } from './templates.js';

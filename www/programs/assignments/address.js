@@ -1,7 +1,7 @@
 // Identifies the programming assignment of the displayed run. The scenario key `assignment` holds
 // the assignment's address: the name of a built-in assignment, or the compressed text of an
-// assignment file followed by `.toml`. As part of the scenario, the address survives a reload and
-// the Back button, and is saved with the user's code.
+// assignment file followed by `.toml`. Because the address is part of the scenario, it survives a
+// reload and the Back button, and is saved with the user's code.
 
 import { language } from '../../i18n/index.js';
 import { pack, unpack } from '../../platform/packed-text.js';
@@ -17,27 +17,25 @@ import { decodeValue, withParams } from '../../trace/scenario.js';
 const SOURCE_BYTES_MAX = 1024 * 1024;
 
 /**
- * Encodes the text of an assignment file as an address, the value for the scenario key
- * `assignment`: the compressed text followed by `.toml`.
+ * Turns an assignment file into an address by compressing its text and appending `.toml`.
  * @param {string} source
  * @returns {string}
  */
 export const encodeAssignmentAddress = (source) => `${pack(source)}.toml`;
 
 /**
- * Converts the value of the scenario key `assignment` to what the core needs in order to load that
- * assignment.
+ * Decodes an assignment's address, so that the core can load the assignment.
  * @param {string} address
  * @param {string[]} names the names of the built-in assignments
- * @returns {Promise<string | null>} a built-in name or the file's text, for the core; null if the
- *   address is damaged
+ * @returns {Promise<string | null>} the name of a built-in assignment, or the text of an assignment
+ *   file; null if the address is corrupt
  */
 export const decodeAssignmentAddress = async (address, names) =>
   names.includes(address) ? address : unpack(address.replace(/\.toml$/, ''), SOURCE_BYTES_MAX);
 
 /**
- * Returns the displayed scenario's value for the key `assignment`: the name of a built-in
- * programming assignment, or a compressed assignment file.
+ * Returns the displayed scenario's `assignment` setting. This is either the name of a built-in
+ * assignment or a compressed assignment file.
  * @param {State} state
  * @returns {string} empty if the run has no assignment
  */
@@ -55,9 +53,10 @@ export const currentAssignment = (state) =>
     : null;
 
 /**
- * Picks one language from a text that an assignment file gives in several.
- * @param {Assignment['title']} texts by language
- * @returns {string} the text in the user's language, or else in English or any other
+ * Picks the best translation of a text from an assignment file.
+ * @param {Assignment['title']} texts the translations, keyed by language
+ * @returns {string} the text in the user's language, falling back to English and then to any other
+ *   language
  */
 export const inUserLanguage = (texts) =>
   texts[language] ?? texts.en ?? Object.values(texts)[0] ?? '';

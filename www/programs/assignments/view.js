@@ -93,7 +93,7 @@ function resultText({ result, runs, unjudged, report, errors }, { budget }) {
 }
 
 /**
- * Renders the total points of a graded assignment, or the message about why grading ended early.
+ * Renders an assignment's total points. If grading ended early, shows the reason instead.
  * @param {OpenAssignment} assignment
  * @param {Check} check
  */

@@ -63,7 +63,7 @@ const EPOCH_HUES = 'abcdeg';
 /**
  * Chooses the colour for an epoch (a term, view or ballot number).
  * @param {number | null} epoch
- * @returns {string} the letter of the value that has this colour; `u` (neutral) if there is no
+ * @returns {string} a letter, such as `a` for the colour of value A; `u` (neutral) if there is no
  *   epoch yet
  */
 export const epochHue = (epoch) =>
@@ -79,7 +79,7 @@ const findEpoch = (fields) =>
   ) ?? null;
 
 /**
- * Returns the data if it is the letter of one of the run's values, and otherwise null.
+ * Returns `data` if it names one of the run's values, such as `a`, and otherwise null.
  * @param {Trace} trace
  * @param {Data | undefined} data
  * @returns {string | null}
@@ -88,8 +88,8 @@ export const asValueLetter = ({ header }, data) =>
   typeof data === 'string' && data.length === 1 && header.values.includes(data) ? data : null;
 
 /**
- * Parses a log entry. An entry is a plain command, or a tuple or object whose last item is the
- * command and whose first may be the epoch.
+ * Parses a log entry. An entry is a plain command, a tuple or an object. In a tuple or object, the
+ * last item is the command, and the first may be the epoch.
  * @param {Data} data
  */
 export function parseLogEntry(data) {

@@ -73,7 +73,7 @@ const ROUTE_SAMPLES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 const MESSAGE_GLYPHS_MAX = 150;
 
 /**
- * The boxes of the cards, enlarged by the space for tags on their upper and lower edges.
+ * Returns the cards' boxes, extended to include the small labels (tags) above and below them.
  * @param {{boxes: Box[]}} layout
  * @returns {Box[]}
  */

@@ -1,5 +1,6 @@
 // Draws the messages between cards. Each is an arrow with a label that shows the message's kind and
-// main fields, or with an envelope if the label does not fit. A cross marks a lost message.
+// main fields. If the label does not fit, an envelope takes its place. A cross marks a lost
+// message.
 
 import { addPath, drawArrow } from '../../draw/arrow.js';
 import { drawCross, addRoundedRect } from '../../draw/glyphs.js';
@@ -214,8 +215,9 @@ export function drawMessage(pen, frame, { id, carriesFalseValue, isHighlighted }
 }
 
 /**
- * Draws envelopes for the messages that have no label. An envelope shows the answer or value, if
- * any. One that would overlap a label or another envelope is omitted, leaving only its arrow.
+ * Draws envelopes for the messages that have no label. An envelope shows the message's yes-or-no
+ * answer or its value, if there is one. If an envelope would overlap a label or another envelope,
+ * only the message's arrow is drawn.
  * @param {Pen} pen
  * @param {CardFrame} frame
  */
@@ -238,8 +240,8 @@ export function drawDots(pen, frame) {
 }
 
 /**
- * Draws the arrows of the messages in flight, each up to where its message will stop, and dotted
- * routes for lost messages.
+ * Draws an arrow for each message in flight, and a dotted line for each lost message. An arrow ends
+ * where its message will stop.
  * @param {Pen} pen
  * @param {CardFrame} frame
  */

@@ -1,6 +1,6 @@
-// Draws a node of a Python program as a card: its name inside a ring that shows its next timer,
-// then its role and other fields, and at the bottom its log or its value. Coordinates are relative
-// to the card's upper left corner.
+// Draws a node of a Python program as a card. At the top is the node's name, inside a ring that
+// counts down to its next timer. Below are its role and other fields, and finally its log or value.
+// Coordinates are relative to the card's upper left corner.
 
 import {
   drawCrown,
@@ -426,8 +426,8 @@ const lastRequest = ({ trace, index, now }, id) =>
   );
 
 /**
- * Returns the boxes of the small labels that currently stick out of the node cards: events such as
- * a restart above a card, and client commands or decisions below it.
+ * Returns the boxes of the small labels that currently stick out of the cards. A label above a card
+ * shows an event such as a restart, and one below shows a client command or a decision.
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @returns {Box[]}

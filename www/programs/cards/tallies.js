@@ -17,8 +17,8 @@ import { t } from '../../i18n/index.js';
 const NARROW_CHIP_MAX = 28;
 
 /**
- * Formats the answers that a node has collected, such as votes, as text: "2×A 1×B", or "3" for
- * answers without a value.
+ * Formats a node's collected answers as a count, such as "2×A 1×B", or just "3" if the answers
+ * carry no value.
  * @param {Tally} tally
  * @returns {string}
  */
@@ -28,8 +28,7 @@ export function countText({ values, count }) {
 }
 
 /**
- * Formats the answers that a node has collected together with the quorum that it needs, such as
- * "2×A 1×B, needs 3".
+ * Formats a node's collected answers and the quorum that it needs, such as "2×A 1×B, needs 3".
  * @param {Tally} tally
  * @returns {string}
  */
@@ -43,8 +42,8 @@ export function tallyText(tally) {
 }
 
 /**
- * Draws the answers that a node has collected, such as votes: the name of the field, the count,
- * and, if `hasChips` is true, a small box with each node's answer.
+ * Draws the field name and the count for a node's collected answers. If `hasChips` is true, each
+ * answer is also shown in a small box.
  * @param {Pen} pen
  * @param {Tally} tally
  * @param {number} width

@@ -1,6 +1,5 @@
-// Commands that run the checker on the displayed algorithm or grade an assignment's program, and
-// that open the counterexample. The core uses the same code as for `bivouac check` and
-// `bivouac grade`.
+// Commands to check the displayed algorithm, grade an assignment, and open a counterexample. The
+// core uses the same code as for `bivouac check` and `bivouac grade`.
 
 import { sum } from 'd3-array';
 import { requestErrorText } from '../../i18n/core-texts.js';

@@ -1,8 +1,7 @@
-// Builds the scenario for the checker, with its fault model: the faults and timing that the checker
-// may try. For a Python program, the fault model is the first line of the editor's text, such as `#
-// bivouac: n=3 f=1 faults=crash timing=sync problem=consensus`, and other settings, such as the
-// network graph, come from the displayed run. For a built-in algorithm, the fault model is part of
-// the displayed run's settings too.
+// Builds the scenario for the checker, including the fault model, which says what faults and timing
+// the checker may try. A Python program states its fault model in its first line, for example
+// `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus`. All other settings, such as the
+// network graph, come from the displayed run. For a built-in algorithm, so does the fault model.
 
 import { sort, union } from 'd3-array';
 import { libraryAlgorithm } from '../library.js';
@@ -77,9 +76,9 @@ export function faultModel(state) {
 }
 
 /**
- * Returns the CodeMirror change that writes new settings for the checker into the program's
- * `# bivouac:` line. Changing `f`, the number of tolerated faults, also removes any explicit number
- * of faulty nodes (`t` and `t_max`).
+ * Returns the CodeMirror change that updates the settings in the program's `# bivouac:` line.
+ * Changing `f`, the number of tolerated faults, also removes any explicit number of faulty nodes
+ * (`t` and `t_max`).
  * @param {State} state
  * @param {Record<string, string>} changes
  */
@@ -124,8 +123,8 @@ export function scenarioToCheck(state) {
 }
 
 /**
- * Whether the search for a failing run starts from the user's own setup. Such a search tries the
- * user's faulty nodes before any others, and opens what it finds as an ordinary run.
+ * Whether the search for a failing run starts from the user's own setup. Such a search first tries
+ * the faulty nodes that the user chose, and opens any counterexample as an ordinary run.
  * @param {State} state
  */
 export const keepsExperiment = (state) => Boolean(state.ui?.searchKeeps) && !programSource(state);
@@ -157,9 +156,8 @@ export const isCheckResultCurrent = (state) =>
   state.check.text !== '' && isSameRunScenario(state.check.text, scenarioToCheck(state));
 
 /**
- * Returns the number of the random run at which the next check starts. This is 0 unless the last
- * search for this scenario was inconclusive, in which case the next one continues where it left
- * off.
+ * Returns the number of the first random run that the next check will try. This is normally 0, but
+ * an inconclusive search of the same scenario is resumed where it stopped.
  * @param {State} state
  * @returns {number}
  */
@@ -167,9 +165,9 @@ export const nextSearchRunNumber = (state) =>
   (isCheckResultCurrent(state) && state.check.report?.next_run) || 0;
 
 /**
- * Whether the search should continue with faulty nodes of its own choice, because it found no
- * failure with the ones that the user chose. It may then use as many faulty nodes as the user did,
- * or one if the user chose none.
+ * Whether the search should go on to try other faulty nodes, after finding no failure with those
+ * that the user chose. It may then use as many faulty nodes as the user did, or one if the user
+ * chose none.
  * @param {State} state
  */
 export const shouldTryOtherFaulty = (state) =>

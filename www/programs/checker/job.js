@@ -10,12 +10,12 @@
 const PROGRESS_MS = 500;
 
 /**
- * Runs the series (batches of random runs) of a check in parallel, then asks the core for the final
- * report. If aborted, it returns the result so far.
+ * Runs a check's batches of random runs in parallel, then asks the core for the final report. If
+ * aborted, it returns the result so far.
  * @param {Pick<Pool, 'request'>} pool
  * @param {string} text the scenario to check, including the faults that the checker may try
- * @param {Series[]} series the batches of random runs. Each array element is replaced by its
- *   updated state as the batch advances
+ * @param {Series[]} series the batches of random runs. The array is updated in place as they
+ *   progress
  * @param {AbortSignal} signal
  * @param {(isShrinking: boolean) => void} onProgress
  * @returns {Promise<CheckReport>}

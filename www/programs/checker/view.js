@@ -44,8 +44,8 @@ export const resultLine = (isGood, text) =>
   } ${text}</b>`;
 
 /**
- * Describes in words what the checker was allowed to try, such as the kinds of fault and the
- * timing, and which properties it checked.
+ * Describes which faults and timing the checker was allowed to try, and which properties it
+ * checked.
  * @param {ModelReport} model
  * @returns {string}
  */
@@ -113,7 +113,7 @@ export function result({ report, message }) {
 /**
  * The label of the button that starts, continues or stops a check.
  * @param {State} state
- * @param {string} start the key of the UI text to show when the button would start a new check
+ * @param {string} start the translation key of the label for starting a new check
  */
 export const buttonText = (state, start) =>
   t(state.check.isBusy ? 'check-stop' : nextSearchRunNumber(state) ? 'check-go-on' : start);

@@ -31,9 +31,10 @@ const readDrafts = (documents, ids = documents.ids('python')) =>
     .sort((one, other) => other.time - one.time);
 
 /**
- * Creates this browser tab's access to the user's saved programs (drafts). `localStorage` has no
- * locks, so a draft is never overwritten: each version gets a new id, and the previous one is
- * removed. If two tabs edit the same version, both results are kept as separate drafts.
+ * Creates the functions with which this browser tab reads and writes saved programs (drafts).
+ * `localStorage` has no locks, so a draft is never overwritten: each version gets a new id, and the
+ * previous one is removed. If two tabs edit the same version, both results are kept as separate
+ * drafts.
  * @param {Pick<Window, 'sessionStorage'> | null} scope
  * @param {Documents} documents
  */

@@ -46,7 +46,7 @@ const saveFile = (draft) => download(draftFileName(draft), new Blob([draft.text]
  * @param {DraftServices} services
  * @param {(draft: Draft) => void} openDraft
  * @param {() => void} redraw
- * @returns {() => unknown} the body of the dialog
+ * @returns {() => unknown} a function that renders the body of the dialog
  */
 export function draftList(store, { documents, drafts }, openDraft, redraw) {
   /**
@@ -100,8 +100,8 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
 }
 
 /**
- * Shows a warning when the browser refuses to store the user's programs, and offers them as files.
- * Until the user has downloaded them, the browser asks for confirmation before leaving the page.
+ * If the browser refuses to store the user's programs, shows a warning and offers them for
+ * download. Until they are downloaded, the user must confirm before leaving the page.
  * @param {HTMLElement} el
  * @param {DraftServices} services
  */

@@ -46,8 +46,8 @@ export const API = {
 /** @typedef {{ name: string, parameters: string, code: string, help: string }} Member */
 
 /**
- * Lists the handlers that a Python program can define, or the attributes of `me` or `message`, each
- * with its signature and its help text in the user's language.
+ * Lists one group of the Python API: the handlers, the attributes of `me`, or the attributes of
+ * `message`. Each entry has a signature and a translated help text.
  * @param {Group} group
  * @returns {Member[]}
  */

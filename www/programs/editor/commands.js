@@ -1,6 +1,6 @@
 // The commands for the program editor. The editor normally shows the program of the displayed run.
-// What the user types is saved in the browser as a draft, which is restored whenever that program
-// is displayed again.
+// The user's edits are saved in the browser as a draft, and restored the next time that program is
+// opened.
 
 import { unpack } from '../../platform/packed-text.js';
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
@@ -57,7 +57,7 @@ function withProgramText(scenario, py) {
 /**
  * The current scenario with the editor's text as its program, even if that text cannot run.
  * @param {State} state
- * @returns {string | null} null if the editor holds the run's own program
+ * @returns {string | null} null if the user has not changed the run's program
  */
 export function editedScenario(state) {
   const { text } = state.program;

@@ -1,5 +1,5 @@
 // The program editor, which is CodeMirror with Python support. It is loaded only when the "Code"
-// tab is opened. It lives in a shadow root, where its styles comply with the page's content
+// tab is opened. It is mounted in a shadow root, so that its styles comply with the page's content
 // security policy.
 
 import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';

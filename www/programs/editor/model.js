@@ -31,8 +31,8 @@ const rangeIncluding = (from, to, currentValue) =>
 const modelValues = (key) => translationKeySuffixes(`check-model-${key}.`);
 
 /**
- * Renders the menus. A setting that the program does not state stays empty until the user chooses
- * one.
+ * Renders the menus. If the program does not specify a setting, its menu shows a placeholder until
+ * the user chooses a value.
  * @param {State} state
  * @param {(changes: Record<string, string>) => void} change
  */

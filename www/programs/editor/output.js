@@ -43,8 +43,8 @@ export function programErrorBox(error, editor) {
 }
 
 /**
- * Renders the runtime error that ended a run, with links to its moment and to the lines of its
- * traceback.
+ * Renders the runtime error that ended a run, with links to the moment when it occurred and to each
+ * line of the traceback.
  * @param {RunError} failed
  * @param {Run} run
  * @param {Store} store
@@ -85,8 +85,9 @@ export function runtimeErrorBox({ node, ms, error }, { trace: { header } }, stor
 const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
 
 /**
- * Renders a node's variables as they are at the end of a tick, with those that the program defines
- * first. `me.round` is omitted, because several rounds without messages can pass within one tick.
+ * Renders a node's variables as they are at the end of a tick. The program's own variables are
+ * listed first. `me.round` is omitted, because several rounds without messages can pass within one
+ * tick.
  * @param {ProgramCall} call
  * @param {Run} run
  */

@@ -1,5 +1,5 @@
-// Renders the area above the editor: the task, the menus for the faults that the checker tries, the
-// "Run" and "Check" buttons, and the check's result.
+// Renders the area above the editor: the task, the checker's fault menus, the "Run" and "Check"
+// buttons, and the result of the check.
 
 import { html, nothing } from 'lit';
 import { algorithmTitle } from '../../i18n/core-texts.js';
@@ -24,8 +24,8 @@ import { modelRow } from './model.js';
 /** @import { Editor } from './editor.js' */
 
 /**
- * Renders the "How it works" section for a Python program. For one of our own programs, it cites
- * the papers listed in that program's library folder.
+ * Renders the "How it works" section for a Python program. For a library program, the section cites
+ * the papers listed in the program's folder.
  * @param {Store} store
  * @param {ViewServices} services
  */

@@ -1,7 +1,7 @@
 // The user can compare the runs before and after a change side by side. This module parses and
-// computes the earlier run (`state.comparison`). open-run.js calls it while opening the current
-// run, so both runs share the progress bar and the buttons "Stop" and "Run again". views/worlds.js
-// draws the pair.
+// computes the earlier run (`state.comparison`). open-run.js does this as part of opening the
+// current run, so both runs share the progress bar and the buttons "Stop" and "Run again".
+// views/worlds.js draws the pair.
 
 import { errorText, noticeText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
@@ -25,9 +25,9 @@ const comparisonResult = (comparison, message) => ({
 });
 
 /**
- * Checks that the earlier run of a side-by-side comparison can still be compared after the current
- * run has changed. The earlier scenario must be valid, and must use the same algorithm or a variant
- * of it. If it does not, the comparison is dropped and the result has a notice that explains why.
+ * Checks that a side-by-side comparison is still possible after the current scenario has changed.
+ * The earlier scenario must be valid, and must use the same algorithm or a variant of it. Otherwise
+ * the comparison is dropped, and a notice explains why.
  * @param {Pick<Client, 'parse'>} client
  * @param {Comparison | null} comparison
  * @param {Preview} currentPreview
@@ -53,8 +53,8 @@ export async function validateComparison(client, comparison, currentPreview) {
 }
 
 /**
- * Computes the run of a scenario, and the earlier run that it is compared with, unless that one is
- * cached. Adds a notice if the earlier run does not match the digest in its link.
+ * Simulates a scenario. If there is a comparison, the earlier scenario is simulated too, unless its
+ * run is cached. Adds a notice if the earlier run does not match the digest in the link.
  * @param {{ scenario: string, comparison?: Comparison | null }} parsedAction
  * @param {(scenario: string) => Promise<Run>} compute
  * @returns {Promise<ComparisonResult & { run: Run }>}

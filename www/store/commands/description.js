@@ -2,9 +2,8 @@
 // "How it works" view need it.
 
 /**
- * Creates the `loadDescription` command. The description is also prefetched each time the worker
- * finishes a scenario, because the worker may have switched to the full WebAssembly module, which
- * has more settings.
+ * Creates the `loadDescription` command. It also prefetches the description after every scenario,
+ * because the worker may have switched to the full build of the core, which has more settings.
  * @param {import('../store.js').Store} store
  * @param {import('../../worker/client.js').Client} client
  */

@@ -31,8 +31,8 @@ export function currentRunAtPlayhead(store) {
 }
 
 /**
- * Returns the action that tells the user that an edit was skipped, because an earlier edit removed
- * the control or run that it referred to.
+ * Returns the action that shows a notice about a skipped edit. An edit is skipped if an earlier one
+ * has removed the control or run that it was meant for.
  */
 export const outdatedEditAction = () => noticeAction('OUTDATED', t('notice-outdated-edit'));
 

@@ -17,7 +17,7 @@ const headerForUi = (header) =>
 
 /**
  * Creates the command `computeRuns`, which simulates several scenarios without displaying them.
- * @param {Client} client a separate client from the one that holds the displayed run
+ * @param {Client} client must not be the client that holds the displayed run
  * @param {import('./open-run.js').LoadUi} loadUi
  */
 export function createComputeRuns(client, loadUi) {

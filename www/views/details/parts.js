@@ -74,8 +74,8 @@ export const section = (title, ...content) =>
 export const note = (text) => (text ? html`<p class="small quiet note">${text}</p>` : null);
 
 /**
- * Returns the subtitle that names a message's round in the "Details" tab, or no subtitle if the run
- * has no rounds.
+ * Returns the subtitle for a message's card. It names the round in which the message was sent. The
+ * result is an empty object if the run has no rounds.
  * @param {Context} context
  * @param {number} id
  */

@@ -23,7 +23,7 @@ export const NAME_LENGTH_MAX = 32;
  * Groups votes by the value that they are for.
  * @template {Pick<Vote, 'value'>} T
  * @param {T[]} votes
- * @returns {[number, T[]][]} the votes grouped by value, the largest group first
+ * @returns {[number, T[]][]} pairs of a value and its votes, with the largest group first
  */
 export const groupByValue = (votes) =>
   sort(
@@ -71,8 +71,8 @@ export function liesText({ trace: { header, messages }, index }, ids) {
 }
 
 /**
- * Returns a node's most recent event up to `tick` that is of one of the given kinds, such as
- * `hold`, `toss` or `decide`.
+ * Returns a node's last event up to `tick`. Only events of the given kinds count, such as `hold`,
+ * `toss` or `decide`.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -100,9 +100,8 @@ function causeText(run, id) {
 }
 
 /**
- * Explains why a node that runs a Python program has its value. The explanation says only when the
- * node got the value and which event it was handling, because the trace does not record the
- * program's logic.
+ * Explains how a node in a Python program got its value. The trace does not record the program's
+ * logic, so the text says only when this happened and which event the node was handling.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node

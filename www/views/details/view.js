@@ -1,6 +1,6 @@
-// Renders the "Details" tab, which shows a card for one node or for the selected message. The card
-// has the information that every trace contains, and the algorithm's UI can add more
-// (`AlgorithmUi.details`).
+// Renders the "Details" tab, which shows a card for one node or for the selected message. This
+// module renders the facts that are common to all algorithms. An algorithm's UI can add its own
+// through `AlgorithmUi.details`.
 
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';

@@ -39,7 +39,7 @@ function stepMatcher({ trace }, event) {
 }
 
 /**
- * The current step of the algorithm at a tick.
+ * Returns the step that the algorithm has reached at a tick.
  * @param {Run} run
  * @param {number} tick
  * @param {Algorithm[]} algorithms the core's descriptions of the algorithms

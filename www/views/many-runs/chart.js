@@ -61,8 +61,8 @@ const OPEN_BARS = {
 };
 
 /**
- * Returns the Observable Plot scale for the axis of a setting that the sweep varies. The scale is
- * linear, or logarithmic with a label that says so.
+ * Returns the Observable Plot scale for one axis of a sweep. If the values span a wide range, the
+ * scale is logarithmic and its label says so.
  * @param {Axis} axis
  */
 export function axisScale(axis) {
@@ -173,9 +173,9 @@ function pointChartOptions(plan, cells) {
 }
 
 /**
- * Returns the symbol that the chart shows instead of a number for one combination of settings. For
- * example, a check mark means that the property held in every run. It becomes "?" if there are more
- * faulty nodes than the algorithm tolerates, because other lies might have caused a violation.
+ * Returns the symbol that replaces the number in a cell of the chart. For example, a check mark
+ * means that the property held in every run. If there are more faulty nodes than the algorithm
+ * tolerates, "?" is shown instead, because different lies might still violate the property.
  * @param {Pick<Cell, 'runs' | 'value'>} cell
  * @returns {string | null} null if the cell shows its number
  */

@@ -49,9 +49,9 @@ export const radio = (name, { label, isChosen, choose }, style = '') =>
     .checked=${live(isChosen)} @click=${choose}>`;
 
 /**
- * Returns the Observable Plot scale for an axis with a few discrete values (steps). Data is plotted
- * by the index of its step, and the scale maps each index to its entry in `places`. A step extends
- * halfway to its neighbours. A label that would overlap the next one is omitted.
+ * Returns the Observable Plot scale for an axis with a few discrete values, called steps. The data
+ * refers to steps by index, and step `i` is drawn at `places[i]`. Labels that would overlap are
+ * omitted.
  * @param {string[]} labels one for each step
  * @param {string} label the title of the axis
  * @param {number[]} places the position of each step, from 0 to the last index
@@ -94,8 +94,8 @@ export const labelWidth = (text, count) =>
   (estimateTextWidth(text, LABEL_SIZE_MAX) * count) / AXIS_LENGTH;
 
 /**
- * Returns the width that one value occupies on a chart's axis, where 1 is the width that it would
- * have if the values were evenly spaced.
+ * Returns the width of one step on a chart's axis. If the steps are evenly spaced, each has a width
+ * of 1.
  * @param {PlotOptions['x']} scale
  * @param {number} step
  * @returns {number}

@@ -1,5 +1,5 @@
-// Plans the sweep for the "Many runs" tab, from the charts that the algorithm's UI offers and the
-// user's choice among them.
+// Plans the sweep for the "Many runs" tab. The algorithm's UI offers several charts, and the user's
+// choice of chart determines which scenarios are run.
 
 import { range, sort } from 'd3-array';
 import { changesRemovingLies } from '../../store/fault-schedule.js';
@@ -187,9 +187,9 @@ function findStageCell(axes, sweepText, stageText, parsed) {
 }
 
 /**
- * Builds the sweep for a scenario and the user's choice of chart, together with the data for the
- * chart's caption. In the result, `stageCell` is the index of the point that matches the scenario
- * on the stage. If no point matches, it is -1, and `stageSweep` measures that scenario separately.
+ * Builds the sweep for the chosen chart, and collects the data for the chart's caption. In the
+ * result, `stageCell` is the index of the point that matches the scenario on the stage. If no point
+ * matches, `stageCell` is -1, and `stageSweep` runs that scenario separately.
  * @param {string} scenario
  * @param {ParsedScenario} parsed
  * @param {ManyRuns} offer

@@ -34,10 +34,10 @@ const WINNER_SQUARES_MAX = 100;
 const RESULT_SYMBOLS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };
 
 /**
- * Decides whether one run of a sweep is drawn in red.
+ * Returns true if the result of a run counts as a failure, which is drawn in red.
  * @param {RunSet} runs
  * @param {string} value
- * @returns {boolean} whether a run with this result counts as a failure
+ * @returns {boolean}
  */
 export const isFailure = ({ statistic, marked }, value) =>
   ['violated', 'error'].includes(value) ||
@@ -152,9 +152,9 @@ function summary(runs) {
 const RUN_DISPLAYS = { squares: runSquares, bars: histogram, same: singleRunLink };
 
 /**
- * Chooses how to display runs that differ only in their seed. If the chart shows a fraction of
- * runs, each run is normally a square. Otherwise, or if there are too many winners to show as
- * squares, the runs form a histogram, or a single link if they all have the same result.
+ * Chooses how to display runs that differ only in their seed. If the chart shows a percentage, each
+ * run is normally a square. In other cases the runs form a histogram, unless they all have the same
+ * result, which needs only a single link.
  * @param {RunSet} runs
  * @returns {keyof typeof RUN_DISPLAYS}
  */

@@ -31,9 +31,9 @@ export const factName = (fact) =>
   hasTranslation(`runs-fact-${fact}`) ? t(`runs-fact-${fact}`) : propertyTitle(fact);
 
 /**
- * Formats the result of one run in a sweep as a capital letter, such as A.
+ * Returns the capital letter for a result that is a node's value, such as A for `a`.
  * @param {string} value the result of a run
- * @returns {string} the capital letter if the result is a node value such as `a`; otherwise empty
+ * @returns {string} empty for any other result
  */
 export const resultLetter = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() : '');
 
@@ -55,14 +55,14 @@ export function resultText(fact, value) {
  * Returns the name of the quantity that a sweep's chart shows, such as a property or the number of
  * messages.
  * @param {string} fact
- * @param {string | null} [marked] the result that is counted, such as `held`, if the chart shows a
- *   fraction of runs
+ * @param {string | null} [marked] the result to count, such as `held`. It applies only to charts
+ *   that show a percentage of runs
  */
 export const quantityName = (fact, marked) =>
   !marked || marked === 'held' ? factName(fact) : resultText(fact, marked);
 
 /**
- * Formats the value at an index of an axis, with its unit.
+ * Formats one of the values on an axis, including its unit.
  * @param {Axis} axis
  * @param {number} position
  */
@@ -111,7 +111,7 @@ export function settingsText(plan) {
 /**
  * Returns the number that a sweep's chart shows for one combination of settings.
  * @param {RunSet} runs
- * @returns {number | null} the set's summary statistic: a fraction, a mean or a maximum
+ * @returns {number | null} a fraction of the runs, or the mean or maximum of their results
  */
 export function statisticValue({ statistic, share, mean, marked }) {
   if (statistic === 'percent') return share?.share ?? null;
@@ -119,7 +119,7 @@ export function statisticValue({ statistic, share, mean, marked }) {
 }
 
 /**
- * Counts the runs whose result is not a number, and which are therefore left out of the mean.
+ * Counts the runs whose result is not a number. These runs are left out of the mean.
  * @param {RunSet} runs
  * @returns {number}
  */
@@ -135,15 +135,15 @@ export const inconclusiveRunCount = ({ share, values, marked }) =>
   share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
 
 /**
- * Returns true if runs that were cut off without a result are left out when a fraction is computed.
- * This applies only to the winner of a vote, because such a run might never have a winner. All
- * other fractions count these runs in the total, so they are lower bounds.
+ * Returns true if a percentage ignores the runs that were cut off before they had a result. This is
+ * done only for the winner of a vote, because an unfinished vote might never produce one. Every
+ * other percentage includes these runs in its total, and is therefore a lower bound.
  * @param {{ fact: string }} runs
  */
 export const omitsInconclusiveRuns = ({ fact }) => fact === 'winner';
 
 /**
- * Summarizes in words the results of the runs for one combination of settings.
+ * Summarizes the results for one combination of settings.
  * @param {RunSet} runs
  * @returns {[string, string]} the formatted number, and a text that says what it measures
  */
@@ -170,7 +170,7 @@ export function summaryTexts(runs) {
 }
 
 /**
- * The result that the theoretical formula predicts, formatted; empty if there is no formula.
+ * Formats the result that the theory predicts. Returns an empty string if there is no formula.
  * @param {RunSet} runs
  * @returns {string}
  */
@@ -182,10 +182,9 @@ export function expectedText({ formula, statistic }) {
 }
 
 /**
- * Describes why the algorithm's theorem does not cover a sweep's combination of settings.
+ * Describes the fault-tolerance bound that a combination of settings exceeds.
  * @param {RunSet} runs
- * @returns {string} the fault-tolerance bound that the runs exceed; empty if they exceed none, or
- *   there is no UI text for it
+ * @returns {string} empty if no bound is exceeded, or if the bound has no translation
  */
 export function boundText({ beyond }) {
   const id = `runs-bound-${beyond?.replace(/\W+/g, '-')}`;

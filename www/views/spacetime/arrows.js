@@ -340,9 +340,9 @@ export function drawWithheld(pen, scene, layout) {
 }
 
 /**
- * Labels the most important arrows: the messages that the checker's counterexample mentions or,
- * without a counterexample, those of the selected node or message. In a counterexample, the other
- * messages are also labelled with their kind if there is room.
+ * Labels the most important arrows, which normally belong to the selected node or message. In a
+ * counterexample, the messages that its steps mention come first, and others follow if there is
+ * room.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
@@ -383,9 +383,8 @@ export function drawLabels(pen, scene, layout, ids) {
 }
 
 /**
- * Labels arrows when a lesson emphasizes one node in the space-time diagram: first the important
- * messages that the node receives, such as proofs, then the values that it sends. Each distinct
- * label is drawn only once.
+ * Labels the arrows of the node that a lesson emphasizes. Important incoming messages, such as
+ * proofs, take priority over the values that the node sends. No label is drawn twice.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout

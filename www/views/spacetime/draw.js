@@ -335,8 +335,8 @@ function drawNode(pen, scene, layout, node) {
 }
 
 /**
- * Returns the UI text that explains why the space-time diagram shows no arrows: the lifelines are
- * too close together, or there are too many messages.
+ * Explains why the diagram shows no arrows: either the lifelines are too close together, or there
+ * are too many messages.
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  */

@@ -34,9 +34,9 @@ const CORNER_RADIUS = 4;
 const TEXT_WIDTH_MIN = 28;
 
 /**
- * Returns half the thickness of the bars that represent a client's commands.
+ * Returns how far a command's bar extends on each side of the client's lifeline.
  * @param {SpacetimeLayout} layout
- * @returns {number} how far a command bar extends on each side of its lifeline, in px
+ * @returns {number} in px
  */
 export const halfThickness = ({ isSideways, lane, scale }) =>
   Math.min(

@@ -1,5 +1,5 @@
-// Computes the layout of the space-time diagram, in which each node has a strip (lane) that
-// contains its lifeline. Time runs from left to right in a wide picture, and downward otherwise, so
+// Computes the layout of the space-time diagram. Each node has a lane, which is the strip around
+// its lifeline. Time runs from left to right in a wide picture and downward in a narrow one, so
 // positions are given in px *along* time and *across* the lanes. Only the visible window of the run
 // is laid out.
 

@@ -1,6 +1,6 @@
-// Draws the marks on the lifelines of the space-time diagram. These are values, coin tosses and
-// decisions, the vote counts (tallies) and captions that the algorithm's UI supplies, and the step
-// numbers of a counterexample.
+// Draws the marks on the lifelines of the space-time diagram. They show values, coin tosses,
+// decisions and the step numbers of a counterexample. The algorithm's UI can add vote counts
+// (tallies) and captions.
 
 import { drawValueSymbol, addRect, addRoundedRect, drawCenteredText } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
@@ -107,8 +107,8 @@ function drawMark(pen, kind, value, r) {
 }
 
 /**
- * Draws the number of each step of the checker's counterexample, in a circle on the lifeline of the
- * step's node.
+ * Numbers the steps of a counterexample. Each number is drawn in a circle on the lifeline of the
+ * node that takes the step.
  * @param {Pen} pen
  * @param {SpacetimeLayout} layout
  */

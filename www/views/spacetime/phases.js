@@ -81,8 +81,8 @@ const messageKinds = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
 });
 
 /**
- * Returns true if the names of a run's phases need their epoch (a term, view or ballot number),
- * because the run has more than one epoch.
+ * Returns true if a run has more than one epoch (term, view or ballot). In that case, the name of
+ * each phase includes its epoch.
  */
 export const hasSeveralEpochs = memoizeWeak(
   (/** @type {Run} */ run) =>

@@ -111,7 +111,7 @@ function layOut({ run }, size) {
 
 /**
  * Lays out the space-time diagram of a whole run for a printable figure. If the run is too long to
- * fit the width, the figure gets a portrait format in which time runs downward.
+ * fit the width, the figure is laid out in portrait format, with time running downward.
  * @param {Scene} scene
  * @param {number} width
  */

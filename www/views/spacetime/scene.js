@@ -63,8 +63,7 @@ export const spacetimeFormat = (run) =>
   };
 
 /**
- * Lists the nodes or messages that the space-time diagram highlights, because they are selected or
- * under the pointer.
+ * Lists the nodes or messages that are selected or under the pointer. The diagram highlights them.
  * @param {SpacetimeScene} scene
  * @param {Target['kind']} kind
  * @returns {number[]} their ids

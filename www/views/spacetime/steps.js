@@ -24,7 +24,7 @@ import { currentEntryIndex, displayedStory } from '../story/displayed.js';
 const STEP_GAP = { perEvent: 14, max: 130 };
 
 /**
- * Returns the steps of the checker's counterexample, with the one at the current tick marked.
+ * Returns the steps of the checker's counterexample, and marks the current step.
  * @param {State} state
  * @param {Run | null} run
  * @returns {Step[]} empty unless the displayed run is the counterexample of a Python program
@@ -37,8 +37,8 @@ export function counterexampleSteps(state, run) {
 }
 
 /**
- * Renders the heading of a counterexample: the violation, the node states that show it, and a
- * collapsed list of the omitted steps.
+ * Renders the heading of a counterexample. It describes the violation and the state of the nodes
+ * involved, and has a collapsed list of any omitted steps.
  * @param {Step[]} steps
  * @param {CheckReport} report
  */
@@ -58,7 +58,7 @@ export const counterexampleHeading = (
   }</div>`;
 
 /**
- * Renders the list of steps, with gaps in proportion to the number of events between them.
+ * Renders the list of steps. The more events lie between two steps, the wider the gap.
  * @param {Store} store
  * @param {Step[]} steps
  * @param {Run} run

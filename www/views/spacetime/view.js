@@ -267,8 +267,8 @@ export const mount = defineView((host) => {
 });
 
 /**
- * Returns the message that was sent just after (`step` is 1) or just before (`step` is -1) the
- * selected message. If no message is selected, the search starts at the playhead.
+ * Returns the message that was sent right after the selected one, or right before it if `step` is
+ * -1. If no message is selected, the search starts at the playhead.
  * @param {SpacetimeScene} scene
  * @param {number} step
  * @returns {number | null}

@@ -1,6 +1,6 @@
-// Renders the buttons with the main actions for the selected node or message, which are shown
-// instead of the legend. Some actions first let the user pick more nodes on the stage. Less common
-// actions are in ui/fault-menus.js.
+// Renders the main action buttons for the selected node or message. These buttons replace the
+// legend. Some actions first let the user pick more nodes on the stage. Less common actions are in
+// ui/fault-menus.js.
 
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../../i18n/index.js';

@@ -27,7 +27,7 @@ let spacetimeRenderer;
 
 /**
  * Downloads the renderer that shows the space-time diagram on the stage. Only Python programs and
- * some lessons need it, so their modules call this function when they are loaded.
+ * some lessons need this renderer, so their modules request it on import.
  */
 export async function loadSpacetimeRenderer() {
   ({ spacetimeRenderer } = await import('../spacetime/renderer.js'));
@@ -166,8 +166,8 @@ export function describeNode(scene, id) {
 }
 
 /**
- * Describes for screen readers what a node has decided or holds, and how often it has received each
- * value.
+ * Describes a node's values for screen readers: its decision or current value, and how often it has
+ * received each value.
  * @param {Scene} scene
  * @param {number} id
  * @param {number | null} [held]

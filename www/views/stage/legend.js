@@ -1,5 +1,5 @@
 // Builds and draws the legends of the stage and of printable figures. The stage's legend explains
-// only the symbols that occur in the run, and has captions for anything too numerous to draw
+// only the symbols that occur in the run. It also says when there are too many items to draw
 // individually. Entries are listed by priority, because the last ones are omitted on screen if they
 // do not fit. A printable figure always shows all entries.
 
@@ -52,8 +52,8 @@ const ROW_HEIGHT = 18;
 export const legendEntry = (text, draw, options) => ({ text, draw, ...options });
 
 /**
- * Creates a legend entry whose text is the UI text with the key `id`. If that key has an attribute
- * `.short`, the legend uses it on the screen.
+ * Creates a legend entry from the translation key `id`. On screen, the legend uses the shorter text
+ * `<id>.short` if there is one.
  * @param {Run['trace']['header']} header
  * @param {string} id
  * @param {Entry['draw']} draw
@@ -222,8 +222,8 @@ function simplificationText(frame) {
 }
 
 /**
- * Returns the key of the UI text that names a run's false messages in the legend: "lie" if all of
- * them are lies, or a broader term if some are conflicting orders or altered.
+ * Returns the translation key for the legend entry about false messages. The wording depends on
+ * whether the run has lies, conflicting orders, altered messages or a mix of these.
  * @param {Run['index']} index
  */
 export function falseMessageKey({ lies, conflictingOrders, falseMessages }) {

@@ -1,6 +1,6 @@
 // Positions the messages in flight, and chooses how to draw them. If there are only a few, the
-// renderer draws each in full, for example as a flag. Thousands of messages are drawn as dots, and
-// beyond that only their number is shown.
+// renderer draws each in full, for example as a flag. Larger numbers are drawn as dots. If there
+// are too many even for that, the stage shows only a count.
 
 import { group, sort } from 'd3-array';
 import { addShape } from '../../draw/glyphs.js';

@@ -29,10 +29,10 @@ const NUMERAL_RADIUS_MIN = 9;
 const groupHue = (group) => GROUP_HUES[group % GROUP_HUES.length];
 
 /**
- * Lists the sets of nodes into which a network partition currently divides the run.
+ * Lists the groups into which the network is partitioned at the playhead.
  * @param {Scene} scene
- * @returns {number[][]} the groups of the partition at the playhead, the largest first; empty
- *   without a partition
+ * @returns {number[][]} the nodes of each group, with the largest group first; empty if there is no
+ *   partition
  */
 export function partitionGroups({ index: { faults }, now }) {
   const groups = faults.isPartitioned(now) ? faults.partitionGroups(now) : [];

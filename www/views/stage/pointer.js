@@ -40,8 +40,8 @@ export function chooseOnStage({ state, dispatch }, target) {
 }
 
 /**
- * Handles a click on the stage. It waits until earlier edits have produced their runs before it
- * looks up what was clicked, so quick clicks have the same effect as slow ones.
+ * Handles a click on the stage. The click is processed only after all earlier edits have been
+ * simulated, so quick clicks have the same effect as slow ones.
  * @param {Stage} stage
  * @param {Point} at
  */
@@ -177,8 +177,8 @@ export function trackTargetButtons({ el, signal }, { editRun, currentFrame }) {
  * Highlights whatever is under the mouse, or the target whose button has the keyboard focus.
  * @param {Host} host
  * @param {() => Frame | null} paintedFrame
- * @returns {() => string | undefined} a function that returns the name of the target whose hint
- *   should be shown
+ * @returns {() => string | undefined} a function that returns the name of the highlighted target,
+ *   so that its hint can be drawn
  */
 export function trackHint(host, paintedFrame) {
   /** @type {string | undefined} */

@@ -28,7 +28,8 @@ const ROUTE_TRIMMING = { step: 4, cutMax: 0.6, keptMin: 0.15 };
  * @template {Point} Node
  * @param {Node[]} nodes
  * @param {(from: Node, to: Node) => Route} create
- * @returns {(from: number, to: number) => Route} the same object for the same ids
+ * @returns {(from: number, to: number) => Route} a function that returns the route between two
+ *   nodes, and creates each route only once
  */
 export function cacheRoutes(nodes, create) {
   const routes = new Map();
@@ -54,8 +55,8 @@ export function addCrossbar(pen, { x, y, angle }) {
 /**
  * Returns the route between two generals' camps, curved around the city. Both ends are trimmed so
  * that the route starts and ends just outside the camps.
- * @param {{ at: Point, covers: (point: Point) => boolean }} sender the middle of a camp, and a test
- *   for the points that are too close to it
+ * @param {{ at: Point, covers: (point: Point) => boolean }} sender `at` is the middle of the camp,
+ *   and `covers` tests whether a point is too close to the camp
  * @param {typeof sender} receiver
  * @param {Ellipse} city
  * @param {number} offset how far to shift the route to the right, in px

@@ -165,8 +165,9 @@ export function buildScene(run, state) {
 }
 
 /**
- * Returns a copy of a scene whose queries hide decisions, lies and messages in transit. The drawing
- * code hides any other answers when `scene.hasAnswers` is false.
+ * Returns a copy of a scene for use as an exam question. The copy hides decisions, lies and
+ * messages in flight. It also sets `hasAnswers` to false, which tells the drawing code to hide any
+ * other answers.
  * @param {Scene} scene
  * @returns {Scene}
  */
@@ -187,8 +188,8 @@ export function withoutAnswers(scene) {
 }
 
 /**
- * Lists the inputs of `buildScene`, for use as a view's `reads`. A view that uses this list is not
- * redrawn needlessly while a new run is being opened, which would delay the result of an edit.
+ * Lists the parts of the state that `buildScene` depends on. Pass them as a view's `reads` to avoid
+ * needless redraws, which would slow down opening a new run.
  * @param {import('../../store/store.js').Store} store
  * @returns {NonNullable<import('../../ui/view.js').View['reads']>}
  */

@@ -52,8 +52,8 @@ const HINT = { fontSize: 13, height: 24, padding: 16, distance: 6 };
 /**
  * Returns the kinds of gesture that the stage currently accepts.
  * @param {State} state
- * @param {boolean} [hasControls] false if the page is embedded with its controls hidden. This has
- *   no effect in a lesson
+ * @param {boolean} [hasControls] false if the page is embedded without controls. Lessons ignore
+ *   this parameter
  * @returns {GestureKind[]}
  */
 export function allowedGestures(state, hasControls = true) {
@@ -88,8 +88,8 @@ function boxDistance(box, at, sizeMin = 0) {
 }
 
 /**
- * Returns the target at a point, considering only targets that have the property named by
- * `ability`. For example, `drag` finds a target that can be dragged.
+ * Returns the target at a point that has the given ability. For example, `drag` finds a target that
+ * can be dragged.
  * @param {Frame} frame
  * @param {Point} at
  * @param {'selectionAt' | 'edit' | 'drag' | 'previewAt'} ability
@@ -101,8 +101,9 @@ export const targetAt = (frame, at, ability) =>
   );
 
 /**
- * Finds the node or message that a click selects. In order of preference: a message's full picture,
- * a target of the renderer, a node, or the nearest message or node within `HIT_DISTANCE`.
+ * Finds the node or message that a click selects. A message drawn in full takes precedence,
+ * followed by the renderer's targets and then the nodes. If the click misses all of these, it
+ * selects the nearest message or node within `HIT_DISTANCE`.
  * @param {Frame} frame
  * @param {number} x
  * @param {number} y
@@ -133,11 +134,11 @@ export function hitTest(frame, x, y) {
 }
 
 /**
- * Finds the item with the smallest `distanceOf`, among those for which it is at most 1.
+ * Finds the nearest item, as measured by `distanceOf`.
  * @template T
  * @param {Iterable<T>} items
  * @param {(item: T) => number} distanceOf
- * @returns {T | null} the nearest item; null if every distance exceeds 1
+ * @returns {T | null} null if no item is within a distance of 1
  */
 export function nearestInRange(items, distanceOf) {
   let minDistance = 1;
@@ -150,7 +151,7 @@ export function nearestInRange(items, distanceOf) {
 }
 
 /**
- * Draws the outline that marks a part of the stage as editable by a click.
+ * Outlines a part of the stage to show that the user can click it to edit the run.
  * @param {Pen} pen
  * @param {Box} box
  */

@@ -56,8 +56,8 @@ function lieTick({ header, messages: { departed, arrived } }, id) {
  * is reported. If the schedule lists them individually, the first few are reported.
  * @param {Run} run
  * @param {Uint32Array} lies the ids of the messages that are lies, in order of departure
- * @param {(id: number) => { key: string, args?: object }} [wording] returns the translation key for
- *   a lie, and any extra arguments for it
+ * @param {(id: number) => { key: string, args?: object }} [wording] returns the translation key and
+ *   any extra arguments with which to describe a lie
  * @returns {Entry[]}
  */
 export function lieEntries(run, lies, wording = () => ({ key: 'story-lie' })) {
@@ -142,9 +142,9 @@ export function decidedText({ trace: { header, events } }, decisions) {
 }
 
 /**
- * Returns a sentence that names the value on which the nodes agreed, or an empty string if the
- * verdicts do not confirm agreement. The sentence mentions a round only if the nodes kept the value
- * from that round on.
+ * Returns a sentence that says which value the nodes agreed on, or an empty string if the verdicts
+ * do not confirm agreement. It also names the round, unless the agreement was lost at some point or
+ * the run was cut off.
  * @param {Run} run
  */
 export function agreementText({ trace: { header }, index: { votes, faults }, report }) {

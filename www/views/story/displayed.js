@@ -185,8 +185,8 @@ function withRemarks(entries, remarks, runs, lastTick) {
 }
 
 /**
- * Returns the entries that the "Story" tab and the timeline show, each with its index in the whole
- * Story. If a lesson has added its own comments (remarks), only those are shown.
+ * Returns the entries to show in the "Story" tab and on the timeline. Each comes with its index in
+ * the full Story. If a lesson has added its own comments (remarks), only those are shown.
  * @param {Entry[]} story
  */
 export function listedEntries(story) {

@@ -63,9 +63,9 @@ const REPORTED_FAULTS_MAX = 6;
  */
 
 /**
- * Creates the function `story` of an algorithm's UI. That function takes the entries that `narrate`
- * returns for a run, adds the faults, the violations and any limit that cut the run off, and sorts
- * them by time. The result is cached per run and followed node.
+ * Creates the `story` function for an algorithm's UI. `narrate` supplies the algorithm's own
+ * entries. Entries are then added for faults, violations and any limit that cut the run off. The
+ * finished Story is sorted by time and cached.
  * @param {(run: Run, followed: number | null) => Narrative} narrate `followed` is the node whose
  *   viewpoint the stage shows, if any
  * @returns {(run: Run, followed?: number | null) => Entry[]}
@@ -209,9 +209,8 @@ function lastEntry(run, { endText, notes, isEndTextMain }, violations) {
 }
 
 /**
- * Returns sentences that list which of the algorithm's assumptions the run broke, up to its last
- * violation or, if it has none, up to its end. The sentences do not claim that this caused a
- * violation.
+ * Describes which of the algorithm's assumptions the run broke, without claiming that this caused a
+ * violation. If the run has violations, anything after the last one is ignored.
  * @param {Header} header
  */
 export function assumptionsText(header) {
@@ -283,9 +282,9 @@ function firstLossOrOutageEntries(run, kind, momentNames) {
 }
 
 /**
- * Returns the recorded round of an event or message if the round cannot be derived from the tick,
- * and undefined otherwise. The tick is not enough if each node counts its own rounds, or in a
- * Python program, where a round begins at the same tick at which the previous one ends.
+ * Returns `round` if a Story entry needs it, or undefined if the tick alone identifies the round.
+ * The tick is ambiguous when each node counts its own rounds. It is also ambiguous in a Python
+ * program, where one round ends and the next begins at the same tick.
  * @param {Run} run
  * @param {number} round 0 if none was recorded
  */
@@ -307,9 +306,8 @@ export const eventEntry = (run, event, text = eventText(run, event)) => ({
 });
 
 /**
- * Creates Story entries for the first `maxPerPeriod` items of the run, and for the first
- * `maxPerPeriod` items after each fault, such as a crash or a partition. This shows the user the
- * consequences of each fault.
+ * Creates Story entries for the first few items of a run, and for the first few after each fault,
+ * so that the user sees what the fault led to. `maxPerPeriod` says how many to take each time.
  * @template {{ tick: number }} T
  * @param {Run} run
  * @param {T[]} all sorted by time

@@ -27,8 +27,9 @@ import { firstSentence, shownEntry } from './displayed.js';
 const ANNOUNCED_NOTICES_MAX = 4;
 
 /**
- * Returns the headline for a Story entry: its failure if it has one, or else its first sentence. A
- * lesson's remark is returned in full, because it is not shown anywhere else.
+ * Returns the headline for a Story entry. This is normally the entry's first sentence, but a
+ * failure takes precedence. A lesson's remark is returned in full, because it is not shown anywhere
+ * else.
  * @param {Omit<Entry, 'tick'>} [entry]
  * @returns {Headline}
  */
@@ -79,8 +80,8 @@ const STATUS_CACHES = [0, 1].map(() =>
 
 /**
  * Returns the run's status text at the playhead if it has changed since the given Story entry.
- * Returns undefined if it is unchanged, if the entry is a lesson's remark, or if runs are shown
- * side by side.
+ * Otherwise returns undefined. The status never replaces a lesson's remark, and is not used for
+ * runs that are shown side by side.
  * @param {Entry | undefined} entry
  * @param {State} state
  * @param {Run} run

@@ -27,8 +27,8 @@ const ROUND_STOPS_MAX = 20;
 const TURN_STOPS_MAX = 12;
 
 /**
- * Returns the action that moves the playhead by one step, either to the adjacent Story entry or to
- * the adjacent tick with an event, whichever is nearer.
+ * Returns the action that moves the playhead one step forward or back, to the nearest Story entry
+ * or event.
  * @param {Store} store
  * @param {1 | -1} direction forward or back
  * @returns {Action}
@@ -89,9 +89,9 @@ const allStops = (state, run) => [
 ];
 
 /**
- * Returns the position to which Page Down or Page Up moves the playhead: the adjacent Story entry
- * or the end of a round. A run in lockstep stops only at rounds. When two runs are compared, the
- * stops of both are used.
+ * Returns the position to which Page Down or Page Up moves the playhead: the nearest Story entry or
+ * the end of a round. In a lockstep run, Story entries are skipped. When two runs are compared, the
+ * playhead stops for both of them.
  * @param {Store} store
  * @param {1 | -1} direction forward or back
  * @returns {Stop | undefined} undefined at either end of the run

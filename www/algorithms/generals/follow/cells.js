@@ -3,8 +3,8 @@
 // crate/algorithms/src/generals/trace_tables.rs.
 //
 // In OM(1), each row has a single cell, which counts as one vote. For m ≥ 2, each column is a
-// branch of the tree of reports: the cell in row k and column j is the order that, according to k,
-// lieutenant j claims to have received.
+// branch of the tree of reports: the cell in row k and column j means "k says that j says that the
+// commander gave this order".
 
 import { range } from 'd3-array';
 import { t } from '../../../i18n/index.js';
@@ -62,9 +62,9 @@ const tables = memoizeWeak((run) =>
 );
 
 /**
- * Returns the table of reports that the followed lieutenant receives during the whole run. With
- * `rule=flat` and m ≥ 3 the table has no rows, because its cells would be majorities of
- * sub-branches, which that rule does not compute.
+ * Returns the table of all reports that the followed lieutenant receives during the run. For m ≥ 3,
+ * each cell is the majority of a sub-branch. `rule=flat` does not compute these majorities, so the
+ * table then has no rows.
  * @param {Scene} scene
  */
 export function tableOf(scene) {
@@ -83,8 +83,8 @@ export function tableOf(scene) {
 }
 
 /**
- * Returns a text that says what is wrong with a message, such as "Should have been attack", or
- * false if nothing is wrong with it.
+ * Says what is wrong with a message, such as "Should have been attack". Returns false if the
+ * message is correct.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} id
  */
@@ -96,8 +96,8 @@ export function correctionText(run, id) {
 
 /**
  * Returns the two lines of text below the table. `counts` gives the numbers of votes, and
- * `conclusions` says what follows from them. Both list alternative wordings, the longest first.
- * `value` is the decision, if there is one.
+ * `conclusions` says what follows from them. Each is a list of alternative wordings, from longest
+ * to shortest. `value` is the decision, if there is one.
  * @param {Scene} scene
  * @param {number} node
  */

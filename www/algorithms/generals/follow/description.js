@@ -63,8 +63,8 @@ function inboxTable(frame) {
 }
 
 /**
- * Renders the table. It is not updated during playback, so that it does not change while a screen
- * reader is reading it.
+ * Renders the table. Updates are suspended during playback, so that a screen reader can read it
+ * undisturbed.
  * @param {FollowFrame} frame
  */
 export const describeInbox = (frame) =>

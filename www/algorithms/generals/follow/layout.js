@@ -1,7 +1,7 @@
 // Lays out the stage when it follows one lieutenant. That lieutenant's camp is on the right, above
-// its inbox, and the other camps form a horseshoe that opens towards the inbox. They are in the
-// same order as the inbox's rows, so that their roads never cross. Distances are not to scale,
-// because travel times are still based on the ring of camps.
+// its inbox, and the other camps form a horseshoe that opens towards the inbox. The camps are in
+// the same order as the inbox's rows, so that their roads never cross. The length of a road says
+// nothing about travel times, which are still based on the ring layout.
 
 import { max, range } from 'd3-array';
 import { estimateTextWidth } from '../../../draw/pen.js';

@@ -1,6 +1,6 @@
-// Places and draws the riders when the stage follows one lieutenant. A single rider carries all the
-// reports that one sender sends to that lieutenant in one round. The rider moves as fast as the
-// fastest report, then waits at the inbox and hands over each report when it is due to arrive.
+// Places and draws the riders when the stage follows one lieutenant. Each sender has one rider per
+// round, who carries all of its reports to that lieutenant. The rider moves as fast as the fastest
+// report, then waits at the inbox and hands over each report when it is due to arrive.
 
 import { bisectRight, group, least, sort } from 'd3-array';
 import { addPath, drawArrow } from '../../../draw/arrow.js';
@@ -121,8 +121,8 @@ function placeRider(scene, { inbox, route }, { ids, leader }, limit) {
 
 /**
  * Computes the riders' positions at the playhead. A rider carries its messages as tiles, which the
- * user can select. There are no riders at tick 0, because they would hide the commander's camp
- * until the user presses Play.
+ * user can select. At tick 0, the riders are left out so that they do not hide the commander's
+ * camp.
  * @param {Scene} scene
  * @param {FollowLayout} layout
  */
@@ -181,15 +181,15 @@ export function drawRoads(pen, { layout: { inbox, route }, riders }) {
 }
 
 /**
- * Whether each general has only one messenger. In that case the stage also draws the riders to the
- * other lieutenants, in grey, because it would otherwise often be empty.
+ * Whether each general has only one messenger. The stage would then often be empty, so it also
+ * shows the riders on their way to other lieutenants, in grey.
  * @param {Scene} scene
  */
 export const hasOwnMessengers = ({ trace }) => trace.header.settings.messengers === 'own';
 
 /**
- * Draws the riders on their horses. If a rider's reports are not shown as tiles, their number is
- * shown instead.
+ * Draws the riders on their horses. A rider whose reports are not drawn as tiles is labelled with
+ * the number of reports.
  * @param {Pen} pen
  * @param {FollowFrame} frame
  */

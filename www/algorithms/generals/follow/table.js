@@ -31,7 +31,7 @@ const VOTE_WIDTH_MIN = 19;
  * @param {Pen} pen
  * @param {Box} box
  * @param {{ value: string, text?: string, isFalse?: boolean, isMajority?: boolean }} tile `value`
- *   is `a`, `r`, `lost` or `count`. A tile that shows a majority has rounded corners
+ *   selects the colour, and is `a`, `r`, `lost` or `count`. `isMajority` rounds the corners
  */
 export function drawTile(pen, box, { value, text = outcomeLetter(value), isFalse, isMajority }) {
   const { x, y, width, height } = box;
@@ -314,8 +314,8 @@ const messageCells = ({ layout: { inbox }, now }) =>
   );
 
 /**
- * Returns the name of the click target that flips a cell. The name stays the same after the run is
- * edited.
+ * Returns the name of the click target that flips the order in a cell. Editing the run does not
+ * change the name.
  * @param {Cell} cell
  */
 export const cellTargetName = ({ from, branch }) => `lie-${from}-about-${branch}`;

@@ -386,7 +386,8 @@ function legendEntries(graph) {
  * Finds the messages that the user points at in the execution graph.
  * @param {Graph} graph
  * @param {Point} point
- * @returns {Bundle | undefined} the messages of the square at the point, or of the nearest arrow
+ * @returns {Bundle | undefined} the messages that belong to the square under the point, or to the
+ *   nearest arrow
  */
 export function bundleAt(graph, point) {
   const { panels, isMatrix, route } = graph.layout;

@@ -70,8 +70,8 @@ const TABLE_ROW_HEIGHT = 28;
 export const hasVotes = (run) => isOral(run) && !usesFlatMajority(run);
 
 /**
- * The subtitle of a round's panel: what its messages say, or how many messages one square
- * represents.
+ * Returns the subtitle of a round's panel. It describes the round's messages, or says how many of
+ * them one square represents.
  * @param {Run} run
  * @param {Round} round
  */
@@ -161,7 +161,8 @@ function layOutRing(n, side, lane) {
 /**
  * Lays out the execution graph at the largest size that fits.
  * @param {Run} run
- * @param {Size} room the available size. The graph exceeds it if it would otherwise be illegible
+ * @param {Size} room the available space. The graph overflows if shrinking it further would make it
+ *   illegible
  */
 export function layOutGraph(run, room) {
   const { n } = run.trace.header;

@@ -1,5 +1,5 @@
-// Draws the symbols and labels for orders and generals that appear both in the execution graph's
-// rounds and in its table.
+// Draws the symbols and labels for orders and generals. The execution graph uses them both in its
+// round panels and in its table.
 
 import { drawCross, drawMask } from '../../../draw/glyphs.js';
 import { valueStyle } from '../../../draw/values.js';
@@ -24,8 +24,8 @@ export const outcomeLetter = (outcome) => (outcome === 'lost' ? '×' : valueStyl
  * Returns a general's fault: `crashed`, `traitor`, or null if it has none.
  * @param {Scene} graph
  * @param {number} id a general
- * @param {Round | null} round the fault is looked up at the end of this round; null means the
- *   current tick
+ * @param {Round | null} round ignore faults that begin after this round. Pass null to get the fault
+ *   at the current tick
  */
 export function faultIn({ index: { faults }, now }, id, round) {
   const tick = Math.min(now, round?.end ?? now);

@@ -91,10 +91,11 @@ export const endedMessages = ({ run, now }, { ids }) =>
   ids.slice(0, bisectRightBy(ids, executionGraph(run).ends, now));
 
 /**
- * Says how a message ended, which determines its colour and letter in the diagram of rounds.
+ * Returns a message's outcome, which determines its colour and letter in the execution graph.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} id a message
- * @returns {string} the order in the message (`a` or `r`), or `lost` if it does not count
+ * @returns {string} the order in the message (`a` or `r`), or `lost` if the receiver did not accept
+ *   it
  */
 export function messageOutcome(run, id) {
   const { trace } = run;
@@ -114,8 +115,9 @@ const summaryCache = memoizeWeak((/** @type {Bundle} */ { ids }) =>
 );
 
 /**
- * Summarizes the messages from one general to another in one round that have arrived or been lost
- * so far. It groups them into attack, retreat and lost, and says whether any of them is false.
+ * Summarizes a bundle (the messages from one general to another in one round). The summary groups
+ * the messages into attack, retreat and lost, and says whether any is false. Messages that are
+ * still on their way are ignored.
  * @param {Scene} scene
  * @param {Bundle} bundle
  */
@@ -123,7 +125,8 @@ export const summarizeBundle = ({ run, now }, bundle) =>
   summaryCache(bundle)(run, bisectRightBy(bundle.ids, executionGraph(run).ends, now));
 
 /**
- * Finds the group of messages (one sender, receiver and round) that the diagram highlights.
+ * Finds the messages that the diagram highlights: those with the same sender, receiver and round as
+ * the selected message.
  * @param {Scene} scene
  * @returns {Bundle | undefined} the bundle that contains the selected message
  */
@@ -133,9 +136,9 @@ export const selectedBundle = ({ run, selection }) =>
     : undefined;
 
 /**
- * Returns a general's short label for the execution graph and the tree of reports. This is the
- * first letters of its custom name if they are unique, and otherwise "C" for the commander or the
- * id for a lieutenant. In SM(m) it is always the id, to match the chains of signers.
+ * Returns a general's short label for the execution graph and the tree of reports. A custom name is
+ * shortened to its first letters, provided that they are unique. Otherwise the label is "C" for the
+ * commander and the id for a lieutenant. SM(m) always uses ids, to match the chains of signers.
  * @param {Pick<Scene, 'names' | 'trace'>} scene
  * @param {number} id
  */

@@ -1,5 +1,5 @@
-// Draws the table beside the execution graph, which shows each lieutenant's decision and what it is
-// based on, up to the current tick. The table's rows line up with the rows of the rounds' matrices.
+// Draws the table beside the execution graph. The table shows what each lieutenant has counted so
+// far, and what it has decided. Its rows line up with those of the matrices that show the rounds.
 
 import { sum } from 'd3-array';
 import { addRect } from '../../../draw/glyphs.js';
@@ -21,7 +21,7 @@ import { executionGraph } from './rounds.js';
  * Draws the table at the pen's origin.
  * @param {Pen} pen
  * @param {Graph} graph
- * @param {number} width of the table, in px
+ * @param {number} width the table's width in px
  */
 export function drawTable(pen, graph, width) {
   const { run } = graph;
@@ -108,9 +108,9 @@ function drawVotes(pen, graph) {
 }
 
 /**
- * Draws the votes as a grid of squares. Each row belongs to a loyal lieutenant, and shows the value
- * that it counts for each other lieutenant in its final majority. The square on the diagonal is the
- * order that it received from the commander.
+ * Draws the votes as a grid of squares. Each row shows the votes from which one loyal lieutenant
+ * takes its final majority. The square on the diagonal is the order received from the commander,
+ * and each other square is the vote counted for another lieutenant.
  * @param {Pen} pen
  * @param {Table} graph
  */

@@ -54,8 +54,7 @@ function currentGraph(store, { width, height }) {
 }
 
 /**
- * Returns the diagram of who sent what to whom in each round of the current run, as a picture; null
- * if there is no run.
+ * Returns a picture of the current run's execution graph, or null if there is no run.
  * @param {Store} store
  * @param {Size} graphSpace
  * @returns {Picture | null}
@@ -66,7 +65,7 @@ export function picture(store, graphSpace) {
 }
 
 /**
- * Returns the diagram of who sent what to whom in each round, as a printable figure.
+ * Returns the execution graph as a printable figure.
  * @param {Scene} scene
  * @returns {Picture}
  */
@@ -74,7 +73,7 @@ export const figure = (scene) =>
   graphFigure({ ...scene, layout: layOutGraph(scene.run, FIGURE_SIZE) });
 
 /**
- * Renders one message, with its relay path and its value, for the list below the diagram of rounds.
+ * Renders a message's relay path and value, as an item in the list below the execution graph.
  * @param {Scene} scene
  * @param {number} id
  */

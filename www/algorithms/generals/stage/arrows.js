@@ -126,8 +126,8 @@ export function drawMessageArrow(pen, { route, values, hasFalse, hasRejected }) 
 }
 
 /**
- * The style name of an arrow: dotted if nothing arrived, dashed red for a lie, or else the colour
- * of its value.
+ * Returns the name of an arrow's style. The arrow is dotted if nothing arrived, and dashed red if
+ * it carries a lie. Otherwise it has the colour of its value.
  * @param {Arrow['values']} values
  * @param {boolean} hasFalse
  */
@@ -147,11 +147,11 @@ export function commonOrder(values) {
 }
 
 /**
- * Returns the tag for a message that is no longer in transit. The tag shows the order and any
- * signers or, if the message did not arrive in time, what happened to it.
+ * Returns the tag for a message that is no longer in transit. If the message arrived in time, the
+ * tag shows its order and any signers. Otherwise the tag says what happened to the message.
  * @param {Scene} scene
  * @param {number} id
- * @param {boolean} isSpelledOut false for the short form
+ * @param {boolean} isSpelledOut false to show the order as a letter instead of a word
  * @returns {Tag}
  */
 export function messageTag(scene, id, isSpelledOut) {
@@ -226,7 +226,7 @@ const boxesAlong = memoizeWeak((/** @type {Route} */ route) =>
 const tipBox = ({ route }) => boxAround(route.to, 10);
 
 /**
- * The boxes that cover all arrows except the faint ones.
+ * Returns the boxes that the arrows occupy. Faint arrows are ignored.
  * @param {Frame} frame
  */
 export const arrowBoxes = (frame) =>
@@ -282,9 +282,9 @@ const tagCandidates = (frame, id, route, { size, mayHaveWords }) =>
  * possible, and is omitted if it fits nowhere.
  * @param {Frame} frame
  * @param {number} scale the scale of the camps
- * @param {{ firm: Box[], soft: Box[] }} obstacles tags never cover the `firm` boxes. A clickable
- *   tag that fits nowhere else may cover the `soft` boxes, and even the tip of an arrow if a
- *   lesson's task needs that tag
+ * @param {{ firm: Box[], soft: Box[] }} obstacles tags never cover the `firm` boxes. As a last
+ *   resort, a tag that the user can flip may cover the `soft` boxes. In a lesson, it may even cover
+ *   an arrowhead
  * @param {boolean} hasLetters true to use letters even where words would fit
  */
 export function placeTags(frame, scale, { firm, soft }, hasLetters) {
@@ -349,8 +349,9 @@ export const tagTargets = ({ trace }, tags) =>
   });
 
 /**
- * Lays out the messages of the two generals problem as a list of labels next to each of the two
- * arrows. If the last message was lost, its label is placed apart, at the end of a separate arrow.
+ * Lays out the messages of the two generals problem. Each of the two arrows gets a list of labels,
+ * one per message. If the last message was lost, it gets a separate arrow with the label at its
+ * end.
  * @param {Arrow[]} arrows
  * @param {number} scale the scale of the camps
  * @param {number} width the width of the stage
@@ -379,8 +380,7 @@ export function layOutReceipts(arrows, scale, width) {
 }
 
 /**
- * Draws the labels that list the messages of the two generals problem, at the positions that
- * `layOutReceipts` has computed.
+ * Draws the message labels that `layOutReceipts` has laid out.
  * @param {Pen} pen
  * @param {ReturnType<typeof layOutReceipts>} receipts
  */

@@ -30,7 +30,7 @@ const CAMP_BOX = { x: -62, y: -101, width: 124, height: 124 };
 const ROUND_TOTAL_WIDTH_MIN = 310;
 
 /**
- * Returns the layout fields that tell the stage where to draw its marks on a camp, such as the mark
+ * Returns the camps' outline and centres, which the stage uses to position marks such as the one
  * for a crash.
  * @param {Camps} camps
  */
@@ -137,8 +137,8 @@ export function drawName(pen, frame, { id, text, x, y, size }, style) {
 export const roundLabelSize = ({ width }) => clamp(width / 36, FONT_SIZE_MIN, 20);
 
 /**
- * Returns the text and the box of the label that names the current round, in the corner of the
- * stage. The text is empty unless the run has lockstep rounds.
+ * Returns the text and box of the round label in the corner of the stage. The text is empty unless
+ * the run has lockstep rounds.
  * @param {CampsFrame} frame
  */
 export function roundLabel({ trace, now, layout }) {

@@ -14,8 +14,8 @@ import { arrowBoxes, textSize } from './arrows.js';
 const DISTANCES = [2, 14, 28];
 
 /**
- * Positions the note. Returns undefined if no note is needed or if it does not fit, which is
- * acceptable because the legend gives the same information.
+ * Positions the note. Returns undefined if the note is not needed or does not fit. It is safe to
+ * omit, because the legend gives the same information.
  * @param {CampFrame} frame
  * @param {Box[]} obstacles
  */

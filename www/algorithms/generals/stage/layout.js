@@ -1,5 +1,5 @@
-// Places the besieged city and the generals' camps on the stage: the city in the middle, and the
-// camps on a ring around it with the commander at the top, as large as the space allows.
+// Places the besieged city in the middle of the stage, and the generals' camps on a ring around it,
+// with the commander at the top. The camps are as large as the space allows.
 
 import { least, range, sum } from 'd3-array';
 import { distanceBetween } from '../../../draw/points.js';
@@ -68,7 +68,7 @@ export const tallyOffset = (scale) =>
   CAMP_DIMENSIONS.half * scale + Math.min(TALLY_HALF_WIDTH, 36 * scale);
 
 /**
- * The distance from the foot of a camp to the baseline of the text that shows its set V, in px.
+ * Returns how far below a camp its set V of orders is written, in px to the text's baseline.
  * @param {number} scale
  */
 export const setBaseline = (scale) => 22 * scale + 28;

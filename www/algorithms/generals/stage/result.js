@@ -1,5 +1,5 @@
-// Shows the outcome of a scenario that is too large to simulate, if the core can compute it: the
-// camps with the flags of their decisions, and a summary sentence.
+// For a scenario that is too large to simulate, the core can sometimes still compute the outcome.
+// This module shows that outcome as flags on the camps, with a summary sentence.
 
 import { t } from '../../../i18n/index.js';
 import { valueMarkup } from '../../../ui/values.js';

@@ -41,9 +41,9 @@ const BRICK = { width: 14, height: 4.4, gap: 1.3 };
 export const votesPerBrick = ({ trace }) => roundUpToNiceNumber(votesOf(trace).max / BRICKS_MAX);
 
 /**
- * Draws the votes that a general has counted as one column of bricks per order, and adds the counts
- * once the general has decided. Until then, a single vote is not drawn, because the flag already
- * shows it.
+ * Draws a general's votes as bricks, with one column per order. The numbers appear once the general
+ * has decided. Nothing is drawn for an undecided general with only one vote, because its flag
+ * already shows that vote.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout

@@ -22,8 +22,8 @@ import { FACE } from './glyphs.js';
 /** @typedef {CampsFrame['layout']['nodes'][number]} Camp */
 
 /**
- * Whether the user can choose which order a message carries. This requires that a traitor sent the
- * message and that it arrived.
+ * Whether the user can choose which order a message carries. The message must come from a traitor,
+ * and must have arrived.
  * @param {Pick<Scene, 'trace' | 'index'>} scene
  * @param {number} id
  */

@@ -96,8 +96,8 @@ function receivedMessages({ trace, index }, node) {
 }
 
 /**
- * Whether a node cannot tell two runs apart: it is honest in both, it receives the same messages in
- * both, and all of them have arrived by the tick.
+ * Whether two runs look the same to a node. The node must be honest in both runs and receive the
+ * same messages, all of which must have arrived by the given tick.
  * @param {Run} here
  * @param {Run} there
  * @param {number} node

@@ -1,6 +1,6 @@
-// Draws a commander and two lieutenants as a triangle, with arrows for what they tell each other.
-// Each corner may also be a group of generals, whose tents start on a ring and move together as the
-// run plays.
+// Draws a commander and two lieutenants as a triangle, with arrows for what they tell each other. A
+// corner can also stand for a group of generals. Their tents start on a ring, and gather into
+// groups as the run plays.
 
 import {
   drawCrown,
@@ -168,8 +168,8 @@ export function drawTriangle(pen, moment, size) {
 }
 
 /**
- * Returns the first message from one corner of the triangle (a general, or a group acting as one)
- * to another, or null if that message has not been delivered yet.
+ * Returns the first message from one corner of the triangle to another, or null if that message has
+ * not been delivered yet. A corner is a general or a group of generals.
  * @param {Moment} moment
  * @param {number} from
  * @param {number} to the receiving corner

@@ -1,5 +1,5 @@
-// Illustrates why a forgery is rejected, by labelling two arrows with the payment and its
-// signature: the genuine one that reaches the forger, and the altered one that leaves it.
+// Illustrates why a forgery is rejected. One label shows the genuine payment that reaches the
+// forger, and another shows the altered payment that leaves it. Both carry the same signature.
 
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';

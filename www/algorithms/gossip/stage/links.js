@@ -1,5 +1,5 @@
-// Draws the lines between the nodes of gossip: who listens to whom, how the payment that the user
-// is watching has spread, and where messages were just lost.
+// Draws the links of a gossip network. They show who listens to whom, how the followed payment has
+// spread, and where messages were just lost.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { drawCross } from '../../../draw/glyphs.js';
@@ -37,8 +37,8 @@ export function connectionStyle(scene, ends) {
 }
 
 /**
- * Draws the links along which the payment that the user is watching has spread so far. In a small
- * network they are arrows, and copies that a node rejected are shown too.
+ * Draws the paths that the followed payment has taken so far. In a small network, they are drawn as
+ * arrows, and rejected copies are shown too.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -62,7 +62,7 @@ export function drawSpread(pen, frame) {
 }
 
 /**
- * Finds the rejected copies of the payment whose spread the stage shows.
+ * Finds the rejected copies of the payment that the stage is following.
  * @param {Scene} scene
  * @returns {number[]} the ids of the messages rejected so far; empty in a large network
  */

@@ -123,7 +123,8 @@ function drawRipple(pen, { trace, layout, now }, receipt) {
 }
 
 /**
- * Draws a pie chart of the payments that a node holds, by version, with their number in the middle.
+ * Draws a pie chart of a node's payments, with a slice for each version and the number of payments
+ * in the middle.
  * @param {Pen} pen
  * @param {number} r
  * @param {[string, number][]} parts

@@ -1,5 +1,5 @@
-// Computes the data for the table with a row per node and a column per payment: the visible cells,
-// the totals, and the differences between the payments that two nodes have stored.
+// Computes the data for the payment table, which has a row per node and a column per payment. Also
+// compares the payments that two nodes have stored.
 
 import { range, sum } from 'd3-array';
 import { VERSION } from '../payments.js';

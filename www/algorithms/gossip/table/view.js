@@ -1,6 +1,6 @@
-// A table that shows which node holds which version of each payment at the current tick. If the
-// algorithm confirms payments, the table can show the confirmed versions. Otherwise it can show
-// balances, or the stored payments of two nodes side by side.
+// A table that shows which node holds which version of each payment at the current tick. For an
+// algorithm that confirms payments, the user can switch to the confirmed versions. For other
+// algorithms, the user can view balances, or compare two nodes side by side.
 
 import { bisectRight, range } from 'd3-array';
 import { html } from 'lit';

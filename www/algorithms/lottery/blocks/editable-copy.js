@@ -134,8 +134,8 @@ export class BlockCopy {
 const toDraft = (hashed) => ({ content: hashed.content, nonce: String(hashed.nonce), hashed });
 
 /**
- * Returns a shell command that prints the SHA-256 hash of a line. Backslashes are escaped outside
- * the quotes, like single quotes, because the fish shell would interpret them inside.
+ * Returns a shell command that prints the SHA-256 hash of a line. The fish shell interprets
+ * backslashes even in a quoted string, so they are escaped in the same way as single quotes.
  * @param {string} line
  */
 export const commandFor = (line) => `printf %s '${line.replace(/['\\]/g, "'\\$&'")}' | sha256sum`;

@@ -17,14 +17,14 @@ const SHOWN_HEIGHTS = 3;
 const BLOCKS_PER_HEIGHT_MAX = 2;
 
 /**
- * Chooses the blocks to show around the selected block. If there are too many at one height, it
- * prefers the selected block's own chain, and then the blocks that branch off from that chain.
+ * Chooses the blocks to show around the selected block. If there are too many at one height, the
+ * selected block's own chain has priority, followed by the blocks that branch off from it.
  * @param {Run} run
  * @param {number} now
  * @param {string} [around] the name of the selected block, such as 3a. If no such block exists at
  *   the tick `now`, the newest one is selected
- * @returns {{ mined: Block[], levels: Block[][], note: string }} all blocks so far, the shown
- *   blocks of each height, and the reason why blocks are missing, if there is one
+ * @returns {{ mined: Block[], levels: Block[][], note: string }} `mined` lists all blocks so far,
+ *   and `levels` lists the ones to show at each height. If blocks are missing, `note` says why
  */
 export function selectExcerpt(run, now, around) {
   const { blocks, countMinedUntil, nameOf, isAncestorOrSelf } = chainOf(run);
@@ -55,7 +55,7 @@ export function selectExcerpt(run, now, around) {
 }
 
 /**
- * Returns the labels for a block's card that can be shown before its hash is known.
+ * Returns the labels for a block's card. They can be shown before the block's hash is known.
  * @param {Run} run
  * @param {number} now
  * @param {Block} block
@@ -76,8 +76,8 @@ export function blockLabels(run, now, { position, parent, height, miner, tick })
 }
 
 /**
- * Requests the hashes of some blocks. The core has to mine their ancestors first and does only a
- * few per request, so repeat the call until the answer's state is `done`.
+ * Requests the hashes of some blocks. The core must first mine their ancestors, and mines only a
+ * few blocks per request. Repeat the call until the answer's state is `done`.
  * @param {import('../../../store/commands/index.js').Commands} commands
  * @param {Block[]} blocks
  */

@@ -1,5 +1,5 @@
-// Draws a block that travels between miners as a small labelled block with an arrow, or as a tiny
-// square if there is no room for that. Other messages are plain dots.
+// Draws the blocks that travel between miners. Each has a label and an arrow if there is room, and
+// is otherwise a tiny square. Other messages are plain dots.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { pointAround } from '../../../draw/points.js';

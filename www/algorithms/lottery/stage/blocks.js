@@ -48,8 +48,8 @@ const LINE_HEIGHT = 14;
 const SYMBOL_SPACING = 11;
 
 /**
- * Returns a miner's colour, identified by the letter of the value that has this colour. If there is
- * an attacker, all honest miners share one colour.
+ * Returns a miner's colour as a letter, such as `a` for the colour of value A. If there is an
+ * attacker, all honest miners share one colour.
  * @param {PlacedTree} tree
  * @param {number} miner
  */
@@ -57,8 +57,7 @@ export const minerHue = ({ scene }, miner) =>
   scene.trace.header.byzantine.length > 0 ? MINER_HUES[0] : MINER_HUES[miner % MINER_HUES.length];
 
 /**
- * Returns the colour of a block's branch, identified by the letter of the value that has this
- * colour.
+ * Returns the colour of a block's branch as a letter, such as `a` for the colour of value A.
  * @param {PlacedTree} tree
  * @param {number} position
  */
@@ -108,11 +107,11 @@ export function drawChip(pen, tree, position, box) {
 }
 
 /**
- * Classifies a block, which determines how the block tree draws it.
+ * Returns a block's category, which determines how the block is drawn.
  * @param {PlacedTree} tree
  * @param {number} position
- * @returns {string} `honest`, `stale`, `secret` or `attacker`, which is the suffix of the block's
- *   style names
+ * @returns {string} `honest`, `stale`, `secret` or `attacker`. The block's style names end in this
+ *   word
  */
 export function classifyBlock({ chain, isStale, isSecret }, position) {
   if (position === GENESIS_POSITION) return 'honest';
@@ -322,8 +321,8 @@ function subtitleCandidates({ scene, grid }, size, block) {
 }
 
 /**
- * Returns true if the run is a double-spend attack, in which the attacker secretly mines a second
- * version of its payment that pays the attacker itself.
+ * Returns true if the run is a double-spend attack, in which the attacker secretly mines a
+ * conflicting payment to itself.
  * @param {{ trace: import('../../../trace/decode.js').Trace }} scene
  */
 export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === 'private';

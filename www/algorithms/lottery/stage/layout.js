@@ -213,8 +213,8 @@ function layOutColumns({ run }, width, columnsMax = 8.5) {
 }
 
 /**
- * Returns the summaries (see whole-chain.js) that are needed at any point in a run, ordered from
- * bottom to top.
+ * Lists the summaries to draw below the block tree, from bottom to top (see whole-chain.js). A
+ * summary is included if the run needs it at any point.
  * @param {Scene} scene
  * @param {number} width
  * @param {number} [columnsMax]
@@ -233,7 +233,7 @@ export function wantedSummaries(scene, width, columnsMax) {
 }
 
 /**
- * Computes the dimensions for drawing the block tree, such as the lanes and the least distance
+ * Computes the dimensions for drawing the block tree, such as the lanes and the minimum distance
  * between columns. They stay the same throughout a run.
  * @param {Scene} scene
  * @param {Size} area the part of the stage above the miners

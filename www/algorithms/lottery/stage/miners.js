@@ -1,6 +1,6 @@
 // Draws the miners, as people if there is room. If there are only a few miners, each has a panel
-// with its dice and with whatever distinguishes it: its name, its share of the hash power, or its
-// branch. The dice are only an illustration, since the winners come from the trace.
+// with dice. The panel also shows what sets the miner apart: its name, its share of the hash power,
+// or its branch. The dice are only an illustration, since the winners come from the trace.
 
 import { range } from 'd3-array';
 import { drawPerson } from '../../../draw/cast.js';
@@ -71,9 +71,9 @@ export function drawMiners(pen, tree) {
 }
 
 /**
- * Returns the letter that shows which version of the merchant's current payment an honest miner
- * holds. This is the version in its chain or, failing that, the first one that it received. Returns
- * null unless the client sends conflicting versions and there is room for the letter.
+ * Returns the letter of the payment version that an honest miner holds for the current purchase.
+ * The version in the miner's chain takes priority over the one that it received first. Returns null
+ * if the client sends no conflicting versions, or if there is no room for the letter.
  * @param {PlacedTree} tree
  * @param {number} node
  */

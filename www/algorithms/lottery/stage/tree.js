@@ -224,12 +224,13 @@ function assignColumns(heights) {
 }
 
 /**
- * Chooses the blocks that the tree shows in `capacity` columns: first those in `pinned`, which must
- * stay visible, and then the latest. A block is shown only together with the block at which its
- * branch forks off.
+ * Chooses which blocks to show in a tree with `capacity` columns. The `pinned` blocks have
+ * priority, followed by the most recent ones. Whenever a block is shown, so is the block at which
+ * its branch forks off.
  * @param {Tree} tree
  * @param {number} capacity
- * @returns {{ shown: number[], columns: Map<number, number> }} the blocks in the order of mining
+ * @returns {{ shown: number[], columns: Map<number, number> }} `shown` lists the chosen blocks in
+ *   the order in which they were mined
  */
 export function selectVisibleBlocks({ chain, lanes, mined, pinned }, capacity) {
   /** @type {Set<number>} */

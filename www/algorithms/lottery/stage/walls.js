@@ -66,8 +66,9 @@ export function drawWalls(pen, frame) {
 }
 
 /**
- * Returns the click targets in the gaps between miners: the walls, and scissors in the middle of
- * the row and beside the selected miner. Gaps that are too narrow get no target.
+ * Returns the click targets in the gaps between miners, which are walls or scissors. Scissors
+ * appear in the middle of the row and beside the selected miner. Gaps that are too narrow get no
+ * target.
  * @param {LotteryFrame} frame
  * @returns {StageTarget[]}
  */

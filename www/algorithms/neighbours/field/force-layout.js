@@ -1,6 +1,6 @@
-// Computes the positions of the nodes of a large network with a force layout. This takes seconds,
-// so it is done in short time slices before the run is shown, and the result is cached until the
-// graph changes.
+// Positions the nodes of a large network with a force layout. This takes seconds, so the work is
+// split into short time slices before the run is shown. The result is cached until the graph
+// changes.
 
 import { range } from 'd3-array';
 import { forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
@@ -55,7 +55,7 @@ const layoutOf = memoizeWeak((/** @type {Header} */ header) => {
 /**
  * Runs the remaining steps of a graph's layout, and yields after each time slice.
  * @param {Header} header
- * @returns {Generator<number>} the completed fraction after each slice
+ * @returns {Generator<number>} the progress after each slice, from 0 to 1
  */
 export function* layOutInSlices(header) {
   let start = performance.now();

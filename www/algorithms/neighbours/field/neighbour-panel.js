@@ -1,6 +1,5 @@
-// When a large vote is drawn as one square per node, this panel shows the neighbours of one node,
-// as a picture and a sentence. It uses the neighbours' values, because the trace of a large vote
-// has no messages.
+// The panel that draws and describes one node's neighbours in a large vote. The trace of a large
+// vote has no messages, so the panel shows the neighbours' values instead of their votes.
 
 import { group } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';

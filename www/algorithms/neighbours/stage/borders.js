@@ -1,5 +1,5 @@
-// Highlights the borders between regions with different values on a sparse graph. If the stage has
-// no room to show all votes, it darkens the edges between honest nodes that disagree.
+// Highlights the borders between regions with different values on a sparse graph. When there is no
+// room to show all votes, the edges between honest nodes that disagree are darkened instead.
 
 import { heldValueName } from '../../../views/stage/dots/nodes.js';
 import { linkStyle } from '../../../views/stage/links.js';

@@ -1,5 +1,5 @@
-// Draws the votes in transit as envelopes. Each travels along its edge to the place beside the
-// receiver where the vote is then shown. If two envelopes can meet on an edge, both keep to the
+// Draws the votes in transit as envelopes. An envelope travels along its edge and stops beside the
+// receiver, where the vote stays visible. If two envelopes can meet on an edge, both keep to the
 // right.
 
 import { drawArrow } from '../../../draw/arrow.js';
@@ -28,8 +28,8 @@ const HALF_WIDTH = { large: 13, small: 7 };
 const FREE_EDGE_MIN = { alone: 32, passing: 70 };
 
 /**
- * Computes the route and the size of each envelope. Envelopes are large enough for a letter only if
- * the edges are long enough, and those that have to pass each other need more room.
+ * Computes the route and the size of each envelope. On long edges, envelopes are large enough to
+ * show their value's letter. The edges must be longer still if envelopes have to pass each other.
  * @param {Scene} scene
  * @param {DotLayout} network
  * @param {ReturnType<typeof import('./resting-votes.js').layOutVotes>} votes

@@ -1,7 +1,7 @@
-// The renderers for a small vote. They draw the network, as in views/stage/dots/, and the table of
-// each node's value by round. In a vote among neighbours, nodes are drawn as people if there is
-// room (voters.js), and votes travel as envelopes and then stay beside their receiver. A sampled
-// vote instead shows a speech bubble with the votes that one node sampled and their result.
+// The renderers for a small vote. They draw the network (see views/stage/dots/) and a table of the
+// nodes' values in each round. In a vote among neighbours, nodes are drawn as people if there is
+// room (voters.js). Votes travel as envelopes, and then stay beside their receiver. In a sampled
+// vote, a speech bubble shows one node's sample and its result instead.
 
 import { greatest, sort } from 'd3-array';
 import { addPath } from '../../../draw/arrow.js';

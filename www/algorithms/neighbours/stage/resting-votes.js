@@ -31,8 +31,8 @@ const MEAN_DEGREE_MAX = 5;
 const FULL_TURN = 2 * Math.PI;
 
 /**
- * Whether the stage shows received votes around the nodes. It does not in a sampled vote, where
- * most are never counted, or in an exam question, where the student must work them out.
+ * Whether the stage shows received votes around the nodes. They are hidden in a sampled vote, where
+ * most votes are never counted, and in an exam question, where the student must work them out.
  * @param {Scene} scene
  */
 export const hasRestingVotes = ({ trace: { header }, hasAnswers }) =>
@@ -138,7 +138,7 @@ function placeAround({ nodes, names, r, bendOf }, node, senders, radius) {
 }
 
 /**
- * Draws the votes that a node would count now, around that node.
+ * Draws a node's resting votes around it.
  * @param {Pen} pen
  * @param {Scene & { layout: { votes: ReturnType<typeof layOutVotes> } }} frame
  * @param {number} node

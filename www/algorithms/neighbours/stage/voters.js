@@ -31,8 +31,9 @@ const CHEST = 0.46;
 const NUMBER = { size: 0.54, sizeMin: 15, gap: 0.33, up: 0.55 };
 
 /**
- * Returns the smallest disc radius at which nodes are drawn as people, in px. It is infinite if
- * people cannot be used, for example because the nodes have names, which do not fit beside a head.
+ * Returns the smallest disc radius at which nodes are drawn as people, in px. Returns `Infinity` if
+ * they cannot be drawn as people at any size. For example, custom names would not fit beside a
+ * head.
  * @param {Scene} scene
  */
 export function voterRadiusMin({ hasPeople, names, trace }) {

@@ -1,5 +1,5 @@
-// Computes the positions of a network's nodes, either from its links or as a grid of squares. The
-// results are deterministic.
+// Arranges the nodes of a network, either according to their links or in a grid of squares. The
+// same network always gets the same arrangement.
 
 import { extent, range } from 'd3-array';
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
@@ -60,12 +60,12 @@ export function computePositions({ n, edges, settings: { graph, positions } }) {
 }
 
 /**
- * Computes node positions from the network's links once, and returns a function that fits them into
- * an area. A circular layout is stretched less than other shapes.
+ * Arranges the nodes according to their links. The positions are computed only once, and can then
+ * be stretched to fit any area.
  * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
  * @returns {(area: Box, largeRadiusMin?: number) => Arrangement} a function that fits the nodes
- *   into `area`. If they can have a radius of at least `largeRadiusMin`, it makes them large enough
- *   to be drawn as people
+ *   into `area`. If there is room for a radius of `largeRadiusMin`, the nodes are enlarged so that
+ *   they can be drawn as people
  */
 export function arrangeByLinks(header) {
   const all = computePositions(header).map((at) => at / COORDINATE_CENTER - 1);
@@ -151,7 +151,8 @@ export function normalizePositions(points) {
 }
 
 /**
- * Places the nodes row by row in the order of their ids, as large as possible.
+ * Arranges the nodes as squares, row by row in order of id. The squares are made as large as
+ * possible.
  * @param {number} n
  * @param {Box} area
  * @returns {Arrangement}

@@ -59,8 +59,8 @@ const LINK_CLEARANCE = 1.35;
  * @param {boolean} [hasTally]
  * @param {boolean} [hasOrbit] true to shrink the discs, which leaves a free ring around each of
  *   them
- * @param {number} [largeRadiusMin] if the discs can have at least this radius, they grow with the
- *   stage beyond their usual maximum size
+ * @param {number} [largeRadiusMin] if there is room for discs of this radius, they may grow beyond
+ *   their usual maximum size
  */
 export function layOut(scene, size, hasTally = true, hasOrbit = false, largeRadiusMin = Infinity) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;

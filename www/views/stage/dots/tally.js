@@ -29,8 +29,8 @@ const TEXT_PADDING_MIN = 4;
 const SYMBOL_PADDING_MIN = 17;
 
 /**
- * Reserves space below the nodes for the bar that counts them by value. Returns the bar's box (null
- * if the bar is hidden), and `nodesBottom`, the y at which the nodes' area ends.
+ * Reserves space below the nodes for the bar that counts them by value. Returns the bar's box,
+ * which is null if the bar is hidden, and the bottom edge of the nodes' area (`nodesBottom`).
  * @param {Size} size
  * @param {boolean} hasTally
  */
