@@ -10,7 +10,7 @@ import { expect, test } from './support/test.js';
 const SUMMARY = readFileSync(new URL('../../docs/SUMMARY.md', import.meta.url), 'utf8');
 const GUIDES = Array.from(SUMMARY.matchAll(/\((.*)\.md\)/g), ([, name]) => `./docs/${name}.html`);
 
-test('the menu leads to the guides, and they lead back @main', async ({ page }) => {
+test('the menu leads to the guides, and they lead back', async ({ page }) => {
   await page.goto('./');
   await page.locator('[data-action=more]').click();
   const opened = page.waitForEvent('popup');

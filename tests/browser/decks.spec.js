@@ -1,5 +1,5 @@
-// The three decks keep their last slides as they were left, from a server and from a disk, and
-// print with their pictures.
+// The three decks show their notes, keep their last slides as they were left, and print with their
+// pictures. They work both from a server and from a disk.
 
 import { deckPage } from '../../www/build/decks.js';
 import { DECKS, deckOfRuns } from '../page/support/decks.js';
@@ -48,6 +48,27 @@ for (const { title, file, slides, place, folder } of CASES)
     await expect(page).toHaveURL(new RegExp(`#/${index + 4}$`));
     await page.reload();
     await expect(page.locator('section.present h2')).toHaveText(slides[index + 3].title);
+  });
+
+for (const { title, file, slides } of DECKS)
+  test(`${title} has the slides, runs and notes of its Markdown`, async ({ page }) => {
+    await page.goto(`./${file}#/1`);
+    await page.locator('.reveal.ready').waitFor();
+    const shown = await page.locator('.slides > section').evaluateAll((sections) =>
+      sections.slice(1).map((section) => ({
+        title: section.querySelector('h2')?.textContent,
+        note: section.querySelector('.notes')?.textContent?.trim().replaceAll('\n', ' '),
+        fragment: section.querySelector('iframe')?.dataset.address?.split(/slide=\w+&/)[1],
+      })),
+    );
+    const plain = (/** @type {string} */ text) => text.replaceAll('*', '');
+    expect(shown).toEqual(
+      slides.map(({ title, note, fragment }) => ({ title, note: plain(note), fragment })),
+    );
+
+    const opening = page.waitForEvent('popup');
+    await page.keyboard.press('s');
+    await expect((await opening).locator('.speaker-controls-notes')).toContainText(slides[0].note);
   });
 
 /** In a frame: notes what it shows when it is printed. */

@@ -2,6 +2,7 @@
 // generated files are rebuilt when their sources change. Usage: `node www/build/dev.js PORT`.
 
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { join, relative } from 'node:path';
 import { promisify } from 'node:util';
@@ -49,7 +50,9 @@ async function build() {
 
 /** Builds run one at a time. All changes during a build share the next one. */
 function buildIfStale() {
-  lastBuild = lastBuild.then((succeeded) => (isStale ? build() : succeeded));
+  // `cargo xtask test` replaces the site by one without the guides.
+  const needsBuild = () => isStale || !existsSync(join(ROOT, 'dist/docs'));
+  lastBuild = lastBuild.then((succeeded) => (needsBuild() ? build() : succeeded));
   return lastBuild;
 }
 

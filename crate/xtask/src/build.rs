@@ -12,6 +12,16 @@ use crate::{notices, out_folder, package, setup, shell};
 /// Builds the site into `out`, which is relative to the current directory, or by default into
 /// `dist/`.
 pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
+    build_site(profile, out, true)
+}
+
+/// Builds the site in `dist/` for the quick tests. It lacks the guides, because compiling mdBook
+/// would make the first run of these tests a tenth slower.
+pub(crate) fn site_without_guides() -> Result<()> {
+    build_site(Profile::Preview, None, false)
+}
+
+fn build_site(profile: Profile, out: Option<&str>, has_guides: bool) -> Result<()> {
     // The bundler empties its output folder, so never give it the user's folder. Build elsewhere
     // and copy.
     let folder = match out {
@@ -24,8 +34,11 @@ pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<()> {
     bindings::generate(&small, profile, bindings::SMALL)?;
     println!("Bundling the page");
     shell::run(&["node", "www/build/site.js", shell::text(&folder)?])?;
-    println!("Building the guides");
-    shell::run(&["cargo", "run", "--package=bivouac-book", shell::text(&folder.join("docs"))?])?;
+    if has_guides {
+        println!("Building the guides");
+        let docs = folder.join("docs");
+        shell::run(&["cargo", "run", "--package=bivouac-book", shell::text(&docs)?])?;
+    }
     notices::of_site(&folder)?;
     fs::write(folder.join("version.txt"), version()).context("cannot write version.txt")?;
     if let Some(out) = out {

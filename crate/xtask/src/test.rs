@@ -107,11 +107,12 @@ fn build_native(tally: &mut Tally, options: Options) {
 }
 
 fn build_page(tally: &mut Tally, options: Options) {
+    if options.is_quick() {
+        return tally.check("the site builds", build::site_without_guides);
+    }
     let profile = if options.long { Profile::Full } else { Profile::Preview };
     tally.check("the site builds", || build::site(profile, None));
-    if !options.is_quick() {
-        tally.check("a core that fails on purpose builds", bindings::sabotaged);
-    }
+    tally.check("a core that fails on purpose builds", bindings::sabotaged);
 }
 
 fn lints(tally: &mut Tally) {

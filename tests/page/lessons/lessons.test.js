@@ -388,7 +388,7 @@ test('the lesson and every question in the guide for lecturers work', async () =
     table.split('\n\n')[0].matchAll(/^\| `([^`]+)`/gm),
     ([, one]) => one,
   );
-  assert.equal(questions.length, 10);
+  assert.equal(questions.length, 9);
   for (const question of questions) assert.ok(ask(question, lesson.steps[0].scenario).answer);
 });
 

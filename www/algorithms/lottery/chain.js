@@ -1,4 +1,4 @@
-// Arranges the blocks of a run in a tree, with queries for each node's chain tip at a tick and for
+// Builds the block tree of a run, and provides queries for each node's chain tip at a tick and for
 // the confirmation depth of a payment. Blocks are identified by their position in the order of
 // mining. The genesis block is not in the trace's tables, and has the position -1.
 

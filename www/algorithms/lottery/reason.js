@@ -1,4 +1,4 @@
-// Explains why a miner has its chain, and what has become of the merchant's payment.
+// Explains how a miner ended up with its chain, and what has become of the merchant's payment.
 
 import { t } from '../../i18n/index.js';
 import { joinSentences } from '../../ui/events.js';

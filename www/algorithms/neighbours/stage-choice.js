@@ -21,8 +21,8 @@ const NETWORK_MAX = { nodes: 2000, edges: 20_000 };
 export const hasLocalRounds = ({ trace }) => trace.header.algorithm === 'ben-or';
 
 /**
- * Whether a vote is small enough for the stage to show individual votes and let the user edit
- * edges.
+ * Whether the run has few enough nodes for the stage to show individual votes and let the user
+ * edit edges.
  * @param {Pick<Run, 'trace'>} run
  */
 export const isSmallVote = ({ trace: { header } }) => header.n <= SMALL_VOTE_MAX;

@@ -86,8 +86,8 @@ const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
 
 /**
  * Renders a node's variables as they are at the end of a tick. The program's own variables are
- * listed first. `me.round` is omitted, because several rounds without messages can pass within one
- * tick.
+ * listed first. `me.round` is omitted because it could be misleading: a single tick can span
+ * several rounds if no messages are sent in them.
  * @param {ProgramCall} call
  * @param {Run} run
  */

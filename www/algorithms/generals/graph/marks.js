@@ -1,5 +1,5 @@
-// Draws the symbols and labels for orders and generals. The execution graph uses them both in its
-// round panels and in its table.
+// Draws the symbols and labels for orders and generals. They appear in the execution graph's table
+// and in its panel for each round.
 
 import { drawCross, drawMask } from '../../../draw/glyphs.js';
 import { valueStyle } from '../../../draw/values.js';

@@ -1,4 +1,4 @@
-// Describes the graph of a vote as text, so that its worksheet can be solved with a screen reader.
+// Describes the network as text, so that students who use a screen reader can do the worksheet.
 
 import { html } from 'lit';
 import { capitalize, formatList, t } from '../../../i18n/index.js';
