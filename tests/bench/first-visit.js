@@ -38,6 +38,7 @@ const TYPES = { '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'applicat
  * then until the run moves, and until the answer is judged.
  */
 async function watch() {
+  const answers = location.search === '?answer';
   const attribute = (/** @type {string} */ selector, /** @type {string} */ name) =>
     document.querySelector(selector)?.getAttribute(name);
   /** @param {() => unknown} holds */
@@ -48,7 +49,7 @@ async function watch() {
   const drawn = await timeWhen(
     () => Number(attribute('.stage-canvas', 'width')) && attribute('[data-digest]', 'data-digest'),
   );
-  if (location.search !== '?answer') return fetch(`times?${drawn}`);
+  if (!answers) return fetch(`times?${drawn}`);
   await new Promise((resolve) => setTimeout(resolve, 2000));
   const answered = performance.now();
   /** @type {HTMLElement} */ (document.querySelector('[data-answer]')).click();

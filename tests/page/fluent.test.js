@@ -206,7 +206,7 @@ test('every id is used', () => {
 });
 
 /** The scripts that run only after the second download of translations. */
-const WAITS_FOR_LATER = /^(programs|views.how-it-works|views.many-runs|i18n.core)/;
+const WAITS_FOR_LATER = /^(programs|views.how-it-works|views.many-runs|ui.glossary|i18n.core)/;
 
 for (const [part, folders] of Object.entries(FOLDERS_BY_PART)) {
   test(`no other folder needs the translations of ${part}, which are loaded on demand`, () => {

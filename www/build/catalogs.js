@@ -30,11 +30,11 @@ const SHARED_KEYS = /^(about|param)-/;
 
 /**
  * Matches the keys of the UI texts that are downloaded after the first render: those for "All
- * settings", "How it works" and the checker. The first download has only the main value of each (a
- * title or label), without its Fluent attributes.
+ * settings", "How it works", the glossary and the checker. The first download has only
+ * the main value of each (a title or label), without its Fluent attributes.
  */
 const DEFERRED_KEYS =
-  /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|grade|story)$)/;
+  /^(about-|question-|term-|[\w-]+-help$|core-(units|measures|sweep|check|grade|story)$)/;
 
 /**
  * The source code of one dynamic import for each language and each separately downloaded group of
