@@ -1,4 +1,4 @@
-// How long it takes from a click on the label of a traitorous commander's order until the end of
+// How long it takes from a click on a traitorous commander's order in an inbox until the end of
 // the new run is drawn, in Chromium.
 
 import { positionOf, stageOf } from '../browser/support/stage.js';
@@ -28,7 +28,7 @@ async function visit(page, url) {
   await page.setViewportSize({ width: 1280, height: 600 });
   await page.goto(`${url}#v=2&alg=om&n=7&faulty=0,6&at=1000s`);
   await stageOf(page).click({ position: await positionOf(page, 2) });
-  const position = await positionOf(page, 'lie-0-2-round-1');
+  const position = await positionOf(page, 'lie-0-about-0');
   const times = [];
   for (let i = 0; i < CLICKS; i++) {
     const watch = await page.evaluateHandle(timeNextClick);
