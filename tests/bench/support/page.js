@@ -88,7 +88,8 @@ because on our shared virtual machine they can vary by a factor of two.
 
 ![How many times faster or slower Bivouac is than each tool of the table below](pictures/speed.svg)
 
-Each tool runs on a single thread, and the scale of the chart is logarithmic.
+Each tool runs on a single thread, and the scale of the chart is logarithmic. Builds of CPython can differ in speed by a factor of 1.5,
+so treat smaller differences as a tie.
 
 | work | against | Bivouac | the other | Bivouac is |
 |---|---|--:|--:|--:|
