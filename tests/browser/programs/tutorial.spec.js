@@ -7,9 +7,8 @@ test('“Learn” leads to the tutorial, whose program is checked in the page', 
   await page.locator('[data-action=lessons]').click();
   await page.goto(String(await page.getByRole('link', { name: /^Tutorial/ }).getAttribute('href')));
   const [wrong, right] = await page.locator('pre', { hasText: '# bivouac:' }).allTextContents();
-  await page.goto(`./${await page.getByText('#v=2&alg=program').textContent()}`);
+  await page.goto(await page.getByText('Open this program in the editor').evaluate(String));
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
-  await page.getByRole('tab', { name: 'Code' }).click();
 
   const write = async (/** @type {string} */ program) => {
     await page.getByRole('textbox', { name: 'Python program' }).click();
