@@ -7,7 +7,8 @@ test('“Learn” leads to the tutorial, whose program is checked in the page', 
   await page.locator('[data-action=lessons]').click();
   await page.goto(String(await page.getByRole('link', { name: /^Tutorial/ }).getAttribute('href')));
   const [wrong, right] = await page.locator('pre', { hasText: '# bivouac:' }).allTextContents();
-  await page.goto(await page.getByText('Open this program in the editor').evaluate(String));
+  const link = page.getByRole('link', { name: 'Open this program in the editor' });
+  await page.goto(await link.evaluate((el) => String(el)));
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
 
   const write = async (/** @type {string} */ program) => {
