@@ -104,6 +104,15 @@ test('a link waits for no dialog, no space-time diagram, and no other algorithmâ
   }
 });
 
+test('a link to a program asks for the scripts of its editor before the core has arrived', async ({
+  page,
+}) => {
+  await page.route('**/*.wasm', () => {});
+  const request = page.waitForRequest(/assets\/services-.*\.js$/);
+  await page.goto('./#v=2&alg=raft&n=3', { waitUntil: 'commit' });
+  await request;
+});
+
 test('a lesson says that it loads, and fetches the full core after its first picture', async ({
   page,
 }) => {

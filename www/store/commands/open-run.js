@@ -212,6 +212,7 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
     const { alg } = parseParams(text);
     const example = EXAMPLES.find(({ algorithm }) => algorithm === alg);
     if (example) loadUi(example).catch(() => {});
+    if (example?.family === 'programs') programs().catch(() => {});
   }
 
   /**
