@@ -207,7 +207,7 @@ for (const [family, kinds] of Object.entries(FAMILIES)) {
 const PLAYABLE = EXAMPLES.filter(({ text }) => parse(text).parsed.cost.band !== 'refuse');
 
 test('every example has a short Story, and headlines of at most 100 characters', () => {
-  for (const { name, text } of sampleOf(PLAYABLE, { quick: 16, all: 4 })) {
+  for (const { name, text } of sampleOf(PLAYABLE, { quick: 16 })) {
     const store = storeAt(text, 0);
     const story = displayedStory(store.state(), store.run());
     for (const headline of story.map(entryHeadline).map(textOf))

@@ -83,7 +83,7 @@ example-push-waves = Gossip: Eine Zahlung verbreitet sich
     .text = Immer wenn ein Knoten die Zahlung erhält, leitet er sie an drei andere weiter. Nach vier
         Hops hat sie alle Knoten erreicht. Insgesamt erhält jeder Knoten etwa fünf Kopien.
 example-crash-gossip = Gossip: Ein Client gibt doppelt aus
-    .text = Ein Client gibt dasselbe Geld doppelt aus: Die Hälfte seiner Nachbarn erhält Version A
+    .text = Ein Client gibt dasselbe Geld doppelt aus. Die Hälfte seiner Nachbarn erhält Version A
         einer Zahlung, der Rest Version B. Jeder Knoten behält die Version, die zuerst ankommt.
 example-two-places = Gossip zwischen zwei Kontinenten
     .text = Die Knoten 0 bis 5 liegen auf einem Kontinent, die Knoten 6 bis 11 auf einem anderen.

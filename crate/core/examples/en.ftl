@@ -79,7 +79,7 @@ example-push-waves = Gossip: one payment spreads
     .text = Whenever a node receives the payment, it forwards it to three others. After four hops
         the payment has reached every node. In total, each node receives about five copies.
 example-crash-gossip = Gossip: a client spends twice
-    .text = A client spends the same money twice by sending version A of a payment to half of its
+    .text = A client spends the same money twice. It sends version A of a payment to half of its
         neighbours and version B to the rest. Each node keeps the version that arrives first.
 example-two-places = Gossip between two continents
     .text = Nodes 0 to 5 are on one continent, and nodes 6 to 11 on another. A payment reaches every
