@@ -80,9 +80,11 @@ function notePrintedState() {
     const other = document.querySelector(
       '.graph svg path, #step-view svg path, .runs-figure circle, .block-card',
     );
+    // A step that has no run shows a table instead.
+    const table = document.querySelector('[data-text-only] #lesson table');
     const track = document.querySelector('.track');
     document.body.dataset.printed = JSON.stringify({
-      hasPicture: canvases.some(hasInk) || other !== null,
+      hasPicture: canvases.some(hasInk) || other !== null || Boolean(table?.checkVisibility()),
       isAtEnd: track?.ariaValueNow === track?.ariaValueMax,
       isComputing: document.querySelector('[data-sweep=running]') !== null,
       phase: document.body.dataset.lesson ?? 'done',

@@ -75,12 +75,14 @@ for (const screen of PHONES) {
       '#stage :is(canvas:not(.legend), .step-body:has(> svg, .inbox:not([data-strip]), .replicated-logs, .block-card, .runs-figure)):visible',
     );
     for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SAMPLE) {
+      const [name, number] = step.split('.');
+      const { show } = lessonOf(name).steps[+number - 1];
+      if (show.view === 'none') continue;
       await page.goto('about:blank');
       await page.goto(`./#lesson=${step}`);
       await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
       // Two worlds are the exception: they share the room, so that both can be seen at once.
-      const [name, number] = step.split('.');
-      const count = lessonOf(name).steps[+number - 1].show.worlds.length === 2 ? 2 : 1;
+      const count = show.worlds.length === 2 ? 2 : 1;
       await expect(picture, step).toHaveCount(count);
       // Inboxes below a picture take some of its room.
       const hasInboxes = await page.locator('[data-strip], .world-inboxes').count();
