@@ -27,7 +27,8 @@ const loadLessonModules = () =>
 
 /**
  * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets. `data-still` marks
- * a step that has no timeline, and `data-text-only` one that has no picture.
+ * a step that has no timeline, `data-text-only` one that has no picture, and `data-worlds` one that
+ * shows runs side by side.
  * @param {Store} store
  */
 function syncLessonPhase(store) {
@@ -37,6 +38,7 @@ function syncLessonPhase(store) {
     else delete dataset.lesson;
     document.body.toggleAttribute('data-still', lesson?.rules.isStill === true);
     document.body.toggleAttribute('data-text-only', lesson?.show.view === 'none');
+    document.body.toggleAttribute('data-worlds', Boolean(lesson?.show.worlds.length));
   });
 }
 

@@ -185,8 +185,8 @@ test('on a phone, a lesson opens at its picture, and the header can be scrolled 
   await expect(page.locator('#header')).toBeInViewport({ ratio: 1 });
 });
 
-/** Answers below a table, answers below a large army, and a stepper. */
-const TASK_SAMPLE = ['three-generals.1', 'oral-messages.2', 'three-generals.4'];
+/** Answers below a table, below a large army and below a world, and a stepper. */
+const TASK_SAMPLE = ['three-generals.1', 'oral-messages.2', 'oral-messages.8', 'three-generals.4'];
 
 for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : TASK_SAMPLE) {
   test(`on a phone, the run of ${step} arrives without moving a control of the task`, async ({
@@ -194,14 +194,17 @@ for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : TASK_SAMPLE
   }) => {
     await page.setViewportSize(PHONES[0]);
     await holdDownloads(page, '**/*.woff2');
-    const release = await holdDownloads(page, '**/*.wasm');
+    const release = await holdDownloads(page, '**/{*.wasm,en_later-*.js}');
     await page.goto(`./#lesson=${step}`);
-    await page.locator('#lesson-heading').waitFor();
-    const moved = await page.evaluateHandle(() => {
+    // A lesson with random numbers has no task until the core has drawn them.
+    const hasDraws = lessonOf(step.split('.')[0]).steps.some(({ draw }) => draw);
+    if (!hasDraws) await page.locator('#lesson-heading').waitFor();
+    const scope = hasDraws ? '#lesson:has(.lesson-task)' : '#lesson';
+    const moved = await page.evaluateHandle((selector) => {
       const firstTops = new Map();
       const labels = new Set();
       function checkFrame() {
-        for (const el of document.querySelectorAll('.lesson-text ~ :not(footer) :enabled')) {
+        for (const el of document.querySelectorAll(selector)) {
           if (!el.checkVisibility({ visibilityProperty: true })) continue;
           const { top } = el.getBoundingClientRect();
           if (!firstTops.has(el)) firstTops.set(el, top);
@@ -211,7 +214,7 @@ for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : TASK_SAMPLE
       }
       checkFrame();
       return labels;
-    });
+    }, `${scope} .lesson-text ~ :not(footer) :enabled`);
     // The page asks for its fonts after it has drawn the run.
     await Promise.all([page.waitForRequest('**/*.woff2'), release()]);
     await page.evaluate(() => new Promise(requestAnimationFrame));

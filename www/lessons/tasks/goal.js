@@ -8,7 +8,12 @@ import { errorText, requestErrorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
 import { programIn } from '../../programs/library.js';
-import { allowsMoves, isWaiting, NODE_ACTION_PARTS } from '../../store/lesson-state.js';
+import {
+  allowsMoves,
+  isWaiting,
+  NODE_ACTION_PARTS,
+  stepShowsPart,
+} from '../../store/lesson-state.js';
 import { noticeAction } from '../../store/state.js';
 import {
   decodeValue,
@@ -334,7 +339,12 @@ export function goalStatus({ store, state }, advice = t('lesson-not-yet')) {
     return html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
   if (phase === 'checking') return checkingProgress();
   const hasTried = Object.keys(settings).length > 0 || hasEndedMove(store.state());
-  if (phase !== 'trying' || !hasTried) return nothing;
+  if (phase !== 'trying' || !hasTried) {
+    // Keep the room for the note, or the buttons above it would move at every pause.
+    return stepShowsPart(store.state(), 'timeouts')
+      ? html`<p class="quiet reserved">${t('lesson-waiting')}</p>`
+      : nothing;
+  }
   const failure = store.run()?.report.output?.error;
   return html`<p class="outcome">${problem || (failure ? errorText(failure.error) : advice)}</p>`;
 }
