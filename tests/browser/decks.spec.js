@@ -80,7 +80,7 @@ function notePrintedState() {
     const other = document.querySelector(
       '.graph svg path, #step-view svg path, .runs-figure circle, .block-card',
     );
-    // A step that has no run shows a table instead.
+    // If a slide shows a lesson step without a run, its table counts as its picture.
     const table = document.querySelector('[data-text-only] #lesson table');
     const track = document.querySelector('.track');
     document.body.dataset.printed = JSON.stringify({

@@ -340,7 +340,7 @@ export function goalStatus({ store, state }, advice = t('lesson-not-yet')) {
   if (phase === 'checking') return checkingProgress();
   const hasTried = Object.keys(settings).length > 0 || hasEndedMove(store.state());
   if (phase !== 'trying' || !hasTried) {
-    // Keep the room for the note, or the buttons above it would move at every pause.
+    // Reserve space for the "paused" message, or the timer buttons would move at every pause.
     return stepShowsPart(store.state(), 'timeouts')
       ? html`<p class="quiet reserved">${t('lesson-waiting')}</p>`
       : nothing;
