@@ -81,7 +81,8 @@ function showParameterNotices(store, query) {
  */
 export function withoutFrameParameters(href) {
   const address = new URL(href);
-  for (const key of [...Object.keys(FRAME_PARAMETERS), 'counted']) address.searchParams.delete(key);
+  for (const key of [...Object.keys(FRAME_PARAMETERS), 'counted', 'resume'])
+    address.searchParams.delete(key);
   return address.href;
 }
 
@@ -228,7 +229,7 @@ function presentInFullScreen(store, view) {
 }
 
 /**
- * Applies the URL parameters for embedding: `controls`, `autoplay`, `slide`, `exits` and `counted`.
+ * Applies the URL parameters for embedding, such as `controls`, `autoplay` and `slide`.
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons
@@ -254,6 +255,8 @@ export function applyFrameParameters(store, commands, lessons, query) {
   if (!isFramed()) return;
   const counted = query.get('counted');
   if (counted !== null && STEP_LIST.test(counted)) dataset.counted = counted;
+  const resume = query.get('resume');
+  if (resume !== null) dataset.resume = resume;
   const slide = query.get('slide');
   const waitsForClicker = slide === 'hold' || slide === 'step';
   if (waitsForClicker) dataset.slide = slide;

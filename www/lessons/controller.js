@@ -17,8 +17,8 @@ import { fnv1a } from '../store/share-link.js';
 import { noticeAction } from '../store/state.js';
 import { loadSpacetimeRenderer } from '../views/stage/frame.js';
 import { checkAnswers, readLesson } from './check.js';
-import { drawExercise, isExercise, withExercise } from './exercise.js';
-import { taskFingerprint } from './progress.js';
+import { chooseSeeds, drawExercise, isExercise, withExercise } from './exercise.js';
+import { homeworkFingerprint } from './homework/fingerprint.js';
 import { worldScenario } from './show.js';
 import { startTick, withSettings } from './settings.js';
 import { requestErrorText } from '../i18n/core-texts.js';
@@ -33,7 +33,7 @@ import { requestErrorText } from '../i18n/core-texts.js';
 
 /**
  * @typedef {{ commands: Commands, progress: Progress, mayAutoplay: () => boolean,
- *   loadLesson: (name: string) => Promise<Lesson> }} Services
+ *   loadLesson: (name: string) => Promise<Lesson>, isSlide?: boolean }} Services
  */
 /** @typedef {Services & { store: Store, update: (change: Partial<LessonState> | null) => void }} Page */
 
@@ -152,7 +152,8 @@ const firstPhase = ({ task }) => task?.kind.firstPhase ?? 'done';
 async function resumeStep(page, step, lastState) {
   const { store, commands, update } = page;
   const { lesson, opened, now, playing } = lastState;
-  update({ ...lesson, settings: { ...lesson?.settings }, runs: [] });
+  const { seeds } = /** @type {LessonState} */ (store.state().lesson);
+  update({ ...lesson, seeds, settings: { ...lesson?.settings }, runs: [] });
   const { text = '', from } = opened ?? {};
   const isOpen = await (showsMove(lastState)
     ? commands.openRun(text, { from, confirmed: true })
@@ -194,7 +195,7 @@ async function prepareExercise(page, lesson) {
 /**
  * Creates the functions that open a lesson and go to one of its steps.
  * @param {Page} page
- * @param {(name: 'openRun' | 'onOpen' | 'onRestart') => unknown} tellTask
+ * @param {(name: 'openRun' | 'onOpen') => unknown} tellTask
  */
 function createLessonOpener(page, tellTask) {
   const { store, commands, update, loadLesson, progress, mayAutoplay } = page;
@@ -202,8 +203,6 @@ function createLessonOpener(page, tellTask) {
   let lesson = null;
   /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
   const lastStates = new Map();
-  /** @type {Map<number, string | null>} the seed of each visited run of the lesson, by its line */
-  const seeds = new Map();
   /** The tick at which the current step opened. */
   let firstTick = 0;
   const state = () => /** @type {LessonState} */ (store.state().lesson);
@@ -224,14 +223,13 @@ function createLessonOpener(page, tellTask) {
   async function go(at, change = {}) {
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
-    const { task, show, runLine } = lesson.steps[index];
+    const { task, show } = lesson.steps[index];
     const needsExercise = isExercise(lesson.steps[index]);
     const key = `${state().name} ${index}`;
-    const seed = change.seed ?? seeds.get(runLine) ?? state().seed;
-    seeds.set(runLine, seed);
+    const seed = (change.seeds ?? state().seeds)[index] ?? null;
     if (index === state().step && !change.fingerprint) {
       lastStates.delete(key);
-      tellTask('onRestart');
+      progress.saveForStep(state(), 'sheets', undefined);
     }
     // Close the previous run first, because the new step may name nodes that it does not have.
     commands.closeRun();
@@ -275,11 +273,10 @@ function createLessonOpener(page, tellTask) {
    * @param {Pick<LessonState, 'name' | 'packed'>} source
    * @param {(core: Core) => Promise<ParseResult>} read
    * @param {number} [at] by default where the user left the lesson, unless it is finished
-   * @param {string | null} [givenSeed] by default a fresh one
+   * @param {string | null} [givenSeed] the seed in the lesson's URL
    */
   async function openWith(source, read, at, givenSeed) {
     lesson = null;
-    seeds.clear();
     update(null);
     update({ ...source, step: at ?? 0, seed: givenSeed ?? null, phase: 'checking', settings: {} });
     const hasMovedOn = watchForMovingOn(store);
@@ -294,10 +291,10 @@ function createLessonOpener(page, tellTask) {
     if (hasMovedOn()) return;
     if (!next || problems.length > 0) return update({ problems, step: 0, phase: 'done' });
     lesson = next;
-    const fingerprint = taskFingerprint(next, source.packed !== '');
-    const { step: lastStep, finished } = progress.read({ ...source, fingerprint });
-    update({ seed });
-    await go(at ?? (finished ? 0 : lastStep), { fingerprint });
+    const stored = progress.open(source);
+    const first = Math.min(at ?? (stored.finished ? 0 : stored.step), next.steps.length - 1);
+    const seeds = seed ? chooseSeeds(next, stored, { step: first, seed: givenSeed }, seed) : [];
+    await go(first, { seeds, fingerprint: homeworkFingerprint(source, next) });
   }
 
   /**
@@ -377,7 +374,7 @@ export function createLessonController(store, services) {
 
   /**
    * Calls a function of the current task's kind, if there is a task and the kind has that function.
-   * @param {'openRun' | 'onOpen' | 'onRestart' | 'onMove' | 'onChange' | 'reveal'} name
+   * @param {'openRun' | 'onOpen' | 'onMove' | 'onChange' | 'reveal'} name
    * @returns {unknown}
    */
   function tellTask(name) {
@@ -423,7 +420,30 @@ export function createLessonController(store, services) {
     async drawAnother() {
       const hasMovedOn = watchForMovingOn(store);
       const seed = await freshSeed(commands);
-      if (!hasMovedOn()) await opener.go(state().step, { seed });
+      if (hasMovedOn()) return;
+      const { steps } = /** @type {Lesson} */ (opener.lesson());
+      const seeds = state().seeds.map((old, i) =>
+        steps[i].runLine === step().runLine ? seed : old,
+      );
+      await opener.go(state().step, { seeds });
+    },
+    /**
+     * Saves the answers in the step's worksheet, with the lesson's `guess`. A worksheet that was
+     * revealed is not saved, so it is asked again.
+     * @param {string[]} answers
+     */
+    saveSheet(answers) {
+      const { seed, guess, isRevealed } = state();
+      progress.saveForStep(state(), 'sheets', isRevealed ? undefined : { seed, answers, guess });
+    },
+    /**
+     * Returns the saved answers to the step's exercise, if there are any. A slide ignores them, so
+     * that a rehearsal does not give the answers away in the lecture.
+     */
+    savedSheet() {
+      const sheet = progress.read(state()).sheets[state().step];
+      const isSameExercise = !step().draw || sheet?.seed === state().seed;
+      return isSameExercise && !services.isSlide ? sheet : undefined;
     },
     finish: () => update({ phase: 'done' }),
     /** The name of the lesson after the open one, or null. */

@@ -17,6 +17,7 @@ import { nodesPhrase, timeText } from '../ui/names.js';
 /** @import { Core, ReportLine } from './check.js' */
 /** @import { Choice } from './directives.js' */
 /** @import { Lesson, Step } from './parse.js' */
+/** @import { Work } from './progress.js' */
 
 const PLACEHOLDER = /\{\{([^{}]*)\}\}/g;
 /** In these kinds of Markdown nodes, double braces are not a placeholder. */
@@ -34,6 +35,33 @@ const blanksOf = ({ task }) => task?.kind.blanks?.(task) ?? [];
  * @param {Step} step
  */
 export const isExercise = (step) => step.draw !== '' || blanksOf(step).length > 0;
+
+/**
+ * Returns the seed of each step of a lesson that is being opened.
+ *
+ * | the URL has                    | seeds                                                   |
+ * |--------------------------------|---------------------------------------------------------|
+ * | the step's last seed (reload)  | each step keeps its last seed                           |
+ * | another seed                   | all steps get it, so that a class has the same numbers  |
+ * | no seed                        | half-done exercises keep theirs, the others get `fresh` |
+ *
+ * @param {Lesson} lesson
+ * @param {Work} work what is stored
+ * @param {{ step: number, seed?: string | null }} address
+ * @param {string} fresh the seed in the URL, or else a random one
+ */
+export function chooseSeeds({ steps }, { seeds, sheets }, address, fresh) {
+  const halfDoneSeeds = steps.map((step, index) => {
+    const { seed = null, answers = [], guess = null } = sheets[index] ?? {};
+    return (answers.length > 0 || guess) && answers.length < blanksOf(step).length ? seed : null;
+  });
+  const isReload = address.seed === seeds[address.step];
+  const kept = address.seed ? (isReload ? seeds : []) : halfDoneSeeds;
+  // Steps that share a run share its seed.
+  return steps.map(
+    ({ runLine }) => kept.find((seed, i) => seed && steps[i]?.runLine === runLine) ?? fresh,
+  );
+}
 
 /**
  * Describes why the core has found no exercise, at the line of the blank or of the run.

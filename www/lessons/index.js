@@ -11,7 +11,7 @@ import { createLessonController } from './controller.js';
 import { lessonList, LESSONS, loadLesson } from './list.js';
 import * as panel from './panel.js';
 import { PRACTICE } from './practice.js';
-import { createProgress } from './progress.js';
+import { createProgress, parseWork } from './progress.js';
 import * as stepView from './step-view.js';
 
 /**
@@ -34,17 +34,23 @@ const TEXT_BYTES_MAX = 1024 * 1024;
  * @param {LessonServices} services
  */
 export function startLessons(el, store, { commands, documents, firstRun }) {
-  const { slide, counted } = document.documentElement.dataset;
-  const progress = createProgress(
-    // If the page around the frame keeps the progress, the browser's own is neither shown nor changed.
-    counted === undefined ? documents : createDocuments(null),
-    (message) => isFramed() && parent.postMessage(message, '*'),
-    splitList(counted).map(Number),
-  );
+  const { slide, counted, resume } = document.documentElement.dataset;
+  const tell = (/** @type {object} */ message) => isFramed() && parent.postMessage(message, '*');
+  const work = resume === undefined ? undefined : parseWork(resume);
+  // If the page around the frame keeps the progress, the browser's own is neither shown nor changed.
+  const progress =
+    counted === undefined && !work
+      ? createProgress(documents, { tell })
+      : createProgress(createDocuments(null), {
+          tell,
+          counted: splitList(counted).map(Number),
+          work,
+        });
   const control = createLessonController(store, {
     commands,
     progress,
     loadLesson,
+    isSlide: Boolean(slide),
     mayAutoplay: () => !slide && !prefersReducedMotion(),
     names: LESSONS,
     firstRun,
@@ -75,7 +81,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
 
   return {
     /** @param {Partial<import('../store/address.js').LessonAddress>} address */
-    async openAddress({ name, packed = '', step, seed }) {
+    async openAddress({ name, packed = '', step, seed = work?.seeds?.[step ?? 0] }) {
       if (name) return open(name, step, seed);
       const text = await unpack(packed, TEXT_BYTES_MAX);
       return text === null ? refuse(t('lesson-damaged')) : control.openText(text, step ?? 0, seed);

@@ -11,7 +11,6 @@ import * as icons from '../ui/icons.js';
 import { parseLesson } from './parse.js';
 import { PRACTICE } from './practice.js';
 import { withPrograms } from './programs.js';
-import { taskFingerprint } from './progress.js';
 
 /** @import { Lesson } from './parse.js' */
 /** @import { Progress } from './progress.js' */
@@ -71,7 +70,7 @@ export async function lessonList(progress, open, openAssignment) {
   const card = (name) => {
     const index = names.indexOf(name);
     const { title, summary, steps } = all[index];
-    const { step, finished } = progress.read({ name, fingerprint: taskFingerprint(all[index]) });
+    const { step, finished } = progress.read({ name });
     const state = finished
       ? t('lesson-finished')
       : step > 0

@@ -1,41 +1,76 @@
 // Remembers the user's progress in each lesson, and which lesson is open. Inside an iframe, it also
 // reports the progress to the host page (docs/embedding.md).
+//
+// Progress is stored under the lesson's name and by the number of the step, so it depends neither on
+// the lesson's wording nor on its parser. The steps of a built-in lesson must therefore keep their
+// numbers. The name of a custom lesson is a hash of its text.
 
-import { toString } from 'mdast-util-to-string';
-import { fnv1a } from '../store/share-link.js';
+import { tryOrNull } from '../platform/browser.js';
+import { readEarlierFormats } from './earlier-progress.js';
 
 /** @import { Documents } from '../platform/documents.js' */
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { Lesson } from './parse.js' */
 
 /**
- * @typedef {{ step: number, counted: number[], finished: boolean, lines: Record<number, string>,
- *   sheets: Record<number, Partial<LessonState> | null> }} LessonProgress `counted` has the steps, from
- *   1, that count towards finishing. By the index of the step, `lines` has what the user has typed as
- *   the missing line of a program, and `sheets` the answers in a worksheet
+ * The user's answers in a worksheet.
+ * @typedef {object} Sheet
+ * @property {string | null} seed the seed of the exercise that they answer
+ * @property {string[]} answers one for each blank so far
+ * @property {string | null} guess the text in the input field, or the latest choice
  */
-/** @typedef {Pick<LessonState, 'name' | 'fingerprint'>} LessonKey */
+/**
+ * What the user has entered in a lesson, by the index of the step.
+ * @typedef {object} Work
+ * @property {readonly (string | null)[]} seeds
+ * @property {Record<number, string>} lines what was typed as the missing line of a program
+ * @property {Record<number, Sheet | undefined>} sheets
+ */
+/**
+ * @typedef {Work & { step: number, counted: number[], finished: boolean }} LessonProgress `step` is
+ *   the index of the last open step. `counted` has the steps, from 1, that count towards finishing
+ */
+/**
+ * The page around an iframe.
+ * @typedef {object} Host
+ * @property {(message: object) => unknown} [tell]
+ * @property {number[]} [counted] the completed steps that it has on record
+ * @property {Partial<Work>} [work] what it has on record, if it keeps the user's work
+ */
 /** @typedef {ReturnType<typeof createProgress>} Progress */
 
 /**
- * Returns a hash of a lesson's tasks, their runs and their step numbers. Progress is stored by step
- * number, so saved progress becomes invalid when this hash changes.
- * @param {Lesson} lesson
- * @param {boolean} [isCustom] true to hash the wording of the tasks too, since rewording can change
- *   what a question asks. Pass false for built-in lessons, whose hash must be the same in all
- *   languages
+ * The version of `LessonProgress`. To change the meaning or the type of a field, raise this number,
+ * and convert the previous format in earlier-progress.js.
  */
-export function taskFingerprint({ steps }, isCustom = false) {
-  const tasks = steps.map(
-    ({ task, scenario, draw }) =>
-      task && { ...task, kind: task.kind.directive, scenario: scenario + draw },
-  );
-  const json = JSON.stringify(tasks, (key, value) => {
-    if (key === 'line' || key === 'explanation') return undefined;
-    if (key === 'text' || key === 'label') return isCustom ? toString(value) : undefined;
-    return value;
+const FORMAT = 3;
+
+/** @type {LessonProgress} */
+const NO_PROGRESS = { step: 0, counted: [], finished: false, seeds: [], lines: {}, sheets: {} };
+
+/**
+ * Parses the work that a host page has kept. It arrives in a URL, so its types are enforced.
+ * @param {string} json
+ * @returns {Partial<Work>} empty if the text is damaged
+ */
+export function parseWork(json) {
+  /** @type {(record: object, convert: (value: any) => any) => Record<number, any>} */
+  const mapValues = (record, convert) =>
+    Object.fromEntries(Object.entries(record).map(([step, value]) => [step, convert(value)]));
+  const toSeed = (/** @type {unknown} */ seed) => /^\d+$/.exec(String(seed))?.[0] ?? null;
+  const work = tryOrNull(() => {
+    const { seeds, lines = {}, sheets = {} } = JSON.parse(json);
+    return {
+      seeds: seeds.map(toSeed),
+      lines: mapValues(lines, String),
+      sheets: mapValues(sheets, ({ seed, answers, guess }) => ({
+        seed: toSeed(seed),
+        answers: answers.map(String),
+        guess: String(guess ?? ''),
+      })),
+    };
   });
-  return fnv1a(json).toString(36);
+  return work ?? {};
 }
 
 /**
@@ -59,69 +94,77 @@ const hasDoneTask = ({ phase, guess, answer, isRevealed }) =>
 /**
  * Creates the functions that read and save lesson progress.
  * @param {Documents} documents
- * @param {(message: object) => unknown} [tellHost]
- * @param {number[]} [countedByHost] the completed steps that the host page has on record. They are
- *   credited to the first lesson that is opened
+ * @param {Host} [host] its records belong to the first lesson that is opened
  */
-export function createProgress(documents, tellHost, countedByHost = []) {
+export function createProgress(documents, host = {}) {
   /** What was last saved, so that nothing is saved or told twice in a row. */
   let lastSaved = '';
-  const documentId = (/** @type {LessonKey} */ { name, fingerprint }) => `${name}/${fingerprint}`;
+  let hostRecords = host.counted && { counted: host.counted, ...host.work };
   /**
-   * @param {LessonKey} key
+   * @param {Pick<LessonState, 'name'>} lesson
    * @returns {LessonProgress}
    */
-  const read = (key) => ({
-    step: 0,
-    counted: [],
-    finished: false,
-    lines: {},
-    sheets: {},
-    ...documents.read('answers', documentId(key)),
+  const read = ({ name }) => ({
+    ...NO_PROGRESS,
+    ...(documents.read('progress', `${FORMAT}/${name}`) ?? readEarlierFormats(documents, name)),
   });
   /**
-   * @param {LessonKey} key
+   * @param {Pick<LessonState, 'name'>} lesson
    * @param {Partial<LessonProgress>} change
    */
-  const update = (key, change) =>
-    documents.write('answers', documentId(key), { ...read(key), ...change });
+  function update({ name }, change) {
+    const progress = { ...read({ name }), ...change };
+    documents.write('progress', `${FORMAT}/${name}`, progress);
+    if (!host.work) return;
+    const { seeds, lines, sheets } = progress;
+    const work = JSON.stringify({ seeds, lines, sheets });
+    host.tell?.({ type: 'bivouac:work', lesson: name, work });
+  }
   const setOpen = (/** @type {string | null} */ open) => documents.write('visit', 'last', { open });
 
   return {
     read,
     /**
-     * Saves what the user has typed in the current step.
+     * Returns the progress of a lesson that is being opened.
+     * @param {Pick<LessonState, 'name'>} lesson
+     */
+    open(lesson) {
+      if (hostRecords) update(lesson, hostRecords);
+      hostRecords = undefined;
+      lastSaved = '';
+      return read(lesson);
+    },
+    /**
+     * Saves what the user has entered in the current step.
      * @template {'lines' | 'sheets'} K
      * @param {LessonState} state
      * @param {K} key
-     * @param {LessonProgress[K][number]} value
+     * @param {Work[K][number]} value
      */
     saveForStep: (state, key, value) =>
       update(state, { [key]: { ...read(state)[key], [state.step]: value } }),
     /**
-     * Records that a step has opened, or that it now counts.
+     * Records that a step has opened, that it has a new exercise, or that it now counts.
      * @param {LessonState} state
      * @param {Lesson} lesson
      */
     save(state, lesson) {
-      const { name, packed } = state;
+      const { name, packed, seeds } = state;
       const step = state.step + 1;
       const required = requiredSteps(lesson);
       const counts = required.includes(step) && hasDoneTask(state);
-      if (lastSaved === `${name} ${step} ${counts}`) return;
-      lastSaved = `${name} ${step} ${counts}`;
+      if (lastSaved === `${step} ${counts} ${seeds}`) return;
+      lastSaved = `${step} ${counts} ${seeds}`;
       const steps = lesson.steps.length;
-      tellHost?.({ type: 'bivouac:step', lesson: name, step, steps, required, counts });
-      const counted = [...new Set(read(state).counted.concat(countedByHost, counts ? step : []))];
-      countedByHost = [];
-      const finished = required.every((one) => counted.includes(one));
-      update(state, { step: state.step, counted, finished });
+      host.tell?.({ type: 'bivouac:step', lesson: name, step, steps, required, counts });
+      const before = read(state);
+      const counted = [...new Set(before.counted.concat(counts ? step : []))];
+      // A lesson stays finished when a later version adds steps to it.
+      const finished = before.finished || required.every((one) => counted.includes(one));
+      update(state, { step: state.step, counted, finished, seeds });
       // A custom lesson cannot be resumed, because its text exists only in its link.
       if (!packed) setOpen(name);
     },
-    leave() {
-      lastSaved = '';
-      setOpen(null);
-    },
+    leave: () => setOpen(null),
   };
 }

@@ -49,7 +49,7 @@ export const hasAddress = () => location.protocol !== 'about:';
 
 /** The keys of a link that configure the page. They are not part of a scenario. */
 export const PAGE_PARAMETERS =
-  'controls autoplay slide exits counted view layout follow around branch node theme lang'.split(
+  'controls autoplay slide exits counted resume view layout follow around branch node theme lang'.split(
     ' ',
   );
 const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);

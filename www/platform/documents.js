@@ -7,8 +7,9 @@
 import { tryOrNull } from './browser.js';
 
 /**
- * @typedef {'python' | 'answers' | 'visit'} DocumentKind part of the storage key: a saved program,
- *   the answers given in a lesson, or (`visit`) which lesson the user left open
+ * @typedef {'python' | 'progress' | 'answers' | 'visit'} DocumentKind part of the storage key: a
+ *   saved program, the progress in a lesson, (`answers`) that progress in an earlier format, or
+ *   (`visit`) which lesson the user left open
  */
 /** @typedef {ReturnType<typeof createDocuments>} Documents */
 /**

@@ -148,7 +148,7 @@ export const rulesFor = ({ view, parts }) => ({
  * @typedef {object} LessonState
  * @property {string} name the file name of a built-in lesson, or the id of a custom one
  * @property {string} title
- * @property {string} fingerprint a hash of the lesson's tasks, under which its progress is stored
+ * @property {string} fingerprint identifies the lesson in a homework package; empty until it has opened
  * @property {string} packed the compressed text of a custom lesson, for the URL; empty for a
  *   built-in lesson
  * @property {readonly Problem[]} problems errors in the lesson's source. A lesson with errors has
@@ -156,6 +156,7 @@ export const rulesFor = ({ view, parts }) => ({
  * @property {number} step the index of the current step, from 0
  * @property {string | null} seed determines the settings that the step draws; null if no step of the
  *   lesson draws any
+ * @property {readonly (string | null)[]} seeds the `seed` of each step
  * @property {Exercise | null} exercise null until it is drawn, and in a step that needs none
  * @property {'asking' | 'checking' | 'playing' | 'trying' | 'done'} phase `asking`: waiting for the
  *   user's first choice; `checking`: the core is checking the lesson, drawing an exercise, or
@@ -187,6 +188,7 @@ const INITIAL_LESSON = Object.freeze({
   problems: [],
   step: 0,
   seed: null,
+  seeds: [],
   exercise: null,
   phase: 'asking',
   guess: null,

@@ -19,7 +19,7 @@ import { typesetFormulas } from '../../../www/markdown/parse.js';
 import { preprocessSource } from '../../../www/markdown/source.js';
 import { LessonError, parseLesson } from '../../../www/lessons/parse.js';
 import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks/question.js';
-import { createProgress, taskFingerprint } from '../../../www/lessons/progress.js';
+import { createProgress } from '../../../www/lessons/progress.js';
 import { lessonToResume } from '../../../www/app/lessons.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
@@ -77,11 +77,6 @@ test('every language has the same lessons with the same steps, runs and question
     assert.deepEqual(lessonNames(language), lessonNames('en'));
     for (const name of lessonNames(language)) {
       assert.deepEqual(shapeOf(lessonOf(name, language)), shapeOf(lessonOf(name)), name);
-      // Otherwise a change of language would drop the user's progress.
-      const [translated, english] = [language, 'en'].map((tag) =>
-        parseLesson(lessonText(name, tag)),
-      );
-      assert.equal(taskFingerprint(translated), taskFingerprint(english), name);
     }
   }
 });
@@ -335,7 +330,7 @@ test('an address can hold a whole lesson; a damaged or too long one is refused',
 test('progress is kept for the next visit if the browser can store it', () => {
   const tab = tabWith(createStorage());
   const lesson = lessonOf('oral-messages');
-  const expected = { step: 2, counted: [3], finished: false, lines: {}, sheets: {} };
+  const expected = { step: 2, counted: [3], finished: false, seeds: [], lines: {}, sheets: {} };
   for (const scope of [tab, null]) {
     const documents = createDocuments(scope);
     const progress = createProgress(documents);

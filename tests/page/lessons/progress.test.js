@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { homeworkFingerprint } from '../../../www/lessons/homework/fingerprint.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
-import { taskFingerprint } from '../../../www/lessons/progress.js';
 import { fillBlank } from '../../../www/lessons/tasks/tree.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { lessonPage } from '../support/lesson-page.js';
@@ -147,35 +147,20 @@ test('a lesson is finished by all of its tasks, and one without a task at its la
   ]);
 });
 
-test('stored progress is dropped when a task changes or moves, but not when the text around it does', async () => {
+test('a custom lesson’s homework gets a new fingerprint when a task changes or moves', () => {
   const { question, goal } = TASKS;
+  const fingerprint = (/** @type {string[]} */ ...bodies) =>
+    homeworkFingerprint({ name: 'text-1', packed: 'text' }, lessonWith(...bodies));
   for (const [isKept, ...bodies] of /** @type {[boolean, ...string[]][]} */ ([
     [true, `More to read.\n\n${question}`, goal.replace('Good.', 'Very good.')],
     [false, goal, question],
     [false, 'A new step.', question, goal],
     [false, question],
+    [false, question.replace('Well', 'Other'), goal],
+    [false, question.replace('Yes', 'Other'), goal],
     [false, question.replace('[x] Yes\n- [ ]', '[ ] Yes\n- [x]'), goal],
     [false, question, goal.replace('validity', 'agreement')],
     [false, `${RUN.replace('t=1', 't=0')}\n\n${question}`, goal],
-  ])) {
-    let lesson = lessonWith(question, goal);
-    const page = lessonPage({ load: () => lesson, prefersReducedMotion: true });
-    const { control } = page;
-    await control.open('homework', 1);
-    await DO.question(page);
-    await page.settle();
-    control.close();
-    lesson = lessonWith(...bodies);
-    await control.open('homework');
-    const { counted: steps, step } = control.progress.read(control.state());
-    assert.deepEqual([steps, step], isKept ? [[2], 1] : [[], 0], bodies.join('\n'));
-  }
-});
-
-test('an author who rewords a task gets a new fingerprint', () => {
-  const fingerprint = (/** @type {string} */ body) => taskFingerprint(lessonWith(body), true);
-  const { question } = TASKS;
-  for (const word of ['Well', 'Yes'])
-    assert.notEqual(fingerprint(question.replace(word, 'Other')), fingerprint(question));
-  assert.equal(fingerprint(`More to read.\n\n${question}`), fingerprint(question));
+  ]))
+    assert.equal(fingerprint(...bodies) === fingerprint(question, goal), isKept, bodies.join('\n'));
 });

@@ -42,12 +42,16 @@ export function withButtons(control) {
  * @param {(name: string) => Lesson | Promise<Lesson>} [options.load]
  * @param {ReturnType<typeof createDocuments>} [options.documents] holds the progress
  * @param {Parameters<typeof emptyPage>[0]} [options.clients] replace the clients of the core
+ * @param {import('../../../www/lessons/progress.js').Host} [options.host] the page around a frame
+ * @param {boolean} [options.isSlide]
  */
 export function lessonPage({
   prefersReducedMotion = false,
   load = lessonOf,
   documents = createDocuments(null),
   clients,
+  host,
+  isSlide,
 } = {}) {
   let notify = () => {};
   const store = createStore(reduce, INITIAL_STATE, (next) => (notify = next));
@@ -62,9 +66,10 @@ export function lessonPage({
   const control = withButtons(
     createLessonController(store, {
       commands,
-      progress: createProgress(documents, (message) => messages.push(message)),
+      progress: createProgress(documents, { tell: (message) => messages.push(message), ...host }),
       loadLesson: async (name) => load(name),
       mayAutoplay: () => !prefersReducedMotion,
+      isSlide,
       names: [],
       firstRun: 'v=2&alg=om',
     }),

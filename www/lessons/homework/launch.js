@@ -61,7 +61,7 @@ const frame = /** @type {HTMLIFrameElement} */ (document.querySelector('iframe')
 const statusLine = /** @type {HTMLElement} */ (document.querySelector('p'));
 /** The texts of that line, in the package's language. */
 const texts = statusLine.dataset;
-const { fingerprint, address, seed } = frame.dataset;
+const { fingerprint, address, work: firstWork = '' } = frame.dataset;
 
 const found = findApi(window);
 const api = String(found?.LMSInitialize('')) === 'true' ? found : undefined;
@@ -111,6 +111,27 @@ function syncCopy() {
   } catch {
     // The browser blocks storage, or it is full.
     hasCopy = false;
+  }
+}
+
+/** The student's answers and the numbers of the exercises stay in the browser, under this key. */
+const workKey = `bivouac/homework/${attempt}/work`;
+
+function readWork() {
+  try {
+    return localStorage.getItem(workKey) ?? firstWork;
+  } catch {
+    // The browser blocks storage.
+    return firstWork;
+  }
+}
+
+/** @param {string} work */
+function saveWork(work) {
+  try {
+    localStorage.setItem(workKey, work);
+  } catch {
+    // The browser blocks storage, or it is full. The steps that count still reach the LMS.
   }
 }
 
@@ -202,9 +223,10 @@ function fitIntoWindow() {
 }
 
 addEventListener('message', ({ source, data }) => {
-  if (source !== frame.contentWindow || data?.type !== 'bivouac:step') return;
   // A lesson that is dropped onto the frame is not the homework.
-  if (data.lesson !== frame.dataset.lesson) return;
+  if (source !== frame.contentWindow || data?.lesson !== frame.dataset.lesson) return;
+  if (data.type === 'bivouac:work' && isRecording) saveWork(data.work);
+  if (data.type !== 'bivouac:step') return;
   if (!requiredSteps) scrollIntoView();
   requiredSteps = data.required;
   currentStep = data.step;
@@ -224,4 +246,4 @@ addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 fitIntoWindow();
 // The server has only just sent this page, and must learn the attempt before it can go down.
 if (isRecording) send('LMSCommit');
-frame.src = `${address}.${currentStep}${seed ? `&seed=${seed}` : ''}&counted=${[...countedSteps]}`;
+frame.src = `${address}.${currentStep}&counted=${[...countedSteps]}&resume=${encodeURIComponent(readWork())}`;

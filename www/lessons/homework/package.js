@@ -6,7 +6,7 @@ import { escapeXml } from '../../draw/svg.js';
 import { language, t } from '../../i18n/index.js';
 import launchScript from './launch.js?raw';
 
-/** @typedef {Pick<import('../../store/lesson-state.js').LessonState, 'name' | 'title' | 'packed' | 'fingerprint' | 'seed'>} Lesson */
+/** @typedef {Pick<import('../../store/lesson-state.js').LessonState, 'name' | 'title' | 'packed' | 'fingerprint' | 'seeds'>} Lesson */
 
 /** SCORM 1.2 allows no longer title, in characters. */
 const TITLE_LENGTH_MAX = 200;
@@ -44,7 +44,7 @@ const manifest = (name, title) => `<?xml version="1.0" encoding="UTF-8"?>
  * @param {Lesson} lesson
  * @param {string} title already escaped
  */
-function launchPage({ name, packed, fingerprint, seed }, title) {
+function launchPage({ name, packed, fingerprint, seeds }, title) {
   const lesson = packed ? `lesson-text=${packed}` : `lesson=${name}`;
   const address = `embed.html#controls=basic&exits=off&lang=${language}&${lesson}`;
   const texts = STATUS_TEXTS.map(
@@ -66,7 +66,7 @@ function launchPage({ name, packed, fingerprint, seed }, title) {
 </style>
 <p role="status" ${texts.join(' ')}></p>
 <iframe title="${title}" data-lesson="${name}" data-fingerprint="${fingerprint}"
-  data-address="${escapeXml(address)}" data-seed="${seed ?? ''}"
+  data-address="${escapeXml(address)}" data-work="${escapeXml(JSON.stringify({ seeds }))}"
   sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>
 <script src="launch.js"></script>
 </html>

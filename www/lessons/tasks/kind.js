@@ -45,8 +45,6 @@
  *   differs from what its `::show` implies
  * @property {(task: Task & T, control: LessonController) => Promise<boolean>} [openRun] shows the
  *   step's run, if the task must prepare something first; false if none is shown
- * @property {(task: Task & T, control: LessonController) => unknown} [onRestart] runs before the
- *   current step begins again
  * @property {(task: Task & T, control: LessonController) => unknown} [onOpen] runs when the step's
  *   run has first been shown
  * @property {(task: Task & T, control: LessonController) => unknown} [onMove] runs when the user has

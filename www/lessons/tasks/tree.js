@@ -14,6 +14,7 @@ import { defineView, measurePictureArea, paint } from '../../ui/view.js';
 import { buildScene, withoutAnswers } from '../../views/stage/scene.js';
 import { readAttributes } from '../directives.js';
 import { answerButton, taskFeedback, taskText } from './templates.js';
+import { startOverButton } from './worksheet.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -105,6 +106,22 @@ export function fillBlank(task, control, guess) {
     ? { firstChoices, isExplained: false }
     : { firstChoices: [...firstChoices, guess ?? ''], isExplained: guess !== blank.answer };
   control.update({ taskState, guess: guess ?? lesson.guess });
+  control.saveSheet(taskState.firstChoices);
+  if (positionOf(control.state()) === blanks.length) control.finish();
+}
+
+/**
+ * Restores the choices of an earlier visit.
+ * @param {TreeTask} task
+ * @param {LessonController} control
+ */
+function restoreChoices(task, control) {
+  const blanks = shownExercise(task, control)?.blanks ?? [];
+  const { answers = [], guess = null } = control.savedSheet() ?? {};
+  const firstChoices = answers.slice(0, blanks.length);
+  if (firstChoices.length === 0) return;
+  const isExplained = guess !== blanks[firstChoices.length - 1].answer;
+  control.update({ taskState: { firstChoices, isExplained }, guess });
   if (positionOf(control.state()) === blanks.length) control.finish();
 }
 
@@ -253,9 +270,11 @@ export const tree = {
   initialState: { firstChoices: [], isExplained: false },
   view: treeView,
   rules: () => ({ isStill: true }),
+  onOpen: restoreChoices,
   render,
   status,
   outcome,
+  restartButton: (_, control) => startOverButton(control),
   reveal: async (task, control) => fillBlank(task, control, null),
   // After a wrong choice, the answer is known already.
   countsAfterReveal: ({ state }) => sheetOf(state()).isExplained,

@@ -45,16 +45,15 @@ export function isRight({ kind, answer }, text) {
 }
 
 /**
- * Updates the answers or the text in the field, and saves both for a reload. A worksheet that was
- * revealed is not saved, so it is asked again.
+ * Updates the answers or the text in the field, and saves both for the next visit.
  * @param {Worksheet} task
  * @param {LessonController} control
  * @param {Partial<LessonState>} change
  */
-function record({ blanks }, { state, update, finish, progress }, change) {
+function record({ blanks }, { state, update, finish, saveSheet }, change) {
   update(change);
-  const { seed, taskState, guess, isRevealed } = state();
-  progress.saveForStep(state(), 'sheets', isRevealed ? null : { seed, taskState, guess });
+  const { taskState } = state();
+  saveSheet(taskState);
   if (taskState.length === blanks.length) finish();
 }
 
@@ -176,6 +175,14 @@ function outcome({ blanks, explanation }, { state }) {
   return taskFeedback(right.length === blanks.length, heading, renderMarkdown(explanation));
 }
 
+/**
+ * Renders the button that clears a finished worksheet.
+ * @param {LessonController} control
+ */
+export const startOverButton = ({ state, go }) =>
+  state().phase === 'done' &&
+  button('lesson-again', t('lesson-again'), () => go(state().step), 'ghost');
+
 /** @type {TaskKind<WorksheetFields>} */
 export const worksheet = {
   directive: 'worksheet',
@@ -191,20 +198,16 @@ export const worksheet = {
   initialState: [],
   rules: () => ({ hidesMessages: true }),
   openRun(task, control) {
-    const { step, seed } = control.state();
-    const saved = control.progress.read(control.state()).sheets[step];
-    if (saved?.seed === seed) record(task, control, saved);
+    const saved = control.savedSheet();
+    const taskState = saved?.answers.slice(0, task.blanks.length);
+    if (saved) record(task, control, { taskState, guess: saved.guess });
     return control.showRun(control.step().scenario, false);
   },
-  onRestart: (_, { progress, state }) => progress.saveForStep(state(), 'sheets', null),
   material: (task, { state }) =>
     state().phase === 'done' ? nothing : answeredBlanks(task, state()),
   render,
   status: (_, { state }) => state().problem,
   outcome,
-  restartButton: (_, { state, step, go }) =>
-    !step().draw &&
-    state().phase === 'done' &&
-    button('lesson-again', t('lesson-again'), () => go(state().step), 'ghost'),
+  restartButton: (_, control) => !control.step().draw && startOverButton(control),
   reveal: async (task, control) => fillBlank(task, control, null),
 };
