@@ -3,6 +3,7 @@
 import { t } from '../i18n/index.js';
 import { sourceLine } from '../markdown/parse.js';
 import { parseTime } from '../trace/time.js';
+import { readingsOf } from './numbers.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
@@ -12,17 +13,6 @@ import { parseTime } from '../trace/time.js';
  * @typedef {{ value: string, label: PhrasingContent[], explanation: RootContent[],
  *   line?: number }} Choice
  */
-
-/** A number with a decimal point or comma, and perhaps an exponent. */
-const NUMBER_PATTERN = /^\s*[-−]?(\d{1,15}([.,]\d{1,20})?|[.,]\d{1,20})(e-?\d\d?)?\s*$/i;
-
-/**
- * Parses a number with a decimal point or comma; null if it is not a number.
- * @param {string} text
- * @returns {number | null}
- */
-export const parseNumber = (text) =>
-  NUMBER_PATTERN.test(text) ? Number(text.replace(',', '.').replace('−', '-')) : null;
 
 /**
  * Returns the attributes of a directive, with functions that validate their values. Reports any
@@ -71,6 +61,8 @@ export function requiredAttribute(node, name, report) {
 }
 
 /**
+ * Parses an attribute that holds a number. As in a scenario, a single point is a decimal point. A
+ * comma must be unambiguous.
  * @param {Directives} node
  * @param {string} name
  * @param {ReportProblem} report
@@ -78,9 +70,12 @@ export function requiredAttribute(node, name, report) {
  */
 export function numberAttribute(node, name, report) {
   const got = node.attributes?.[name] ?? '0';
-  const number = parseNumber(got);
-  if (number === null) report(node, t('lesson-problem-number', { name, got }));
-  return number ?? 0;
+  const readings = readingsOf(got);
+  const [decimal, whole] = readings.map(String);
+  if (readings.length === 0) report(node, t('lesson-problem-number', { name, got }));
+  if (readings.length > 1 && got.includes(','))
+    report(node, t('lesson-problem-ambiguous-number', { name, got, decimal, whole }));
+  return readings[0] ?? 0;
 }
 
 /**

@@ -13,11 +13,11 @@ import {
   choiceList,
   numberAttribute,
   parseChoices,
-  parseNumber,
   requiredAttribute,
   splitAtRule,
   textBeforeList,
 } from '../directives.js';
+import { parseNumber } from '../numbers.js';
 import { answerButton, taskFeedback, taskText, watchPart } from './templates.js';
 import { answerField, readNumbers } from './typed-answer.js';
 
@@ -104,7 +104,7 @@ function parseMarkedChoices(node, report) {
   const items = (choiceList(node)?.children ?? []).map((item, index) => {
     const [first, ...explanation] = item.children;
     const [start, ...rest] = first?.type === 'paragraph' ? first.children : [];
-    const [, mark, value = ''] = /^\[([ x])\]\s*(.*)$/is.exec(toString(start)) ?? [];
+    const [, mark, value = ''] = /^\[([\sx])\]\s*(.*)$/is.exec(toString(start)) ?? [];
     if (!mark) report(item, t('lesson-problem-mark', { got: truncateForQuote(toString(first)) }));
     const label = [{ type: /** @type {const} */ ('text'), value }, ...rest];
     return { mark, choice: { value: String(index + 1), label, explanation } };
@@ -179,7 +179,8 @@ async function checkAnswer(task, scenario, core) {
  * Records the user's guess, and plays the step's run. The run starts without waiting for the
  * correct answer, which may require a download or a search. If the answer comes with a run of its
  * own, such as a counterexample, that run plays next. If the user was asked to predict the step's
- * run, the verdict waits until that run ends.
+ * run, the verdict waits until that run ends. It also waits if the step follows a node, because the
+ * explanation may refer to the table of that node's messages.
  * @param {Question} task
  * @param {LessonController} control
  * @param {string | null} guess null if the presenter reveals the answer without a guess
@@ -204,7 +205,8 @@ export async function giveAnswer(task, control, guess) {
   const answerScenario = runs.length === 0 ? result.scenario : null;
   if (answerScenario && answerScenario !== scenario) await showRun(answerScenario, true);
   if (hasMovedOn()) return;
-  update({ answer, runSets: runs, phase: answerScenario === scenario ? 'playing' : 'done' });
+  const waits = answerScenario ? answerScenario === scenario : step().show.follow !== null;
+  update({ answer, runSets: runs, phase: waits ? 'playing' : 'done' });
 }
 
 /**

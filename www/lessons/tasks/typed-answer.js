@@ -4,48 +4,78 @@
 import { cross } from 'd3-array';
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { t } from '../../i18n/index.js';
+import { formatNumber, t } from '../../i18n/index.js';
 import { withInputValue, withSubmittedValue } from '../../ui/view.js';
-import { parseNumber } from '../directives.js';
+import { readingsOf } from '../numbers.js';
 
 /** @import { AnswerKind } from '../../pkg/types.js' */
 /** @import { LessonController } from '../controller.js' */
 
-/** A whole number whose digits are grouped in threes, such as 3,609 or 3.609. */
-const GROUPED_DIGITS = /^[1-9]\d{0,2}([.,'’])\d{3}(\1\d{3})*$/;
+/** Splits a text such as `16 2/3 %` into its amount and its unit. */
+const AMOUNT_AND_UNIT = /^(.*\d)\s*(%|\p{L}*)\.?$/u;
+/** A whole number and a fraction of whole numbers, as in `16 2/3`. */
+const MIXED_NUMBER = /^(\d+) (0|[1-9]\d*) ?\/ ?(\d+)$/;
 
 /**
- * Returns the numbers that a text can mean. For example, 3.609 is a whole number in German.
+ * Whether a word is the name of a unit in English or in the user's language, or an abbreviation of it.
+ * @param {string} word
+ * @param {'second' | 'percent'} unit
+ */
+function namesUnit(word, unit) {
+  const translation = formatNumber(2, { style: 'unit', unit, unitDisplay: 'long' });
+  const names = [`${unit}s`, translation.replace(/^2\s/, '').toLowerCase()];
+  return word !== '' && names.some((name) => name.startsWith(word.toLowerCase()));
+}
+
+/**
+ * Returns the numbers that a text without a unit can mean. It may be a fraction.
  * @param {string} text
  */
-const readingsOf = (text) =>
-  [parseNumber(text), GROUPED_DIGITS.test(text) ? Number(text.replace(/\D/g, '')) : null].filter(
-    (number) => number !== null,
-  );
+function readAmount(text) {
+  const [whole, part, parts] = (MIXED_NUMBER.exec(text) ?? []).slice(1).map(Number);
+  if (part < parts) return [whole + part / parts];
+  const [top, bottom = '1', ...rest] = text.split('/');
+  return rest.length > 0 ? [] : cross(readingsOf(top), readingsOf(bottom), (a, b) => a / b);
+}
 
 /**
- * Reads a typed number, such as 0.208, 0,208, 26/125, 20.8 % or 3,609.
+ * Reads a typed number, such as 0.208, 0,208, 26/125, 16 2/3 %, 3,609 or 20 seconds.
  * @param {string} text
  * @param {AnswerKind | 'number'} kind the expected kind of number. Questions pass `number`, because
  *   they do not know the unit
  * @returns {number[]} every valid interpretation of the text; empty if there is none
  */
 export function readNumbers(text, kind) {
-  const [, top, bottom = '1', unit] =
-    /^([^/]+?)(?:\/(.+?))?(%|s)?$/.exec(text.replace(/\s/g, '')) ?? [];
-  const values = cross(readingsOf(top ?? ''), readingsOf(bottom), (a, b) => a / b);
-  const shares = unit === '%' ? values.map((value) => value / 100) : values;
-  if (unit === 's') return kind === 'seconds' ? values.filter(Number.isFinite) : [];
+  const plainText = text
+    .replace(/[¼-¾⅐-⅞]/, (fraction) => ` ${fraction.normalize('NFKD')}`)
+    .replace('⁄', '/')
+    .replace(/\s+/g, ' ');
+  const [, amount = '', unit] = AMOUNT_AND_UNIT.exec(plainText.trim()) ?? [];
+  const values = readAmount(amount).filter(Number.isFinite);
+  if (values.length === 0) return [];
+  const isPercent = unit === '%' || namesUnit(unit, 'percent');
+  if (unit && !isPercent) return kind === 'seconds' && namesUnit(unit, 'second') ? values : [];
+  const shares = isPercent ? values.map((value) => value / 100) : values;
   if (kind === 'probability') return shares.filter((share) => share >= 0 && share <= 1);
-  if (kind === 'number') return [...values, ...shares].filter(Number.isFinite);
-  return unit ? [] : values.filter(kind === 'count' ? Number.isInteger : Number.isFinite);
+  if (kind === 'number') return [...values, ...shares];
+  return isPercent ? [] : values.filter((value) => kind !== 'count' || Number.isInteger(value));
 }
 
 /**
- * Converts a typed answer to upper case, and removes spaces and commas.
+ * Reads typed values, such as `ara`, `[A, R, A]` or `attack, retreat, attack`.
  * @param {string} text
+ * @returns {string} their letters in upper case. Anything unreadable is kept
  */
-export const readLetters = (text) => text.replace(/[\s,]/g, '').toUpperCase();
+export function readLetters(text) {
+  const orders = new Map([
+    ['ATTACK', 'A'],
+    ['RETREAT', 'R'],
+    [t('value-a').toUpperCase(), 'A'],
+    [t('value-r').toUpperCase(), 'R'],
+  ]);
+  const words = text.toUpperCase().split(/[\s,;.()[\]{}'"‘’‚“”„]+/);
+  return words.map((word) => orders.get(word) ?? word).join('');
+}
 
 /**
  * @typedef {object} Field
