@@ -164,6 +164,12 @@ lesson-problem-no-run = Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie:
     ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Verfügbar sind ::run, ::show,
     ::world, :::question, :::worksheet, :::goal, :::try und :::lies.
+lesson-problem-mistyped =
+    .part = Die Zeile „{ $got }“ sieht aus wie ein Teil, ist aber nicht lesbar. Ein Teil steht in einer
+        eigenen Zeile, etwa ::run{ "{" }scenario="…"{ "}" } oder :::question{ "{" }ask="…"{ "}" }. Prüfe
+        Doppelpunkte, Klammern und Anführungszeichen. Jede Aufgabe endet mit genau einer Zeile, in der
+        nur ::: steht.
+    .heading = Damit „{ $got }“ einen Schritt beginnt, muss nach ## ein Leerzeichen stehen.
 lesson-problem-both = Dieser Schritt hat schon eine Aufgabe. Beginne für die nächste einen neuen
     Schritt.
 lesson-problem-attribute = Der Teil { $part } braucht das Attribut { $name }="…".
@@ -181,6 +187,8 @@ lesson-problem-mark = Die Antwort „{ $got }“ ist nicht markiert. Beginne die
 lesson-problem-marks = { $got } Antworten sind mit [x] markiert. Markiere genau eine.
 lesson-problem-number = „{ $got }“ ist kein gültiger Wert für { $name }. Erlaubt ist eine Zahl wie 7
     oder 0,25.
+lesson-problem-ambiguous-number = „{ $got }“ in { $name } ist mehrdeutig. Schreibe { $whole } für die
+    ganze Zahl oder { $decimal } mit einem Punkt für die Kommazahl.
 lesson-problem-number-explanation = Eine Frage nach einer Zahl braucht eine Zeile mit --- und darunter
     die Erklärung.
 lesson-problem-answer-missing = Die richtige Antwort ist „{ $answer }“, aber zur Wahl stehen

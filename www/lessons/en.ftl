@@ -159,6 +159,11 @@ lesson-problem-no-run = This step has no run. Add a line such as:
     ::run{ "{" }scenario="v=2&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = There is no part called "{ $name }". The available parts are ::run, ::show,
     ::world, :::question, :::worksheet, :::goal, :::try and :::lies.
+lesson-problem-mistyped =
+    .part = The line “{ $got }” looks like a part, but cannot be read. A part has a line of its own, as
+        in ::run{ "{" }scenario="…"{ "}" } or :::question{ "{" }ask="…"{ "}" }. Check the colons, brackets
+        and quotes. Each task ends with a single line containing only :::.
+    .heading = To begin a step with “{ $got }”, put a space after ##.
 lesson-problem-both = This step already has a task. Start a new step for the next task.
 lesson-problem-attribute = The { $part } part requires the attribute { $name }="…".
 lesson-problem-answers = A question needs a list of at least two answers.
@@ -172,6 +177,8 @@ lesson-problem-mark = The answer “{ $got }” is not marked. Begin the correct
     others with [ ], or use ask="…" to have Bivouac compute the correct answer.
 lesson-problem-marks = { $got } answers are marked with [x]. Mark exactly one.
 lesson-problem-number = { $name } cannot be “{ $got }”. It must be a number such as 7 or 0.25.
+lesson-problem-ambiguous-number = In { $name }, “{ $got }” could mean { $whole } or { $decimal }. Write
+    one of these two instead.
 lesson-problem-number-explanation = A question with a numeric answer needs a line containing ---,
     followed by the explanation.
 lesson-problem-answer-missing = The correct answer is "{ $answer }", but the answers to choose from

@@ -3,14 +3,14 @@
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { sourceLine, parseMarkdown } from '../markdown/parse.js';
-import { preprocessSource } from '../markdown/source.js';
+import { preprocessSource, truncateForQuote } from '../markdown/source.js';
 import { DEFAULT_SHOW } from '../store/lesson-state.js';
 import { readAttributes, requiredAttribute, splitAtRule } from './directives.js';
 import { parseRemark, withDirective } from './show.js';
 import { TASK_KINDS } from './tasks/index.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
-/** @import { Heading, RootContent } from 'mdast' */
+/** @import { Heading, Nodes, RootContent } from 'mdast' */
 /** @import { Problem, Remark, Show } from '../store/lesson-state.js' */
 /** @import { Formula, Positioned, ReportProblem } from '../markdown/parse.js' */
 
@@ -46,6 +46,31 @@ export class LessonError extends Error {
 
 const STEPS_MAX = 99;
 
+/** What an author meant as a directive: two colons, or a name before `{…=` with too few of them. */
+const DIRECTIVE_ATTEMPT =
+  /^[\s>*+\u200B-]*(?::\s?:|:[a-z]{2,}(?:[[{]|\s*$)|[:;]*[a-z]{2,} ?\{[\w-]+=)/i;
+const HEADING_ATTEMPT = /^##\p{L}/u;
+
+/**
+ * Finds the lines that look like a directive or a step's heading, but were parsed as text.
+ * @param {Nodes} node
+ * @param {string[]} lines the source
+ * @returns {Problem[]}
+ */
+function findMistypedLines(node, lines) {
+  // The label of a directive is a paragraph too.
+  if (Object(node.data).directiveLabel) return [];
+  if (node.type !== 'paragraph' && node.type !== 'tableRow')
+    return 'children' in node ? node.children.flatMap((one) => findMistypedLines(one, lines)) : [];
+  const first = sourceLine(node);
+  return lines.slice(first - 1, node.position?.end.line).flatMap((content, index) => {
+    const kind = HEADING_ATTEMPT.test(content) ? 'heading' : 'part';
+    if (kind === 'part' && !DIRECTIVE_ATTEMPT.test(content)) return [];
+    const got = truncateForQuote(content.trim());
+    return { line: first + index, problem: t(`lesson-problem-mistyped.${kind}`, { got }) };
+  });
+}
+
 /**
  * Parses the Markdown text of a lesson.
  * @param {string} text
@@ -58,6 +83,7 @@ export function parseLesson(text) {
   const report = (/** @type {Positioned} */ node, /** @type {string} */ problem) =>
     problems.push({ line: sourceLine(node), problem });
   const { tree, formulas } = parseMarkdown(markdown, pictures, report);
+  problems.push(...findMistypedLines(tree, markdown.split('\n')));
   /** @type {Lesson} */
   const lesson = { title: '', summary: '', steps: [], formulas };
   /** @type {[Step, Directives][]} */

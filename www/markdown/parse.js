@@ -48,7 +48,6 @@ const IMAGE_URL = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+
 const VALUE_DIRECTIVE = /^:[a-hr]\[/;
 /** As in Pandoc, a formula has no space just inside its dollar signs, so "$5 and $10" is text. */
 const SPACED_DOLLARS = /^\$\s|\s\$$/;
-const STEP_DIRECTIVES = ['run', 'show', 'world', 'remark'];
 /** The pixels of all images and frames of a text together. A browser needs four bytes for each. */
 const PIXELS_MAX = 25_000_000;
 
@@ -110,7 +109,7 @@ export function parseMarkdown(markdown, pictures, report) {
       formulas.push({ type: 'formula', value: node.value, isDisplayed, line: sourceLine(node) });
       return /** @type {Formula} */ (formulas.at(-1));
     }
-    if (node.type === 'leafDirective' && parent !== tree && STEP_DIRECTIVES.includes(node.name))
+    if (node.type === 'leafDirective' && parent !== tree)
       report(node, t('lesson-problem-inside', { name: node.name }));
     resolveChildren(node);
     const target = 'identifier' in node ? definitions.get(node.identifier) : node;

@@ -3,6 +3,7 @@
 
 import { t } from '../i18n/index.js';
 import { truncate } from '../trace/fields.js';
+import { withPlainSyntax } from './typography.js';
 
 /** @import { Problem } from '../store/lesson-state.js' */
 
@@ -33,8 +34,11 @@ const listMarkers = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.ex
  */
 export const truncateForQuote = (text) => truncate(text, QUOTED_LENGTH_MAX);
 
-/** @param {string} text */
-const splitLines = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+/**
+ * Splits a text at its line breaks, including those that word processors use within a paragraph.
+ * @param {string} text
+ */
+const splitLines = (text) => text.split(/\r\n|[\n\r\v\u2028\u2029]/);
 
 /**
  * Whether a line closes a container directive.
@@ -141,14 +145,9 @@ export function preprocessSource(text) {
     const problem = t('lesson-problem-long', { got: text.length, max: LESSON_LENGTH_MAX });
     return { markdown: '', scenarios, pictures, problems: [{ line: 1, problem }] };
   }
-  const lines = splitLines(text).map((content, index) => {
+  const lines = withPlainSyntax(splitLines(text)).map((content, index) => {
     const [, scenario] = LONG_RUN_DIRECTIVE.exec(content) ?? [];
-    // Remove the space that Pandoc and Quarto allow after `:::`, because the parser does not accept
-    // it.
-    if (!scenario)
-      return content
-        .replace(/^(:{3,})[ \t]+/, '$1')
-        .replace(LONG_IMAGE_URL, replaceWithPlaceholder);
+    if (!scenario) return content.replace(LONG_IMAGE_URL, replaceWithPlaceholder);
     scenarios.set(index + 1, scenario.replaceAll('&amp;', '&'));
     return content.replace(scenario, '…');
   });

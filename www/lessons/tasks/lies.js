@@ -14,7 +14,12 @@ import { FIGURE_SIZE } from '../../ui/picture.js';
 import { buildFrame, layOut } from '../../views/stage/frame.js';
 import { buildScene } from '../../views/stage/scene.js';
 import { targetsOf } from '../../views/stage/targets.js';
-import { numberAttribute, requiredAttribute, timeAttribute } from '../directives.js';
+import {
+  numberAttribute,
+  readAttributes,
+  requiredAttribute,
+  timeAttribute,
+} from '../directives.js';
 import { changeSettings, goal, goalStatus, judgeMove } from './goal.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -36,11 +41,13 @@ export const lies = {
   /** Each set of lies that the user has tried, as a sorted schedule. */
   initialState: [],
   parse(node, _, report) {
+    readAttributes(node, ['against', 'solution', 'tries', 'until'], report);
     const tries = numberAttribute(node, 'tries', report);
     return {
       want: `${requiredAttribute(node, 'against', report)} is violated`,
       solution: tries > 0 ? '' : requiredAttribute(node, 'solution', report),
       settings: [],
+      only: '',
       until: timeAttribute(node, 'until', report) ?? Infinity,
       tries,
     };
