@@ -1,5 +1,5 @@
 // Every figure without answers is refused, or is a fair question: a student who sees only the
-// figure (support/student.js) arrives at the result of the run.
+// figure (support/student.js) arrives at the result of the run, and finds it in the solution.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -16,7 +16,14 @@ import { byLevel } from './support/level.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 import { slowTest } from './support/slow-test.js';
 import { storeAt } from './support/store.js';
-import { solveArmy, solveForks, solveTree, solveVote } from './support/student.js';
+import {
+  solveArmy,
+  solveForks,
+  solveTree,
+  solveVote,
+  treeAnswer,
+  voteTable,
+} from './support/student.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Mark } from './claims/observe.js' */
@@ -49,17 +56,20 @@ async function sheetsOf(scenario, share = 1) {
 const letterOf = (run, value) => run.trace.header.values[value ?? -1]?.toUpperCase();
 
 /** @param {Sheet} sheet */
-function gradeGenerals({ name, run, question }) {
+function gradeGenerals({ name, run, question, solution }) {
   const tree = name === 'tree' && solveTree(question);
+  const lieutenants = run.index.votes.correctNodes.filter((id) =>
+    tree ? id === tree.node : id > 0,
+  );
+  assert.notEqual(lieutenants.length, 0, 'nobody has a decision');
+  if (tree) assert.deepEqual([question, solution].map(treeAnswer), ['blank', tree.order]);
   const orders = tree ? { [tree.node]: tree.order } : solveArmy(question);
-  for (const id of run.index.votes.correctNodes.filter((one) =>
-    tree ? one === tree.node : one > 0,
-  ))
+  for (const id of lieutenants)
     assert.equal(orders[id], letterOf(run, run.index.decision(Infinity, id)), `general ${id}`);
 }
 
 /** @param {Sheet} sheet */
-function gradeVote({ run, question }) {
+function gradeVote({ run, question, solution }) {
   const { correctNodes, roundCount, heldValue, roundEndTick } = run.index.votes;
   const rows = solveVote(question);
   assert.equal(rows.length, 6, 'the number of rows is no hint');
@@ -70,10 +80,20 @@ function gradeVote({ run, question }) {
         letterOf(run, heldValue(roundEndTick(round), id)),
         `node ${id}, round ${round}`,
       );
+  const worked = rows.map((row) => correctNodes.map((id) => row[id]).join(''));
+  const printed = voteTable(solution).map((row) => correctNodes.map((id) => row[id]).join(''));
+  const mayStop = (/** @type {string} */ row, /** @type {number} */ round) =>
+    new Set(row).size <= 1 || worked.indexOf(row) < round || round === worked.length - 1;
+  const rowCount = Math.max(1, worked.findIndex(mayStop)) + 1;
+  assert.deepEqual(printed.slice(0, rowCount), worked.slice(0, rowCount), 'the solution');
 }
 
 /** @param {Sheet} sheet */
 function gradeForks({ question, solution }) {
+  assert.ok(
+    question.some(({ text }) => /^1[a-z]?$/.test(text ?? '')),
+    'there is no block',
+  );
   const stale = solution.filter(
     ({ style, text = '' }) => style === 'title-stale' && /^\d/.test(text),
   );
@@ -99,7 +119,7 @@ function* scenariosOf(randomScenario, count) {
     );
     const { errors, parsed } = parse(scenario);
     if (errors.length === 0 && parsed?.cost.band === 'draw' && parsed.n < 100)
-      yield { scenario, share: pick(1, 1, 1, 0.4) };
+      yield { scenario, share: pick(1, 1, 1, 1, 0.4, 0) };
   }
 }
 
@@ -137,13 +157,30 @@ test('the largest armies that a figure accepts can be solved, and larger ones ar
   }
 });
 
-test('the question of a vote is the same, however and whenever the vote ends', async () => {
-  for (const stop of ['agreed', 'decided']) {
-    const vote = `v=2&alg=neighbours&n=9&seed=2&stop=${stop}`;
-    const [{ question }] = await sheetsOf(vote, 0);
-    for (const ending of ['', '&rounds=1', '&rounds=2'])
-      assert.deepEqual((await sheetsOf(vote + ending))[0].question, question, vote + ending);
+test('a tree without majorities has a blank for the decision, which its solution fills in', async () => {
+  for (const rule of ['m=2&rule=flat&tie=first', 'm=1&rule=flat', 'm=0']) {
+    const sheets = await sheetsOf(`v=2&alg=om&n=6&faulty=0,5&strategy=equivocate&seed=4&${rule}`);
+    gradeGenerals(sheets.find(({ name }) => name === 'tree') ?? assert.fail(rule));
   }
+});
+
+test('a figure makes no question if its solution would lack the answer', async () => {
+  const path = 'alg=neighbours&n=8&edges=0-1,1-2,2-3,3-4,4-5,5-6,6-7&update=sync&tie=own';
+  for (const [keys, share] of /** @type {const} */ ([
+    [`${path}&inputs=a,b,a,b,a,b,a,b`, 0],
+    [`${path}&inputs=a,b,a,b,a,b,a,b&rounds=1`, 1],
+    [`${path}&inputs=a,b,a,b,a,b,a,b&stop=decided&stable=50&rounds=60`, 1],
+    ['alg=om&n=4&faulty=1,2,3', 1],
+    ['alg=lottery&n=4', 0],
+  ]))
+    assert.equal((await sheetsOf(`v=2&${keys}`, share)).length, 0, `${keys} at ${share}`);
+});
+
+test('the question of a vote is the same, however and whenever the vote ends', async () => {
+  const vote = 'v=2&alg=neighbours&n=9&seed=2';
+  const [{ question }] = await sheetsOf(vote);
+  for (const ending of ['&rounds=5', '&rounds=9'])
+    assert.deepEqual((await sheetsOf(vote + ending))[0].question, question, vote + ending);
 });
 
 test('coins, samples, gossip and programs make no questions', async () => {

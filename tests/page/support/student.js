@@ -1,7 +1,7 @@
 // Solves exam questions as a student would: from the texts and lines of a figure, without the run.
 
 import assert from 'node:assert/strict';
-import { greatest, least, range, sort } from 'd3-array';
+import { greatest, group, least, range, sort } from 'd3-array';
 import { distanceBetween } from '../../../www/draw/points.js';
 
 /** @import { Point } from '../../../www/draw/pen.js' */
@@ -159,6 +159,37 @@ export function solveTree(marks) {
     ? majority(rules, circles.map(orderIn), orderIn(circles[0]))
     : resolve(circles[0]);
   return { node: numbersIn(rules)[0], order };
+}
+
+/**
+ * Reads the decision from a tree of reports: from the line for it, or else from the root, if that is a
+ * majority.
+ * @param {Mark[]} marks
+ * @returns {string | undefined} A, R or `blank`; undefined if the figure has no place for it
+ */
+export function treeAnswer(marks) {
+  const rules = captionOf(marks);
+  const [, written] = /Decision: (\w)/.exec(rules) ?? [];
+  if (written) return written === '_' ? 'blank' : written.toUpperCase();
+  const [root] = styled(marks, /^(sure|empty-disc)/);
+  if (root.style === 'empty-disc') return 'blank';
+  return 'branch' in root.data ? root.style.slice(-1).toUpperCase() : undefined;
+}
+
+/**
+ * Reads the rows of a vote's table, if it begins with the initial values.
+ * @param {Mark[]} marks
+ */
+export function voteTable(marks) {
+  assert.ok(
+    marks.some(({ text }) => text === 'round 1'),
+    'the table lacks round 1',
+  );
+  const columns = labels(marks, /^axis-text/);
+  const rows = group(labels(marks, /^cell-text/), ({ y }) => Math.round(y));
+  return sort(rows, ([y]) => y).map(([, cells]) =>
+    columns.map(({ x }) => cells.find((cell) => Math.abs(cell.x - x) < 1)?.text),
+  );
 }
 
 /**

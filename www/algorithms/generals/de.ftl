@@ -245,6 +245,7 @@ exam-oral =
        *[recursive] Loyale Leutnants bilden Mehrheiten wie in OM({ $m }). Ein Gleichstand oder eine
             fehlende Nachricht zählt als Rückzug.
     }
+exam-decision = Entscheidung: { $order }
 exam-signed = Ergänze die fehlenden Entscheidungen. Kennt ein loyaler Leutnant in SM({ $m }) genau
     einen gültigen Befehl, befolgt er ihn. Andernfalls zieht er sich zurück. Die Zahlen hinter einem
     Befehl zeigen, wer ihn signiert hat. Verräter können füreinander signieren, aber nicht für einen

@@ -238,6 +238,7 @@ exam-oral =
        *[recursive] Loyal lieutenants take majorities as in OM({ $m }). A tie or a missing message
             counts as retreat.
     }
+exam-decision = Decision: { $order }
 exam-signed = Fill in the missing decisions. In SM({ $m }), a loyal lieutenant that has exactly one
     valid order obeys it. Otherwise it retreats. The numbers after an order show who signed it.
     Traitors can sign for each other, but not for a loyal general.

@@ -8,7 +8,6 @@ import { ORIGIN } from '../../draw/points.js';
 import { boxCenter } from '../../draw/text-layout.js';
 import { t, tFor } from '../../i18n/index.js';
 import { memoizeLast } from '../../trace/memoize.js';
-import { defaultNode } from '../../trace/run.js';
 import { nodePhrase } from '../../ui/names.js';
 import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import {
@@ -36,6 +35,7 @@ import { inboxTable, resultLine } from './inbox.js';
 import { COMMANDER, hasRelays, hasTree, usesFlatMajority } from './orders.js';
 import { orderName } from './signatures.js';
 import { arrangeCamps } from './stage/layout.js';
+import { treeOwner } from './exam.js';
 import { drawOrder, hideMajorities, shownLevels, treePicture } from './report-tree.js';
 
 /** @import { ReportTree } from '../../pkg/types.js' */
@@ -160,19 +160,26 @@ export function treeLegendEntries({ trace: { header }, index }, tree) {
 }
 
 /**
+ * Returns the legend entry with a lieutenant's decision, or with a blank for it. A tree with majorities
+ * needs none, because its root is the decision.
+ * @param {Scene} scene
+ * @param {ReportTree} tree
+ */
+function decisionEntry(scene, { node, levels }) {
+  if (levels[0].relays > 0 && !usesFlatMajority(scene)) return false;
+  if (!scene.hasAnswers) return { text: t('exam-decision', { order: '____________' }) };
+  const order = scene.trace.header.values[scene.index.decision(scene.now, node) ?? -1];
+  return order !== undefined && { text: t('exam-decision', { order: orderName(order) }) };
+}
+
+/**
  * Returns a printable figure of the selected lieutenant's tree of reports.
  * @type {import('../../views/figures.js').Figure}
  */
 export async function figure(scene, commands) {
-  const {
-    run,
-    now,
-    selection,
-    trace: { header },
-  } = scene;
-  // Show General 1 if no lieutenant is selected or otherwise singled out. `||` deliberately skips
-  // id 0 as well, because the commander receives no reports.
-  const node = selection?.id || defaultNode(run) || 1;
+  const { now } = scene;
+  const { header } = scene.trace;
+  const node = treeOwner(scene);
   const tree = await commands.queryOnce({ report_tree: { tick: now, node } });
   const hiddenLevels = hiddenLevelCount(scene, tree, FIGURE_TREE_SIZE.height);
   const shownTree = scene.hasAnswers ? tree : hideMajorities(tree);
@@ -181,6 +188,7 @@ export async function figure(scene, commands) {
     { text: treeLegend(scene, node) },
     hiddenLevels > 0 && { text: t('tree-hidden', { count: hiddenLevels }) },
     ...treeLegendEntries(scene, tree),
+    decisionEntry(scene, tree),
   ]);
 }
 

@@ -8,7 +8,7 @@ import { nodePhrase } from '../../ui/names.js';
 import { valueMarkup } from '../../ui/values.js';
 import { withLegend } from '../../views/stage/legend.js';
 import { branchName } from './branch.js';
-import { exam } from './exam.js';
+import { treeObstacle } from './exam.js';
 import { messageOutcome, shortName } from './graph/rounds.js';
 import { treeLegendEntries } from './inbox-view.js';
 import { COMMANDER, messagesTo } from './orders.js';
@@ -30,10 +30,6 @@ const orderChoices = ({ trace }) =>
     label: valueMarkup(trace.header, value),
     short: `{${value}:${value.toUpperCase()}}`,
   }));
-
-/** @param {Scene} scene */
-const loyalLieutenants = ({ trace, index, now }) =>
-  range(COMMANDER + 1, trace.header.n).filter((id) => !index.faults.isByzantine(now, id));
 
 /**
  * What a general has received in the OM(1) that the last general of a path commands: that general's
@@ -97,12 +93,9 @@ function majorityBlank(scene, kind, { node, votes, result }) {
  * @returns {TreeExercise | string}
  */
 export function treeExercise(scene, node) {
-  const unfairness = exam.obstacles.tree(scene);
+  const unfairness = treeObstacle(scene, node);
   if (unfairness) return unfairness;
   const { trace, index, now } = scene;
-  const allowed = loyalLieutenants(scene);
-  if (!allowed.includes(node))
-    return t('worksheet-not-loyal', { node, allowed: allowed.join(', ') });
   const recorded = votesOf(trace).list(now, node);
   const votes = recorded.map(({ from, value }) => ({ from, order: trace.header.values[value] }));
   const branches = recorded.filter(({ from }) => from !== COMMANDER);

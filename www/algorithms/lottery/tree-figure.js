@@ -41,6 +41,7 @@ export function treeFigure(scene) {
 /** @param {Scene} scene */
 function unsuitabilityText(scene) {
   const { chain, mined, blocks, publicHead, isStale } = placeTree(treeFrame(scene));
+  if (mined.length === 0) return t('exam-obstacle.empty');
   // `blocks` includes the genesis block.
   if (blocks.size <= mined.length) return t('exam-forks.long');
   const isSettled = mined.every(

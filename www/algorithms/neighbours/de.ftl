@@ -33,6 +33,11 @@ neighbours-graph-node =
     }.
 exam-chance = Diese Aufgabe lässt sich nicht von Hand lösen, weil der Lauf vom Zufall abhängt: Die
     Knoten werfen Münzen, fragen zufällige Nachbarn oder kommen zufällig an die Reihe.
+exam-rounds =
+    .early = In der Lösung würden Runden fehlen, weil sie den Lauf nur bis zu diesem Zeitpunkt zeigt. Gehe
+        ans Ende des Laufs.
+    .late = In der Lösung würden die ersten Runden fehlen, weil nur die letzten in die Tabelle passen.
+        Wähle einen früheren Zeitpunkt.
 exam-vote =
     Trage die Werte nach jeder Runde ein. Du kannst aufhören, wenn sich alle Knoten einig sind oder
     sich eine Zeile wiederholt. { $update ->

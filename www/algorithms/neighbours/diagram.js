@@ -34,7 +34,7 @@ const ROWS_MAX = 20;
 const ROW_HEIGHT = 24;
 const TOP_MARGIN = 34;
 /** The number of rows that fill an A4 page. */
-const FIGURE_ROWS_MAX = 42;
+export const FIGURE_ROWS_MAX = 42;
 /**
  * The size of an exam question's figure. It gives the table rows for five rounds, regardless of how
  * many rounds the vote takes.

@@ -34,6 +34,11 @@ neighbours-graph-node =
     }.
 exam-chance = This question cannot be solved by hand, because the run is randomised: the nodes toss
     coins, ask random neighbours or take turns at random.
+exam-rounds =
+    .early = The solution would lack some rounds, because it shows the run only up to this moment. Go to
+        the end of the run.
+    .late = The solution would lack the first rounds, because the table has room for only the latest
+        ones. Choose an earlier moment.
 exam-vote =
     Fill in the values after each round. You may stop when all nodes agree or a row repeats.
     { $update ->

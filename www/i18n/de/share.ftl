@@ -40,6 +40,8 @@ exam-obstacle = Diese Abbildung eignet sich nicht als Klausuraufgabe. Geeignet s
         abhängt, die die Abbildung nicht zeigt.
     .size = Das wäre keine faire Aufgabe, weil die Abbildung Details zusammenfassen oder weglassen
         würde, die man zum Lösen braucht. Wähle eine andere Abbildung oder einen kleineren Lauf.
+    .empty = In dieser Abbildung gäbe es nichts zu lösen. Wähle einen anderen Lauf oder einen späteren
+        Zeitpunkt.
 export-no-figure = Für diesen Lauf gibt es keine Abbildung namens „{ $view }“. Verfügbar sind
     { $allowed }.
 export-writing = Wird gespeichert…
