@@ -103,6 +103,8 @@ export const DEFAULT_SHOW = {
  * @typedef {object} Rules
  * @property {LessonState['phase'][]} phases in which the user may change the run
  * @property {import('../views/stage/targets.js').GestureKind[]} gestures
+ * @property {string} onlyAction the only action on nodes that the step offers, `crash` or `split`;
+ *   empty if it offers all
  * @property {MoveLimit | null} limit
  * @property {number | null} editTick the tick at which the user changes the run, and at which the
  *   changed run opens without playing; Infinity for its end. If null, a changed run plays from the
@@ -127,6 +129,7 @@ export const ANSWERED_PHASES = ['checking', 'playing', 'trying', 'done'];
 export const rulesFor = ({ view, parts }) => ({
   phases: parts.some((part) => NODE_ACTION_PARTS.includes(part)) ? ANSWERED_PHASES : [],
   gestures: parts.flatMap((part) => GESTURES_BY_PART[part] ?? []),
+  onlyAction: '',
   limit: null,
   editTick: parts.includes('winners') ? Infinity : null,
   pauses: [],

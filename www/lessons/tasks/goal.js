@@ -24,7 +24,13 @@ import {
 } from '../../trace/scenario.js';
 import * as icons from '../../ui/icons.js';
 import { withInputValue, withSubmittedValue } from '../../ui/view.js';
-import { parseChoices, requiredAttribute, splitAtRule, textBeforeList } from '../directives.js';
+import {
+  parseChoices,
+  readAttributes,
+  requiredAttribute,
+  splitAtRule,
+  textBeforeList,
+} from '../directives.js';
 import {
   expandRange,
   fatalNoticeTexts,
@@ -51,6 +57,7 @@ import {
  * @property {string} want a yes-or-no question about the run, in the syntax of docs/lessons.md
  * @property {string} solution settings that reach the goal, to check it and to reveal it
  * @property {Setting[]} settings
+ * @property {string} only the only action that the step offers, `crash` or `split`; empty for all
  */
 /** @typedef {Task & GoalFields} Goal */
 /**
@@ -68,6 +75,8 @@ import {
 export const goal = {
   directive: 'goal',
   parse(node, { show }, report) {
+    const names = ['want', 'solution', 'only', 'change', 'moves'];
+    const { attributes, oneOf } = readAttributes(node, names, report);
     const settings = parseSettings(parseChoices(node, report));
     if (settings.length === 0 && !show.parts.some((part) => NODE_ACTION_PARTS.includes(part)))
       report(node, t('lesson-problem-settings'));
@@ -78,6 +87,7 @@ export const goal = {
       solution: requiredAttribute(node, 'solution', report),
       text: textBeforeList(node),
       settings,
+      only: attributes.only ? oneOf('only', attributes.only, ['crash', 'split']) : '',
     };
   },
   async checkScenario({ settings, solution, line }, { scenario }, { preview }, report) {
@@ -99,6 +109,7 @@ export const goal = {
     return t('lesson-problem-not-reached', { solution });
   },
   firstPhase: 'trying',
+  rules: ({ only }) => ({ onlyAction: only, ...(only === 'crash' && { gestures: [] }) }),
   onOpen: pauseForSolution,
   onMove: (task, control) => judgeMove(task, control),
   material: (task, control) => (hasMissingLine(task) ? programWithGap(control) : nothing),

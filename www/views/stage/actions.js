@@ -51,8 +51,9 @@ import { defineView } from '../../ui/view.js';
  */
 /**
  * @typedef {Menu & { pickButton: (action: GroupAction, node: number, note?: string) => unknown,
- *   onlyKey?: string }} ActionMenu `note` says when the action applies, by default from the start.
- *   `onlyKey` is the only setting that a lesson's step lets the user change
+ *   onlyKey?: string, onlyAction?: string }} ActionMenu `note` says when the action applies, by
+ *   default from the start. `onlyKey` is the only setting that a lesson's step lets the user change,
+ *   and `onlyAction` the only action that it offers
  */
 
 /** The maximum number of buttons for changing a message's value. */
@@ -92,16 +93,19 @@ function nodeButtons(menu, node, isInLesson) {
   const isUp = !run.index.faults.isCrashed(now, node);
   const request = (/** @type {RunAtPlayhead} */ moment) =>
     addFault(moment, { kind: 'request', node, value: unusedCommandName(moment) });
+  const crash = actionButton(menu, { kind: isUp ? 'crash' : 'restart' }, () =>
+    menu.editRun((moment) => toggleCrashed(moment, node)),
+  );
+  const split = menu.pickButton(PARTITION_ACTION, node, timingNoteKey(menu, { kind: 'isolate' }));
+  if (menu.onlyAction) return [menu.onlyAction === 'crash' ? crash : split];
   return [
     algorithmButtons,
-    actionButton(menu, { kind: isUp ? 'crash' : 'restart' }, () =>
-      menu.editRun((moment) => toggleCrashed(moment, node)),
-    ),
+    crash,
     isUp &&
       header.program &&
       canTimeOut(menu, node) &&
       faultButton(menu, { kind: 'timeout', node }),
-    menu.pickButton(PARTITION_ACTION, node, timingNoteKey(menu, { kind: 'isolate' })),
+    split,
     isUp &&
       acceptsFreeTextRequests(run) &&
       actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
@@ -168,14 +172,16 @@ function pickingRow(store, menu, { name, edit }, picked) {
       @click=${finish}>${isDisabled ? withNote(label, 'no-change') : label}</button>`;
 }
 
-/** @type {import('../../store/algorithm-ui.js').View} */
-export const mount = defineView(({ el, store }, { commands }) => {
+/**
+ * Creates the view of the action buttons.
+ * @param {Store} store
+ * @param {Pick<Menu, 'editRun'>} commands
+ * @param {() => void} focusStage
+ * @returns {import('../../ui/view.js').View}
+ */
+export function createActionBar(store, commands, focusStage) {
   /** The action for which the user picks nodes. */
   let pendingAction = PARTITION_ACTION;
-  function focusStage() {
-    const stage = store.state().comparison ? '#worlds' : '.stage-canvas';
-    /** @type {HTMLElement} */ (el.ownerDocument.querySelector(stage)).focus();
-  }
 
   /** @type {ActionMenu['pickButton']} */
   function pickButton(action, node, note = 'start') {
@@ -199,15 +205,17 @@ export const mount = defineView(({ el, store }, { commands }) => {
       const mayAct = !lesson || (allowsMoves(state) && stepShowsPart(state, 'actions'));
       const menu = mayAct && createMenuContext(store, commands);
       if (!menu) return nothing;
+      const { limit, onlyAction } = lesson?.rules ?? {};
       const row = picked
         ? pickingRow(store, menu, pendingAction, picked)
         : selection &&
           selectionRow(
-            { ...menu, pickButton, onlyKey: lesson?.rules.limit?.key },
+            { ...menu, pickButton, onlyKey: limit?.key, onlyAction },
             selection,
             lesson !== null,
           );
-      const canHeal = !picked && menu.run.index.faults.isPartitioned(menu.now);
+      const canHeal =
+        !picked && onlyAction !== 'crash' && menu.run.index.faults.isPartitioned(menu.now);
       return html`${row && html`<div class="action-row">${row}</div>`}
         ${canHeal ? actionButton(menu, { kind: 'heal' }, () => menu.editRun(healPartitions)) : nothing}
         ${
@@ -218,4 +226,12 @@ export const mount = defineView(({ el, store }, { commands }) => {
         }`;
     },
   };
-});
+}
+
+/** @type {import('../../store/algorithm-ui.js').View} */
+export const mount = defineView(({ el, store }, { commands }) =>
+  createActionBar(store, commands, () => {
+    const stage = store.state().comparison ? '#worlds' : '.stage-canvas';
+    /** @type {HTMLElement} */ (el.ownerDocument.querySelector(stage)).focus();
+  }),
+);

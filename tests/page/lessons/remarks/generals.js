@@ -65,6 +65,12 @@ const bothRetreat = ({ record, heard, values }) =>
   record.correct.length === 2 &&
   record.correct.every((to) => tally(heard({ to })).includes('ar') && values('decide')[to] === 'r');
 
+/** @type {Predicates[string]} */
+const nobodyHasLied = ({ now }) =>
+  now.liars() === '03' &&
+  /^a+$/.test(tally(now.sent({}))) &&
+  now.values('decide').slice(1, 3) === 'aa';
+
 /** @type {Record<string, Predicates>} */
 export const GENERALS = {
   'two-generals': {
@@ -82,6 +88,7 @@ export const GENERALS = {
       now.heard({ to: 0 }).length === 0 && now.values('decide') === 'ra',
   },
   'three-generals': {
+    'The traitors have not lied yet, so both loyal lieutenants attack.': nobodyHasLied,
     'The commander orders both lieutenants to attack.': ({ now }) =>
       brief(now.sent({ from: 0 })) === '01a 02a',
     'They tell each other what they heard, but General 2 lies.': ({ now }) =>
@@ -162,6 +169,7 @@ export const GENERALS = {
     'The three generals with masks are the traitors.': ({ now }) => now.liars().length === 3,
   },
   'signed-messages': {
+    'The traitors have not lied yet, so both loyal lieutenants attack.': nobodyHasLied,
     'The commander signs attack for General 1, and retreat for General 2.': ({ now }) =>
       brief(now.sent({ from: 0 })) === '01a 02r',
     'Each lieutenant adds its signature and passes its order on.': ({ now }) =>

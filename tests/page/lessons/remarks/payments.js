@@ -14,13 +14,13 @@ const mined = ({ record, tick }) =>
     .join(' ');
 
 /** @type {(moment: Moment, block?: string | null) => string[]} a block and all before it */
-function chainTo(moment, block) {
+export function chainTo(moment, block) {
   const mining = moment.record.all('mine').find(({ subject }) => subject === block);
   return mining ? [...chainTo(moment, mining.parent), mining.subject] : [];
 }
 
 /** @type {(moment: Moment, miner: number) => string[]} */
-const chainOf = (moment, miner) =>
+export const chainOf = (moment, miner) =>
   chainTo(moment, moment.eventsAt(miner, 'head', 'reorganise').at(-1)?.subject);
 
 /** @type {(moment: Moment, chain: string, miners?: number[]) => boolean} */
@@ -34,7 +34,7 @@ const isPublic = ({ sent }, block) => sent({ kind: 'block' }).some((one) => isAb
 const isAbout = ({ events }, block) => events[0].subject === block;
 
 /** @type {(moment: Moment, block: string) => boolean} */
-const hasPayment = ({ record }, block) =>
+export const hasPayment = ({ record }, block) =>
   record.messages.some((one) => isAbout(one, block) && one.events[0].fields.payments?.length > 0);
 
 /** @type {(moment: Moment, miner: number) => string} the versions that it has confirmed, in order */
@@ -67,7 +67,8 @@ const goesVia0To1 = ({ then }) => brief(then.heard({})) === '01a 80a';
 const sendsBothVersions = ({ now }) => brief(now.sent({ from: 7 })) === '70a 74b';
 
 /** @type {(moment: Moment) => boolean} whether the merchant has shipped, and lost the payment */
-const isCheated = ({ eventsAt }) => eventsAt(0, 'ship', 'reverse').at(-1)?.kind === 'reverse';
+export const isCheated = ({ eventsAt }) =>
+  eventsAt(0, 'ship', 'reverse').at(-1)?.kind === 'reverse';
 
 /** @type {(moment: Moment, miner: number) => number} its lead over the longest honest chain */
 const leadOf = (moment, miner) =>
