@@ -2,7 +2,7 @@
 //
 // Adding a fault keeps everything that happened before the playhead, and drops later faults. If the
 // playhead is at the end of the run, most faults apply from the start instead, and all other faults
-// are kept. A change to the setup, such as an input or a lie, always applies from the start.
+// are kept unless they would undo it. A change to the setup, such as an input or a lie, always applies from the start.
 //
 // This is the only module of the page that writes schedule entries. The core parses and validates
 // each edited schedule, and prints its canonical text (crate/scenario/src/schedule.rs).
@@ -83,7 +83,7 @@ function formatEntry({ run, now }, fault) {
   const at = `at-${formatScenarioTime(Math.floor(now))}`;
   if (fault.kind === 'heal') return `heal-${at}`;
   if (fault.kind === 'isolate') return `isolate-${fault.nodes.join('-')}-${at}`;
-  if (fault.kind === 'cut') return `cut-${fault.node}-from-${fault.peer}-${at}`;
+  if (fault.kind === 'cut') return `cut-${sort([fault.node, fault.peer]).join('-from-')}-${at}`;
   const payload = fault.kind === 'request' ? `(${JSON.stringify(fault.value)})` : '';
   return `${fault.kind}-${fault.node}-${at}${payload}`;
 }
@@ -166,6 +166,46 @@ export function effectiveTick(moment, fault) {
 }
 
 /**
+ * Returns the tick for the schedule entry of a fault that continues a run from its end.
+ * @param {RunAtPlayhead} moment
+ * @param {Fault} fault
+ */
+function continuationTick({ run, now }, fault) {
+  // A move takes effect 1 ms later, so that consecutive moves get different ticks.
+  if (run.ui.continuingKinds?.includes(fault.kind)) return now + MS;
+  // The engine applies an entry after the other events of its tick. That is too late if the run was
+  // stopped in its last tick, for example because the nodes had agreed.
+  const isStopped = run.trace.header.family === 'votes';
+  const lastFaultTick = run.index.faults.all.at(-1)?.tick ?? 0;
+  return isStopped && fault.kind !== 'request' ? Math.max(now - 1, lastFaultTick) : now;
+}
+
+/**
+ * Returns the changes that let a run go on after the limit at which it has ended, which is doubled.
+ * A run that is built move by move keeps a distant limit, because more time would add random events.
+ * @param {RunAtPlayhead} moment
+ * @param {number} tick when the fault that continues the run takes effect
+ * @returns {Changes}
+ */
+function raisedLimit({ run, now }, tick) {
+  const { limit } = run.report;
+  if (limit?.code === 'rounds') return { rounds: 2 * limit.rounds };
+  const isNeeded = limit?.code === 'until' && (tick <= now || 2 * tick > tickOf(limit));
+  return isNeeded ? { until: formatScenarioTime(2 * tickOf(limit)) } : {};
+}
+
+/**
+ * Returns how the schedule entries begin that would undo or repeat a fault from the start.
+ * @param {Fault} fault
+ * @param {string} entry the fault's own entry
+ * @returns {string[]}
+ */
+function rivalEntryPrefixes(fault, entry) {
+  if (fault.kind === 'crash') return [`crash-${fault.node}-`, `restart-${fault.node}-`];
+  return ['isolate', 'cut'].includes(fault.kind) ? ['heal-', entry.replace(/(?<=-at-).*/, '')] : [];
+}
+
+/**
  * Adds a fault at the playhead, and returns the edited scenario.
  * @param {RunAtPlayhead} moment
  * @param {Fault} fault
@@ -176,25 +216,17 @@ export function addFault(moment, fault) {
   const { from, to } = run.trace.messages;
   const senderAndReceiver =
     'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
-  // A move at the end takes effect 1 ms later, so that consecutive moves get different ticks.
-  const isNextMove = isAtEnd(moment) && run.ui.continuingKinds?.includes(fault.kind);
-  const tick = isNextMove ? now + MS : effectiveTick(moment, fault);
-  // A split that applies from the start would be undone by a later healing, so that is dropped.
-  const undoesFault = (/** @type {string} */ entry) =>
-    fault.kind === 'isolate' && tick < now && entry.startsWith('heal-');
+  const isContinued = isAtEnd(moment) && extendsRun(run, fault);
+  const tick = isContinued ? continuationTick(moment, fault) : effectiveTick(moment, fault);
+  const entry = formatEntry({ ...moment, now: tick }, fault);
+  const rivals = tick < now ? rivalEntryPrefixes(fault, entry) : [];
   const keptEntries = survivingEntries({ ...moment, now: Math.max(now, tick) }).filter(
-    (entry) => !undoesFault(entry),
+    (kept) => !rivals.some((prefix) => kept.startsWith(prefix)),
   );
-  const schedule = [...keptEntries, formatEntry({ ...moment, now: tick }, fault)];
-  // If the run ended at its time limit, double the limit so that the run can continue. A run that
-  // is built move by move keeps a distant limit, because more time would add random events.
-  const { limit } = run.report;
-  const isAtLimit = isAtEnd(moment) && extendsRun(run, fault) && limit?.code === 'until';
-  const needsLongerLimit = isAtLimit && (!isNextMove || 2 * tick > tickOf(limit));
   return {
     text: withParams(scenario, {
-      schedule,
-      ...(needsLongerLimit && { until: formatScenarioTime(2 * tickOf(limit)) }),
+      schedule: [...keptEntries, entry],
+      ...(isContinued && raisedLimit(moment, tick)),
     }),
     edit: { ...fault, ...senderAndReceiver, tick },
     droppedCount: (run.report.schedule?.length ?? 0) - keptEntries.length,
