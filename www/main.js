@@ -4,7 +4,7 @@
 
 import { startEngine } from './worker/index.js';
 import { pageAddress } from './platform/browser.js';
-import { withRetry } from './platform/loading.js';
+import { showStartFailure, withRetry } from './platform/loading.js';
 
 /** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
 async function loadPage() {
@@ -30,7 +30,9 @@ let slideEvent;
 window.addEventListener('message', (event) => {
   if (['slide:start', 'slide:stop', 'slide:print'].includes(event.data)) slideEvent = event;
 });
-withRetry(loadPage).then((start) => {
-  start();
-  if (slideEvent) window.dispatchEvent(slideEvent);
-});
+withRetry(loadPage)
+  .then((start) => {
+    start();
+    if (slideEvent) window.dispatchEvent(slideEvent);
+  })
+  .catch(showStartFailure);

@@ -176,3 +176,35 @@ test('the page works without its fonts and pictures', async ({ page }) => {
   await page.locator('[data-fonts] [data-digest]').waitFor();
   await expect(page.locator('#loading')).toBeHidden();
 });
+
+test('a main script that does not arrive is not simply blamed on the server', async ({ page }) => {
+  await page.route('**/assets/*.js', (route) => route.abort());
+  await page.goto(`./#${FOUR}`);
+  await expect(page.locator('#not-started')).toContainText('Check your connection');
+  await expect(page.locator('.too-old')).toBeHidden();
+});
+
+test('an error in a script is not called a failed download', async ({ page }) => {
+  await page.route('**/assets/site-*.js', (route) =>
+    route.fulfill({ contentType: 'text/javascript', body: '[].missingMethod()' }),
+  );
+  await page.goto(`./#${FOUR}`);
+  await expect(page.locator('#loading [data-when]:visible')).toHaveText(/could not start/);
+  await expect(page.locator('#loading code')).toHaveText(/TypeError.*missingMethod/);
+});
+
+for (const file of ['index.html', 'embed.html'])
+  test(`${file} says that a browser without popovers is too old, even without its scripts`, async ({
+    page,
+  }) => {
+    // To such a browser, the selector is as unknown as this one. No script of the page runs.
+    await page.route(/\.(html|css|js)$/, async (route) => {
+      const response = await route.fetch();
+      const body = (await response.text())
+        .replaceAll(':popover-open', ':unknown-state')
+        .replace(/<meta http-equiv[^>]*>|<script type="module".*?<\/script>/gs, '');
+      await route.fulfill({ response, body });
+    });
+    await page.goto(file);
+    await expect(page.locator('body > :visible')).toHaveText(/too old.*Safari 17, Firefox 125/);
+  });

@@ -9,11 +9,35 @@
  */
 const loadingIndicator = globalThis.document?.getElementById('loading');
 
+/** Thrown when a file cannot be downloaded. */
+export class DownloadError extends Error {}
+
 /**
  * Thrown when the server answers with something other than the requested file. The message is the
  * file's URL.
  */
-export class MissingFileError extends TypeError {}
+export class MissingFileError extends DownloadError {}
+
+/**
+ * Waits for a part of a download, such as `fetch` or the reading of its response.
+ * @template T
+ * @param {Promise<T>} transfer
+ * @returns {Promise<T>}
+ * @throws {DownloadError} if it fails
+ */
+export const overNetwork = (transfer) =>
+  transfer.catch((cause) => {
+    throw new DownloadError(String(cause), { cause });
+  });
+
+/**
+ * Whether an error means that a download has failed. `import()` reports that as a TypeError, which
+ * only its message tells from a mistake in the imported script.
+ * @param {unknown} error
+ */
+const isFailedDownload = (error) =>
+  error instanceof DownloadError ||
+  (error instanceof TypeError && /imported module|module script|MIME type/.test(error.message));
 
 let activeDownloadCount = 0;
 /**
@@ -28,8 +52,9 @@ function showState() {
 }
 
 /**
- * @param {'missing' | 'policy' | 'network'} cause selects the message that explains the failure
- * @param {string} [detail] the name of the missing file, or of the CSP directive that blocked it
+ * @param {'missing' | 'policy' | 'network' | 'error'} cause selects the message that explains the
+ *   failure
+ * @param {string} [detail] the missing file, the CSP directive that blocked it, or the error
  */
 function showCause(cause, detail = '') {
   loadingIndicator?.setAttribute('data-cause', cause);
@@ -90,8 +115,7 @@ export async function withRetry(load) {
   try {
     return await load();
   } catch (cause) {
-    // `fetch` and `import()` report a failed download as a TypeError.
-    if (!loadingIndicator || !(cause instanceof TypeError)) throw cause;
+    if (!loadingIndicator || !isFailedDownload(cause)) throw cause;
     console.warn(cause);
     if (cause instanceof MissingFileError) showCause('missing', cause.message.split('/').at(-1));
     for (const notify of failureListeners.splice(0)) notify();
@@ -100,6 +124,17 @@ export async function withRetry(load) {
     activeDownloadCount -= 1;
     showState();
   }
+}
+
+/**
+ * Shows an error that has kept the page from starting. Trying again then reloads the page.
+ * @param {unknown} error
+ */
+export function showStartFailure(error) {
+  reportError(error);
+  showCause('error', String(error));
+  pendingRetries.push(() => location.reload());
+  showState();
 }
 
 /** @type {(() => void)[]} */

@@ -6,11 +6,13 @@
 
 import { SMALL_CORE, FULL_CORE } from '../pkg/cores.js';
 import { pageAddress, setTimer } from '../platform/browser.js';
-import { MissingFileError, showProgress, withRetry } from '../platform/loading.js';
+import { MissingFileError, overNetwork, showProgress, withRetry } from '../platform/loading.js';
 import { decompress } from '../platform/packed-text.js';
 import { Client } from './client.js';
 import { fitsSmallCore } from './small-core.js';
 import { EngineError } from './supervised-worker.js';
+
+/** @import { DownloadError } from '../platform/loading.js' */
 
 /**
  * @typedef {typeof FULL_CORE} Core a build of the core: its URL, its size in bytes, and the script
@@ -46,12 +48,12 @@ async function readWithProgress({ body }, bytes) {
  * @param {Core} core
  * @param {RequestCache} cache
  * @returns {Promise<WebAssembly.Module>}
- * @throws {TypeError} if the download fails; a `MissingFileError` if the host sends something else
+ * @throws {DownloadError} if the download fails; a `MissingFileError` if the host sends something else
  */
 async function downloadAndCompile({ url, bytes }, cache) {
-  const response = await fetch(url, { cache });
+  const response = await overNetwork(fetch(url, { cache }));
   if (!response.ok) throw new MissingFileError(url);
-  const downloading = readWithProgress(response.clone(), bytes);
+  const downloading = overNetwork(readWithProgress(response.clone(), bytes));
   // Some servers send a wrong content type, which `compileStreaming` rejects.
   const compiling =
     response.headers.get('Content-Type') === 'application/wasm'
@@ -59,7 +61,7 @@ async function downloadAndCompile({ url, bytes }, cache) {
       : response.arrayBuffer().then(WebAssembly.compile);
   const [received, compilation] = await Promise.allSettled([downloading, compiling]);
   showProgress(null);
-  if (received.status === 'rejected') throw new TypeError(`${received.reason}: ${url}`);
+  if (received.status === 'rejected') throw received.reason;
   // Many hosts answer a request for a missing file with index.html.
   if (compilation.status === 'rejected' && received.value !== bytes)
     throw new MissingFileError(url);
@@ -76,7 +78,7 @@ const EMPTY_MODULE = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
  * Compiles a core: the one embedded in embed.html, or else a downloaded one.
  * @param {Core} core
  * @returns {Promise<WebAssembly.Module>}
- * @throws {TypeError | EngineError} if the download fails, or WebAssembly is forbidden
+ * @throws {DownloadError | EngineError} if the download fails, or WebAssembly is forbidden
  */
 async function compile(core) {
   // embed.html holds the core, gzipped and as base64.

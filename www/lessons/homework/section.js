@@ -3,7 +3,7 @@
 import { html } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import { download, isSingleFileBuild, toFileName } from '../../platform/browser.js';
-import { withRetry } from '../../platform/loading.js';
+import { overNetwork, withRetry } from '../../platform/loading.js';
 import { button } from '../../ui/buttons.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { buildPackage } from './package.js';
@@ -11,8 +11,8 @@ import { buildPackage } from './package.js';
 /** @returns {Promise<string | null>} the text of embed.html; null if this host does not have it */
 async function fetchSingleFile() {
   if (isSingleFileBuild()) return null;
-  const text = await withRetry(async () =>
-    (await fetch('embed.html', { cache: 'no-cache' })).text(),
+  const text = await withRetry(() =>
+    overNetwork(fetch('embed.html', { cache: 'no-cache' }).then((response) => response.text())),
   );
   // Some hosts answer with another page instead of an error.
   return text.includes('class="core"') ? text : null;
