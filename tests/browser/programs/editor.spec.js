@@ -117,3 +117,16 @@ test('an error has a traceback, and leads to its node and its moment', async ({ 
   await page.keyboard.press('Home');
   await expect(page.locator('.program-printed li')).toHaveCount(0);
 });
+
+test('on a Mac, both Ctrl+Enter and Command+Enter run the program', async ({ page }) => {
+  await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }),
+  );
+  await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 4, py: PROGRAM })}`);
+  const editor = page.locator('.cm-content');
+  for (const key of ['Control', 'Meta']) {
+    await editor.pressSequentially(`# ${key} `);
+    await editor.press(`${key}+Enter`);
+    await page.waitForURL(({ hash }) => hash.includes(key));
+  }
+});

@@ -178,3 +178,12 @@ test('a link has a program with a syntax error, also if it is packed', async () 
     assert.deepEqual([friend.text(), friend.state().view], [text, 'code']);
   }
 });
+
+test('the browser is asked once to keep the storage, when the first draft is saved', async () => {
+  let requests = 0;
+  const persist = async () => Boolean(++requests);
+  const page = await visit({ ...tabWith(createStorage()), navigator: { storage: { persist } } });
+  assert.equal(requests, 0);
+  for (const text of [ONE, OTHER]) page.typeProgram(text);
+  assert.equal(requests, 1);
+});

@@ -22,10 +22,11 @@ export function createStorage(quota = { characters: Infinity }) {
 /**
  * A tab that is not told what other tabs store.
  * @param {Storage} localStorage
- * @returns {StorageWindow & Pick<Window, 'sessionStorage'>}
+ * @returns {StorageWindow & Pick<Window, 'sessionStorage' | 'navigator'>}
  */
 export const tabWith = (localStorage) => ({
   localStorage,
   sessionStorage: createStorage(),
+  navigator: {},
   addEventListener() {},
 });

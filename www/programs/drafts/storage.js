@@ -35,7 +35,7 @@ const readDrafts = (documents, ids = documents.ids('python')) =>
  * `localStorage` has no locks, so a draft is never overwritten: each version gets a new id, and the
  * previous one is removed. If two tabs edit the same version, both results are kept as separate
  * drafts.
- * @param {Pick<Window, 'sessionStorage'> | null} scope
+ * @param {Pick<Window, 'sessionStorage' | 'navigator'> | null} scope
  * @param {Documents} documents
  */
 export function createDrafts(scope, documents) {
@@ -59,11 +59,19 @@ export function createDrafts(scope, documents) {
   }
 
   /**
+   * The request not to delete the site's storage, which Safari may otherwise do after a week without
+   * a visit. Firefox asks the user, so it is made only once there is a draft.
+   * @type {Promise<boolean> | undefined}
+   */
+  let persistence;
+
+  /**
    * @param {string} text
    * @param {string} base
    */
   function save(text, base) {
     if (!text.trim()) return documents.remove(kind, id);
+    persistence ??= scope?.navigator.storage?.persist().catch(() => false);
     const [random] = crypto.getRandomValues(new BigUint64Array(1));
     const draft = { id: random.toString(36), text, base, isFromLink, time: Date.now() };
     documents.write(kind, draft.id, draft, id);

@@ -188,7 +188,8 @@ export function createEditor(el, { label, run, typed, lint }) {
       if (docChanged) typed(state.doc.toString());
     }),
     keymap.of([
-      { key: 'Mod-Enter', run: () => Boolean(run()) },
+      // On a Mac, `Mod` is Command, but the hint below the editor names Ctrl.
+      ...['Mod-Enter', 'Ctrl-Enter'].map((key) => ({ key, run: () => Boolean(run()) })),
       { key: 'Tab', run: acceptCompletion },
       indentWithTab,
       ...defaultKeymap,
