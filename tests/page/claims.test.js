@@ -15,13 +15,14 @@ import * as gossip from './claims/oracles/gossip/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
 import * as shared from './claims/oracles/shared/index.js';
+import { recordOf } from './claims/record.js';
 import { AREA, isInArea } from './support/area.js';
 import { parse } from './support/core.js';
 import { byLevel, IS_LONG } from './support/level.js';
 import { AT_REST, troublesOf } from './support/placed.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 import { slowTest } from './support/slow-test.js';
-import { stagePicture, storeAt } from './support/store.js';
+import { endingOf, load, stagePicture, storeAt } from './support/store.js';
 
 const ALGORITHMS = { om: generals, sm: signed, neighbours, lottery, gossip, 'ben-or': benOr };
 const { SCENARIO, RUNS = byLevel(5, 60, 2000) } = process.env;
@@ -154,6 +155,58 @@ test('nodes that lack a payment are not said to have the same version, or to agr
   checker.check(scenario, [...gossip.oracles, ...shared.narration]);
   assert.deepEqual(checker.takeFailures(), []);
 });
+
+test('nodes that hold different versions are the headline, although payments are missing', () => {
+  const scenario = 'v=2&alg=gossip&n=6&client=conflicting&payments=2&schedule=isolate-5-at-0ms';
+  checker.check(`${scenario}&until=2s`, [...gossip.oracles, ...shared.narration]);
+  assert.deepEqual(checker.takeFailures(), []);
+});
+
+test('a run with too many traitors but without a violation is not said to have failed', () => {
+  for (const scenario of ['om&n=7&t=2&m=1&messengers=lockstep', 'sm&n=5&t=2&m=1'])
+    checker.check(`v=2&alg=${scenario}`, [
+      ...(scenario.startsWith('om') ? generals : signed).oracles,
+      ...shared.oracles,
+    ]);
+  assert.deepEqual(checker.takeFailures(), []);
+});
+
+test('a message that a traitor was made to send is not said to be honest', () => {
+  const scenario = 'v=2&alg=om&n=4&t=1&strategy=honest&schedule=alter-3-to-1-msg-1-says-r';
+  const [{ tick }] = recordOf(scenario).all('alter');
+  checker.check(scenario, [...generals.oracles, ...shared.oracles], [tick]);
+  assert.deepEqual(checker.takeFailures(), []);
+});
+
+const FORKING = 'v=2&alg=lottery&n=4&client=conflicting&confirmations=1&blocks=4&block_time=100ms';
+for (const [name, scenario, words] of [
+  [
+    'has crashed before a double spend',
+    'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2&seed=3&schedule=crash-0-at-829.044ms',
+    /goes to somebody else instead of the merchant/,
+  ],
+  [
+    'is cut off with the client',
+    `${FORKING}&delay=50ms&schedule=isolate-0-4-at-0ms&seed=2`,
+    /in its own chain, but not in the longest/,
+  ],
+  [
+    'is on one of two equally long chains',
+    `${FORKING}&delay=50ms&schedule=isolate-0-4-at-0ms,heal-at-400ms,isolate-0-at-700ms&seed=2`,
+    /chains disagree/,
+  ],
+  [
+    'has crashed before its payment came back',
+    'v=2&alg=lottery&n=4&client=honest&confirmations=1&block_time=1000s&until=1s&schedule=' +
+      'isolate-2-at-0ms,win-1-at-200ms,win-2-at-300ms,heal-at-400ms,win-2-at-500ms,crash-0-at-600ms,win-1-at-700ms',
+    /but not in its own chain/,
+  ],
+])
+  test(`a merchant that ${name} is not simply said to be paid or unpaid`, () => {
+    checker.check(scenario, [...lottery.oracles, ...shared.oracles]);
+    assert.deepEqual(checker.takeFailures(), []);
+    assert.match(endingOf(load(scenario)), words);
+  });
 
 for (const [name, keys] of Object.entries({
   'an injected message of a late round does not reach the limit of rounds':

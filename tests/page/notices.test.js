@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { errorText } from '../../www/i18n/core-texts.js';
 import {
   failureNotice,
   missingMomentNotice,
@@ -60,4 +61,12 @@ test('a failure keeps the code of the engine, and the text of any exception', ()
   assert.equal(failureNotice(stoppedError()).code, 'STOPPED');
   const { code, detail } = failureNotice(new Error('no memory'));
   assert.deepEqual([code, detail], ['FAILED', 'no memory']);
+});
+
+test('a count of messages in a refusal has its digits grouped', () => {
+  for (const keys of ['om&n=15&t=10', 'om&n=30&m=5']) {
+    const error = parse(`v=2&alg=${keys}`).errors.find(({ code }) => code === 'E_COST');
+    assert.match(errorText(error), /\d,\d{3} messages/, keys);
+    assert.doesNotMatch(errorText(error), /\d{5} messages/, keys);
+  }
 });

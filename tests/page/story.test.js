@@ -73,7 +73,7 @@ test('a badge is a plain statement, and in a narrow bar one stands for all', () 
   const shownIn = (/** @type {number} */ width) =>
     markupOf(verdicts(broken.state(), broken.run(), width));
   assert.match(shownIn(200), /Validity is violated<.span><.button>/);
-  assert.doesNotMatch(shownIn(600), /<button/);
+  assert.doesNotMatch(shownIn(600), /popovertarget="verdict-list/);
 });
 
 /** Settings of each family, and how long its runs take in ms. Faults come in this time. */

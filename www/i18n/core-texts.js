@@ -2,7 +2,7 @@
 // in the user's language. The UI texts are in crate/core/translations. A text's variables are
 // filled from the other fields of the object that holds the code.
 
-import { hasTranslation, inEnglish, translationKeySuffixes, t } from './index.js';
+import { formatNumber, hasTranslation, inEnglish, translationKeySuffixes, t } from './index.js';
 
 /** @import { Allowed, InputError, FaultReport, Limit, Notice } from '../pkg/types.js' */
 /** @import { StoryStep, Violation } from '../pkg/types.js' */
@@ -27,12 +27,22 @@ export const toTranslationArguments = (record) =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, fieldText(value)]));
 
 /**
+ * Formats a message count. The core sends counts as strings, because they can exceed the range of a
+ * number.
+ * @param {string} count
+ */
+export const formatCount = (count) => (/^\d+$/.test(count) ? formatNumber(BigInt(count)) : count);
+
+/**
  * Describes the allowed values of a setting, such as "a whole number from 1 to 9".
  * @param {Allowed} allowed
  * @returns {string}
  */
-export const allowedText = (allowed) =>
-  t(`core-allowed.${allowed.type}`, toTranslationArguments(allowed));
+export function allowedText(allowed) {
+  const args = toTranslationArguments(allowed);
+  if (allowed.type.startsWith('messages')) args.max = formatCount(String(args.max));
+  return t(`core-allowed.${allowed.type}`, args);
+}
 
 /**
  * Translates an input error from the core: what is wrong, and what would be allowed.
@@ -40,7 +50,9 @@ export const allowedText = (allowed) =>
  * @returns {string}
  */
 export function errorText(error) {
-  const text = t(`core-errors.${error.reason}`, toTranslationArguments(error));
+  const args = toTranslationArguments(error);
+  if (error.code === 'E_COST') args.got = formatCount(error.got);
+  const text = t(`core-errors.${error.reason}`, args);
   const traceback = 'traceback' in error.allowed ? error.allowed.traceback : [];
   if (traceback.length < 2) return text;
   const calls = traceback
@@ -99,7 +111,7 @@ export const counterexampleStepText = (step) =>
  * @returns {string}
  */
 export function violationText(
-  { property, ms, reason, nodes: ids, values, end, error },
+  { property, ms, reason, nodes: ids, values, end, error, item },
   names = [],
 ) {
   const nodes = ids.map((id) => names[id] || String(id));
@@ -114,6 +126,7 @@ export function violationText(
     last: nodes.at(-1),
     one: values[0],
     other: values.at(-1),
+    item,
     error: error ? errorText(error) : '',
   }).trimEnd();
   return withEndReason(text, { end, ms });

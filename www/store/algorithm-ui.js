@@ -99,13 +99,14 @@
  * @property {boolean} [hasPerNodeRounds] true if each node counts rounds at its own pace. The Story
  *   then labels an event with the round that the trace records, and anything else with its time
  * @property {(run: Run, state: State, commands: Commands) => unknown} [nextSteps] renders buttons
- *   that appear below the Story once playback has reached the end
+ *   that appear below the Story; null while there are none
  * @property {(run: Run) => Record<string, 'main' | 'none'>} [propertyRelevance] the properties that
  *   matter more or less than usual in a run, by name. A summary of several violations names the
  *   `main` property first, and a property with the relevance `none` has no badge
- * @property {(run: Run) => Record<string, number>} [judgedFrom] for a property that holds from the
- *   start only because there is nothing to judge yet: the tick at which that changes, or Infinity.
- *   Until then, its badge is hollow
+ * @property {(run: Run, tick: number, property: string) => 'unjudged' | 'unseen' | null}
+ *   [heldCaveat] why a property that holds means less than its name. `unjudged`: there is nothing to
+ *   judge yet, so its badge is hollow. `unseen`: the node that it is about has not seen the failure,
+ *   so its badge has the label `verdict-unseen.<property>`
  * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
  *   the page offers no search for a failing run
  * @property {string[]} [searchKeeps] if set, that search keeps the faulty nodes and these settings

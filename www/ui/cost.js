@@ -2,11 +2,11 @@
 // conditions (such as n >= 5f + 1) hold.
 
 import { html } from 'lit';
-import { errorText } from '../i18n/core-texts.js';
+import { errorText, formatCount } from '../i18n/core-texts.js';
 import { isScenarioError } from '../store/state.js';
 import { settingLabel } from '../store/setting-labels.js';
 import * as icons from './icons.js';
-import { formatNumber, t } from '../i18n/index.js';
+import { t } from '../i18n/index.js';
 import { MS } from '../trace/time.js';
 
 /** @import { ParsedScenario, Condition, Preview } from '../pkg/types.js' */
@@ -28,12 +28,6 @@ const CONDITION_SUFFIXES = {
   'block_gap>=10*delay': 'block-gap',
 };
 
-/**
- * Formats a message count. The core sends counts as strings, because they can exceed the range of a
- * number.
- * @param {string} count
- */
-const formatCount = (count) => (/^\d+$/.test(count) ? formatNumber(BigInt(count)) : count);
 /** @param {string} count */
 const countArgs = (count) => ({ count: formatCount(count), single: count === '1' });
 

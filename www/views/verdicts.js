@@ -117,7 +117,7 @@ export function summaryBadge(all) {
 
 /**
  * Returns the verdict to show for a property at a tick. This is the core's verdict, except that a
- * property is not shown as held while there is nothing to judge yet (see `AlgorithmUi.judgedFrom`).
+ * property is not shown as held while there is nothing to judge yet (see `AlgorithmUi.heldCaveat`).
  * @param {Run} run
  * @param {number} tick
  * @param {string} name
@@ -125,7 +125,7 @@ export function summaryBadge(all) {
  */
 export function shownVerdict(run, tick, name) {
   const found = run.index.verdict(tick, name);
-  if (found.verdict !== 'held' || tick >= (run.ui.judgedFrom?.(run)[name] ?? 0)) return found;
+  if (found.verdict !== 'held' || run.ui.heldCaveat?.(run, tick, name) !== 'unjudged') return found;
   return {
     ...found,
     verdict: tick < run.trace.header.ticks || run.report.limit ? 'open' : 'vacuous',
@@ -154,6 +154,8 @@ export function badges(run, tick) {
       violation ? plainText(reasonText(header, violation)) : soFar,
     );
     badge.isMain = relevance[property.name] === 'main';
+    if (verdict === 'held' && run.ui.heldCaveat?.(run, tick, property.name) === 'unseen')
+      badge.label = t(`verdict-unseen.${property.name}`);
     const label = violation && neutralLabel(header, violation);
     return label ? { ...badge, label, verdict: /** @type {const} */ ('vacuous') } : badge;
   });
@@ -202,6 +204,20 @@ function countRows(all, width) {
   return rows;
 }
 
+/** @param {Badge} badge */
+const explainedBadge = ({ verdict, label, help }) =>
+  html`${icons.verdict[verdict]}<span>${label}</span><span class="quiet"> ${help}</span>`;
+
+/**
+ * Renders a badge as a button that opens its explanation.
+ * @param {Badge} badge
+ * @param {string} id for the explanation
+ */
+const badgeButton = ({ verdict, label, help }, id) =>
+  html`<button class="plain" popovertarget=${id} aria-describedby=${id} title=${help}
+    >${icons.verdict[verdict]}<span>${label}</span></button>
+    <p id=${id} class="verdict-help" popover><b>${label}</b> ${help}</p>`;
+
 /**
  * Renders the row of badges. If the badges do not fit, they are replaced by a summary badge that
  * opens the full list.
@@ -220,11 +236,10 @@ export function verdicts(state, run, width = Infinity) {
         ?data-changed=${changedNames.length > 0}>${icons.verdict[summary.verdict]}<span>${summary.label}</span></button>`
     : nothing;
   const items = all.map(
-    ({ name, verdict, label, help }) => html`<li class="verdict-item verdict-${verdict}"
-      data-verdict-name=${name} data-verdict=${verdict} ?data-changed=${changedNames.includes(name)}
-      title=${help}>
-      ${icons.verdict[verdict]}<span>${label}</span><span class=${isNarrow ? 'quiet' : 'unseen'}> ${help}</span>
-    </li>`,
+    (badge, index) => html`<li class="verdict-item verdict-${badge.verdict}"
+      data-verdict-name=${badge.name} data-verdict=${badge.verdict}
+      ?data-changed=${changedNames.includes(badge.name)}
+      >${isNarrow ? explainedBadge(badge) : badgeButton(badge, `verdict-help-${index}`)}</li>`,
   );
   return html`<div data-digest=${run?.report.digest ?? nothing}>${button}
     <ul id="verdict-list" class="verdicts" aria-label=${t('verdict-list')} ?popover=${isNarrow}

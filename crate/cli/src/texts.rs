@@ -60,6 +60,7 @@ pub(crate) fn violation_message(violation: &Violation) -> String {
         "last": nodes.last(),
         "one": values.first(),
         "other": values.last(),
+        "item": violation.item,
         "error": violation.error.as_ref().map(error_message).unwrap_or_default(),
     });
     let mut text = translate_tagged("violation", "reason", &placeholders).trim_end().to_owned();

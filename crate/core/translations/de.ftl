@@ -854,7 +854,7 @@ core-violation =
         begonnen.
     .undecided = Diese korrekten Knoten haben sich nicht entschieden: { $nodes }.
     .different = Knoten { $first } hat den Wert { $one }, Knoten { $last } aber den Wert { $other }.
-    .missing = Diesen korrekten Knoten fehlt eine Zahlung: { $nodes }.
+    .missing = Diesen korrekten Knoten fehlt Zahlung { $item }: { $nodes }.
     .fork = Die Ketten der Knoten { $first } und { $last } unterscheiden sich in einem bestätigten
         Block.
     .reversed = Knoten { $first } hat einen bestätigten Block ersetzt.

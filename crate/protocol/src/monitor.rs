@@ -269,7 +269,11 @@ impl Judgement {
             current[part] = event.verdict;
             let worst = WORST_FIRST.into_iter().find(|&verdict| counts[verdict as usize] > 0);
             let worst = worst.unwrap_or(Verdict::Vacuous);
-            self.set_verdict(event.tick, index, worst, event.violation.clone());
+            let mut violation = event.violation.clone();
+            if let Some(violation) = &mut violation {
+                violation.item = Some(part as u32 + 1);
+            }
+            self.set_verdict(event.tick, index, worst, violation);
         }
     }
 

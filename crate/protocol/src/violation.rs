@@ -37,6 +37,11 @@ pub struct Violation {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<u32>>"))]
     pub commands: Vec<u32>,
+    /// If the property is judged separately for several items, such as payments: the number, from
+    /// 1, of the item for which it is violated.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub item: Option<u32>,
 }
 
 /// The kind of a [`Violation`]. In the descriptions below, `first` and `last` are the first and
@@ -69,7 +74,7 @@ pub enum ViolationReason {
     Undecided,
     /// Node `first` holds the value `one`, and node `last` holds the different value `other`.
     Different,
-    /// A payment has not reached the listed nodes.
+    /// The payment `item` has not reached the listed nodes.
     Missing,
     /// The chains of the nodes `first` and `last` differ in a confirmed block.
     Fork,
@@ -163,6 +168,7 @@ impl Violation {
             error: None,
             states,
             commands: Vec::new(),
+            item: None,
         }
     }
 

@@ -315,6 +315,16 @@ function togglesIn(store, node) {
 }
 
 /**
+ * The notes about the faults of a message, which stand among the controls of its Details.
+ * @param {Store} store
+ * @param {number} id
+ */
+function appliedFaultsIn(store, id) {
+  const notes = inspect(store, { kind: 'message', id }).match(/<p [^>]*data-applied.*?<\/p>/gs);
+  return textIn(notes?.join(' ') ?? '');
+}
+
+/**
  * @param {Frame} frame
  * @returns {SpokenTable | undefined}
  */
@@ -415,6 +425,7 @@ export function open(scenario) {
       ...nodes.map((id) => details('node', id)),
       ...nodes.map((id) => passage('description', describeNode(scene, id), { node: id })),
       ...messages.map((id) => details('message', id)),
+      ...messages.map((id) => passage('applied', appliedFaultsIn(store, id), { message: id })),
       ...forms.map(({ form, text }) => passage(form, text)),
       ...stageLegend(frame).map((entry) =>
         passage('legend', entry.text, { mark: entry.draw && marksOf(entry.draw)[0] }),

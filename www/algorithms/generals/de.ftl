@@ -446,7 +446,7 @@ story-generals = Werden die loyalen Generäle dieselbe Entscheidung treffen?
         } sich entschieden.
     .quiet = In dieser Runde werden keine Nachrichten gesendet.
     .bound =
-        Hier ging nichts schief, aber gegen { $traitors } Verräter braucht dieser Algorithmus mehr { $name ->
+        Keine Eigenschaft ist verletzt, aber gegen { $traitors } Verräter braucht dieser Algorithmus mehr { $name ->
             [few_traitors] Runden
            *[other] Generäle
         }.
@@ -559,7 +559,7 @@ sm-story-assumption =
         SM({ $m }) toleriert { $m ->
             [0] keine Verräter
            *[other] höchstens { $m } Verräter
-        }, aber bis zur Verletzung gab es { $traitors } Verräter.
+        }, aber { story-until-failure } gab es { $traitors } Verräter.
 
 ## The names of settings and of their values
 

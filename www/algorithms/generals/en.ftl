@@ -447,7 +447,7 @@ story-generals = Will the loyal generals make the same decision?
         } decided.
     .quiet = No messages are sent in this round.
     .bound =
-        Nothing failed in this run, but this algorithm needs more { $name ->
+        No property was violated, but this algorithm needs more { $name ->
             [few_traitors] rounds
            *[other] generals
         } to tolerate { $traitors ->
@@ -555,7 +555,7 @@ sm-story-assumption =
             [0] no traitors
             [one] at most 1 traitor
            *[other] at most { $m } traitors
-        }, but this run had { $traitors } by the time it failed.
+        }, but this run had { $traitors }{ story-until-failure }
 
 ## The names of settings and of their values
 

@@ -62,11 +62,12 @@ export const story = defineStory((run, followed) => ({
  * @param {Run} run
  * @param {string} ending
  */
-function withBoundWarning({ trace: { header }, report }, ending) {
+function withBoundWarning(run, ending) {
+  const { header } = run.trace;
   const bound = header.broken_assumptions.find((assumption) => 'traitors' in assumption);
-  if (!bound || header.n - bound.traitors < LOYAL_MIN || report.violations.length > 0)
+  if (!bound || header.n - bound.traitors < LOYAL_MIN || run.report.violations.length > 0)
     return ending;
-  return joinSentences(t('story-generals.bound', bound), ending, assumptionsText(header));
+  return joinSentences(t('story-generals.bound', bound), ending, assumptionsText(run));
 }
 
 /** The rounds of which at least one message is sent. */

@@ -217,6 +217,8 @@ story-gossip = Jeder Knoten behält von einer Zahlung die zuerst angenommene Ver
     .none = Es gab keine Zahlungen.
     .end = Die korrekten Knoten haben { $share } der Zahlungen erhalten. Sie waren sich bei
         { $agreed } von { event-payments } einig.
+gossip-story-wrong =
+    .convergence = Die korrekten Knoten haben verschiedene Versionen von Zahlung { $item }.
 story-undelivered = Zahlung { $payment } erreichte keinen Knoten.
 story-spread = Zahlung { $payment } hatte { $count } von { $n } Knoten erreicht: { $counts }.
 

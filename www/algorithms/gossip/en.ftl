@@ -226,6 +226,8 @@ story-gossip = Each node keeps the first version of a payment that it accepts.
     .end =
         The correct nodes received { $share } of the payments. They agreed on { $agreed } of
         { event-payments }.
+gossip-story-wrong =
+    .convergence = The correct nodes hold different versions of payment { $item }.
 story-undelivered = Payment { $payment } did not reach any node.
 story-spread = Payment { $payment } had reached { $count } of { $n } nodes: { $counts }.
 

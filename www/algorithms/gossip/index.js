@@ -38,6 +38,8 @@ export default {
   story,
   status,
   nextSteps: decideButtons,
+  // A run often ends while payments are still spreading, but a disagreement is final.
+  propertyRelevance: () => ({ convergence: 'main' }),
   eventWording: event,
   details: {
     node: (context, node) => nodeDetails(context, node, explainVersion),

@@ -1,7 +1,7 @@
 // Builds the Story of a gossip run. Also renders the buttons below the Story, which let the user
 // settle a conflicting payment with a consensus algorithm.
 
-import { sum } from 'd3-array';
+import { max, sum } from 'd3-array';
 import { html } from 'lit';
 import { algorithmTitle } from '../../i18n/core-texts.js';
 import { formatPercent, translationKeySuffixes, t, tFor } from '../../i18n/index.js';
@@ -14,6 +14,7 @@ import { countsText } from '../../ui/values.js';
 import { silenceEntries } from '../../views/story/decisions.js';
 import { firstEventEntries, participantsText, defineStory } from '../../views/story/entries.js';
 import { paymentName } from './names.js';
+import { VERSION } from './payments.js';
 import { gossipQueries } from './queries.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
@@ -146,17 +147,31 @@ const FAULT_KEYS = ['t', 'faulty', 'strategy', 'schedule'];
 export const asLottery = (scenario) =>
   withParams(withoutParams(scenario, [...GOSSIP_KEYS, ...FAULT_KEYS]), { alg: 'lottery' });
 
+/** The reports on the payments that become contested, each with the tick at which that happens. */
+const contests = memoizeWeak((/** @type {Run} */ run) => {
+  const { payments, network } = gossipQueries(run);
+  const correct = new Set(network.correct);
+  const contested = run.report.payments?.filter(({ decide }) => Object.keys(decide).length > 0);
+  return (contested ?? []).map((payment) => {
+    const receipts = payments
+      .spread(payment.subject)
+      ?.order.filter(({ node }) => correct.has(node));
+    const firstTick = (/** @type {number} */ version) =>
+      receipts?.find(({ value }) => value === version)?.tick;
+    return { payment, tick: max([VERSION.a, VERSION.b], firstTick) ?? 0 };
+  });
+});
+
 /**
- * Renders the buttons that let the user settle a conflicting payment with a consensus algorithm. If
- * several payments have conflicting versions, the one that the user is following is preferred, and
- * otherwise the first.
+ * Renders the buttons that let the user settle a payment with a consensus algorithm, as soon as
+ * correct nodes hold both of its versions. If several payments are contested, the one that the user
+ * is following is preferred, and otherwise the first.
  * @type {NonNullable<AlgorithmUi['nextSteps']>}
  */
-export function decideButtons({ report: { payments = [], scenario } }, { stage }, commands) {
-  const contestedPayments = payments.filter(({ decide }) => Object.keys(decide).length > 0);
-  const payment =
-    contestedPayments.find(({ subject }) => String(subject) === stage.follow) ??
-    contestedPayments[0];
+export function decideButtons(run, { stage, now }, commands) {
+  const { payments = [], scenario } = run.report;
+  const contested = contests(run).flatMap(({ payment, tick }) => (tick <= now ? payment : []));
+  const payment = contested.find(({ subject }) => String(subject) === stage.follow) ?? contested[0];
   if (!payment) return null;
   const buttons = translationKeySuffixes('narration-decide.').map((name) => {
     const text = name === 'lottery' ? asLottery(scenario) : payment.decide[name];

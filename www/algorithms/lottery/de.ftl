@@ -306,7 +306,8 @@ reason-merchant = Als Händler lieferte er die Ware zum Zeitpunkt { $time }, als
             [one] 1 Bestätigung
            *[other] { $count } Bestätigungen
         } in seiner Kette steht.
-    .unpaid = Diese Version steht nicht mehr in seiner Kette, die Ware ist also nicht bezahlt.
+    .unpaid = Diese Version steht nicht mehr in seiner Kette. Soweit er weiß, ist die Ware also nicht
+        bezahlt.
 
 ## The Story
 
@@ -385,10 +386,10 @@ story-payment =
         }
     .diverted =
         Für { $count ->
-            [one] 1 Zahlung lieferte der Händler nichts, weil sie an jemand anderen ging
-           *[other] { $count } Zahlungen lieferte der Händler nichts, weil sie an jemand anderen
-                gingen
-        }. Das ist keine Verletzung.
+            [one] 1 Zahlung
+           *[other] { $count } Zahlungen
+        } lieferte der Händler nichts, weil das Geld laut seiner Kette an jemand anderen ging.
+        Das ist keine Verletzung.
     .stranded = Zahlung { $payment } fehlt in der Kette des Händlers. Sie erreichte nur { $nodes }.
     .back = Der Händler bekam { story-payment } zurück.
     .settled =
@@ -396,6 +397,15 @@ story-payment =
             [one] 1 geschürften Block
            *[other] { $count } geschürften Blöcken
         } blieben alle { story-honest }en Miner für { story-payment } bei Version { $version }.
+story-dispute =
+    .spent = In der längsten korrekten Kette geht { story-payment } nicht an den Händler, sondern an
+        jemand anderen. In seiner eigenen Kette hat der Händler diesen Double Spend nicht gesehen.
+    .missing = Der Händler erhält { story-payment } in seiner eigenen Kette, aber nicht in der
+        längsten korrekten Kette.
+    .restored = Der Händler erhält { story-payment } in der längsten korrekten Kette, aber nicht in
+        seiner eigenen.
+    .tie = Die längsten korrekten Ketten widersprechen sich darin, ob der Händler { story-payment }
+        erhält.
 story-chains =
     .same = Alle { story-honest }en Miner haben dieselbe Kette bis Block { $name }.
     .confirmed = Die { story-honest }en Miner sind sich bis auf die neuesten Blöcke einig.

@@ -306,7 +306,8 @@ reason-merchant =
             [one] 1 confirmation
            *[other] { $count } confirmations
         }.
-    .unpaid = That version is no longer in its chain, so the goods have not been paid for.
+    .unpaid = That version is no longer in its chain, so as far as it knows, the goods have not been
+        paid for.
 
 ## The Story
 
@@ -382,9 +383,10 @@ story-payment =
         }
     .diverted =
         The merchant shipped nothing for { $count ->
-            [one] 1 payment, because it
-           *[other] { $count } payments, because they
-        } went to somebody else. That is not a violation.
+            [one] 1 payment
+           *[other] { $count } payments
+        }, because in its chain the money went to somebody else.
+        That is not a violation.
     .stranded = Payment { $payment } is not in the merchant’s chain. It only reached { $nodes }.
     .back = The merchant got { story-payment } back.
     .settled =
@@ -393,6 +395,14 @@ story-payment =
             [one] 1 block was
            *[other] { $count } blocks were
         } mined.
+story-dispute =
+    .spent = In the longest correct chain, { story-payment } goes to somebody else instead of the
+        merchant. The merchant has not seen this double spend in its own chain.
+    .missing = The merchant gets { story-payment } in its own chain, but not in the longest correct
+        chain.
+    .restored = The merchant gets { story-payment } in the longest correct chain, but not in its own
+        chain.
+    .tie = The longest correct chains disagree on whether the merchant gets { story-payment }.
 story-chains =
     .same = All { story-honest } miners have the same chain, up to block { $name }.
     .confirmed = The { story-honest } miners agree on all but the newest blocks.

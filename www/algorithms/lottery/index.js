@@ -10,7 +10,7 @@ import { paymentTable } from '../gossip/table/view.js';
 import * as toolbar from '../gossip/toolbar.js';
 import { changesWithFaulty, controls } from './controls.js';
 import { blockName, details, event, merchantLabel } from './details.js';
-import { judgedFrom } from './ledger.js';
+import { heldCaveat } from './ledger.js';
 import { manyRuns } from './many-runs.js';
 import { MINER_ACTIONS, minerMoveButtons, pauseAfter, winnerButtons } from './moves.js';
 import { describeMiner } from './stage/miners.js';
@@ -54,7 +54,7 @@ export default {
   speedAt,
   status,
   propertyRelevance: (run) => ({ no_double_spend: hasPayments(run) ? 'main' : 'none' }),
-  judgedFrom,
+  heldCaveat,
   excerptText: (_, { stage, playing }) =>
     stage.isCopyEdited && !playing ? t('hashes-editing') : null,
   eventWording: event,

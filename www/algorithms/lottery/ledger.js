@@ -2,13 +2,14 @@
 // the goods were shipped, and whether they are still paid for. Only version A of a payment pays the
 // merchant. The core records the sales in the trace.
 
-import { group } from 'd3-array';
+import { group, max } from 'd3-array';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { VERSION } from '../gossip/payments.js';
 import { gossipQueries } from '../gossip/queries.js';
 import { chainOf } from './chain.js';
 
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Payment } from '../gossip/payments.js' */
 
@@ -84,12 +85,29 @@ const buildLedger = memoizeWeak((trace) => {
 });
 
 /**
+ * Returns the version of a payment in each of the longest chains that correct miners have at a tick,
+ * or undefined for a chain without the payment.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} payment its id
+ * @returns {(number | undefined)[]} codes of `VERSION`; none if no miner is correct
+ */
+export function versionsInLongestChains(run, tick, payment) {
+  const chain = chainOf(run);
+  const heads = new Set(gossipQueries(run).network.correct.map((node) => chain.head(tick, node)));
+  const height = max(heads, chain.heightOf);
+  return [...heads]
+    .filter((head) => chain.heightOf(head) === height)
+    .map((head) => chain.depthIn(payment, head)?.value);
+}
+
+/**
  * Returns the tick from which each property can be judged: finality once an honest miner has
  * confirmed a block, and "no double spend" once the merchant has shipped. Before that, the property
  * holds trivially. The result is cached per run.
- * @type {(run: import('../../trace/run.js').Run) => Record<string, number>}
+ * @type {(run: Run) => Record<string, number>}
  */
-export const judgedFrom = memoizeWeak(({ trace, index: { faults } }) => {
+const judgedFrom = memoizeWeak(({ trace, index: { faults } }) => {
   const { header, events, sales } = trace;
   const chain = chainOf({ trace });
   const confirmation = eventsByKind(trace)
@@ -105,3 +123,18 @@ export const judgedFrom = memoizeWeak(({ trace, index: { faults } }) => {
     no_double_spend: sales.tick[0] ?? Infinity,
   };
 });
+
+/**
+ * The core looks for a double spend only in the merchant's own chain. So that property still holds
+ * while a longest correct chain has the other version of a payment for which the merchant has shipped.
+ * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['heldCaveat']>}
+ */
+export function heldCaveat(run, tick, property) {
+  if (tick < (judgedFrom(run)[property] ?? 0)) return 'unjudged';
+  const entries = property === 'no_double_spend' ? ledgerOf(run)?.entries(tick) : [];
+  const isSpentTwice = entries?.some(
+    ({ payment, shipment }) =>
+      shipment && versionsInLongestChains(run, tick, payment.id).includes(VERSION.b),
+  );
+  return isSpentTwice ? 'unseen' : null;
+}

@@ -1,5 +1,5 @@
-// Builds the Story of a lottery run. The Story covers blocks, forks, secret chains, and what
-// happens to the merchant.
+// Builds the Story of a lottery run, which covers blocks, forks and secret chains.
+// merchant-story.js adds what happens to the merchant.
 
 import { group, rollup, sort, sum } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
@@ -11,8 +11,9 @@ import { firstAfterEachFault, defineStory } from '../../views/story/entries.js';
 import { paymentEntries } from '../gossip/story.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
+import { merchantEntries, nameInStory, salesText, strandedText } from './merchant-story.js';
 import { minersOf } from './miners.js';
-import { paymentName, versionMarkup } from '../gossip/names.js';
+import { versionMarkup } from '../gossip/names.js';
 import { gossipQueries } from '../gossip/queries.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -125,7 +126,7 @@ function chainEntries(run, chain) {
     ...forkEntries(run, chain, publicBlocks),
     ...switchEntries(run, ({ node }) => !run.trace.header.byzantine.includes(node)),
     ...switchEntries(run, (change) => isLostRace(run, change)),
-    ...merchantEntries(run, chain),
+    ...merchantEntries(run),
     // A double spender may publish in the tick of the shipment, and in response to it.
     ...publicationEntries(run, chain, secretBlocks),
     ...settlementEntries(run),
@@ -256,58 +257,6 @@ function switchEntries(run, isWanted) {
 }
 
 /**
- * The tick of the double spend, if there is one. The violation's entry says that the merchant has lost.
- * @param {Run} run
- */
-function doubleSpendTick({ report }) {
-  const violation = report.violations.find(({ property }) => property === 'no_double_spend');
-  return violation && tickOf(violation);
-}
-
-/**
- * Story entries for one payment to the merchant: the first that it loses, or else the first for
- * which it ships.
- * @param {Run} run
- * @param {Chain} chain
- * @returns {Entry[]}
- */
-function merchantEntries(run, chain) {
-  const { payments } = gossipQueries(run);
-  const ledger = ledgerOf(run);
-  if (!ledger?.sales.length) return [];
-  const subject = (ledger.sales.find(({ isPaid }) => !isPaid) ?? ledger.sales[0]).payment;
-  const [shipment, ...changes] = ledger.sales.filter(({ payment }) => payment === subject);
-  const match = chain.depthIn(subject, shipment.head);
-  if (!match) return [];
-  const args = {
-    payment: nameInStory(payments, subject),
-    confirmations: match.depth,
-    name: chain.nameOf(match.block),
-  };
-  return [
-    { tick: chain.blocks[match.block].tick, text: t('story-payment.block', args) },
-    { tick: shipment.tick, text: t('story-payment.shipped', args), momentNames: ['first-confirm'] },
-    ...changes.map(({ tick, isPaid }) => ({
-      tick,
-      text:
-        tick === doubleSpendTick(run)
-          ? ''
-          : t(isPaid ? 'story-payment.back' : 'story-payment.reversed', args),
-      momentNames: ['first-reverse'],
-    })),
-  ];
-}
-
-/**
- * @param {import('../gossip/payments.js').Payments} payments
- * @param {number} id
- */
-function nameInStory({ list, payment }, id) {
-  const match = payment(id);
-  return match && list.length > 1 ? paymentName(match) : 'only';
-}
-
-/**
  * With a client that sends conflicting versions: a story entry for the payment that took the most
  * blocks until all miners agreed on one version.
  * @param {Run} run
@@ -377,7 +326,6 @@ function chainsText(run) {
   const { hasCrash } = run.index.faults;
   const { network } = gossipQueries(run);
   const chain = chainOf(run);
-  const ledger = ledgerOf(run);
   if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
   if (chain.blocks.length === 0) return t('story-chains.no-blocks');
   // Report the chain tip that most correct nodes have; on a tie, the highest of those tips.
@@ -400,40 +348,11 @@ function chainsText(run) {
     : 'different';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : mismatch;
   const count = chain.blocks.filter(({ secretUntil }) => secretUntil === Infinity).length;
-  const entries = ledger?.entries(ticks) ?? [];
-  const diverted = entries.filter((entry) => entry.isDiverted).length;
-  const shipped = entries.filter((entry) => entry.shipment);
-  const unpaidCount = shipped.filter((entry) => entry.isReversed).length;
-  const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
-  const isLossReported =
-    shipped.length === 1 && unpaidCount === 1 && doubleSpendTick(run) !== undefined;
   return joinSentences(
     hasShareText(run) && attackersShareText(run, chain),
-    shipped.length > 0 &&
-      !isLossReported &&
-      t('story-payment.end', { unpaid: unpaidCount, shipped: shipped.length, wasUnpaid }),
-    diverted > 0 && t('story-payment.diverted', { count: diverted }),
+    salesText(run),
     t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
     count > 0 && joinSentences(t('story-chains.secret', { count }), neverPublishesText(run)),
-    strandedText(run, entries),
+    strandedText(run),
   );
-}
-
-/**
- * Describes the first payment that is missing from the merchant's chain and has spread to only some
- * miners, for example because its first receiver is silent.
- * @param {Run} run
- * @param {import('./ledger.js').Entry[]} entries the merchant's ledger at the end
- */
-function strandedText(run, entries) {
-  const { spread, nodeCount } = gossipQueries(run).payments;
-  for (const { payment, depth, shipment } of entries) {
-    const nodes = spread(payment.id)?.order.map(({ node }) => node) ?? [];
-    if (depth > 0 || shipment || [0, nodeCount].includes(nodes.length)) continue;
-    return t('story-payment.stranded', {
-      payment: paymentName(payment),
-      nodes: nodesPhrase(run.trace.header, sort(nodes)),
-    });
-  }
-  return '';
 }

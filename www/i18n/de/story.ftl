@@ -63,14 +63,14 @@ story-assumption =
         OM({ $m }) toleriert { $m ->
             [0] keinen Verräter
            *[other] höchstens { $m } Verräter
-        }, aber bis zur Verletzung gab es { $traitors } Verräter.
+        }, aber { story-until-failure } gab es { $traitors } Verräter.
     .generals_for_traitors = Um { $traitors } Verräter zu tolerieren, sind mindestens { $needed }
         Generäle nötig.
     .generals_for_depth = Um { $traitors } Verräter zu tolerieren, braucht OM({ $m }) mindestens
         { $needed } Generäle.
     .crash = Ein ausgefallener General zählt als Verräter.
-    .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber bis zur Verletzung waren
-        es { $faulty }.
+    .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber { story-until-failure }
+        waren es { $faulty }.
     .enough_nodes = Für f = { $f } sind mindestens { $needed } Knoten nötig.
     .derived_thresholds = Die Schwellenwerte müssen sich aus n und f ergeben, statt fest vorgegeben
         zu sein.
@@ -88,6 +88,11 @@ story-assumption =
     .authentic = Keine Nachricht darf unterwegs geändert oder gefälscht werden.
     .in_round = Die Nachrichten loyaler Generäle müssen in ihrer Runde ankommen.
     .timely = Alle Nachrichten müssen vor dem Zeitlimit ankommen.
+story-until-failure =
+    { $hasFailed ->
+        [true] bis zur Verletzung
+       *[false] in diesem Lauf
+    }
 story-decided = Die ehrlichen Knoten haben sich so entschieden: { $counts }.
 story-over = Der Lauf ist zu Ende.
 story-rounds =

@@ -73,7 +73,7 @@ story-assumption =
             [0] no traitors
             [one] at most 1 traitor
            *[other] at most { $m } traitors
-        }, but this run had { $traitors } by the time it failed.
+        }, but this run had { $traitors }{ story-until-failure }
     .generals_for_traitors =
         Tolerating { $traitors ->
             [one] 1 traitor
@@ -85,8 +85,8 @@ story-assumption =
            *[other] { $traitors } traitors
         }.
     .crash = A crashed general counts as a traitor.
-    .few_faulty = At most f = { $f } nodes may be faulty, but this run had { $faulty } by the time
-        it failed.
+    .few_faulty = At most f = { $f } nodes may be faulty, but this run had
+        { $faulty }{ story-until-failure }
     .enough_nodes = With f = { $f }, at least { $needed } nodes are required.
     .derived_thresholds = The thresholds must be derived from n and f instead of being fixed
         numbers.
@@ -102,6 +102,11 @@ story-assumption =
     .authentic = No message may be changed or forged in transit.
     .in_round = A loyal general’s messages must arrive within their round.
     .timely = All messages must arrive before the time limit.
+story-until-failure =
+    { $hasFailed ->
+        [true] {" "}by the time it failed.
+       *[false] {"."}
+    }
 story-decided = The honest nodes made these decisions: { $counts }.
 story-over = The run is over.
 story-rounds =

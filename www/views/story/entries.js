@@ -148,9 +148,9 @@ function violationEntries(run) {
  * @param {Violation} violation
  */
 export function violationTexts({ trace: { header } }, violation) {
-  const { property, reason, error, end } = violation;
+  const { property, reason, error, end, item } = violation;
   const specificId = mostSpecificKey(header, `story-wrong.${property}`);
-  const args = { rounds: Number(header.settings.rounds), end: end?.code ?? '' };
+  const args = { rounds: Number(header.settings.rounds), end: end?.code ?? '', item };
   const failure = hasTranslation(specificId)
     ? t(specificId, args)
     : `${verdictLabel(header, property, 'violated')}.`;
@@ -193,7 +193,7 @@ function lastEntry(run, { endText, notes, isEndTextMain }, violations) {
   const text = joinSentences(
     endText,
     finalViolation?.text,
-    report.violations.length > 0 && assumptionsText(header),
+    report.violations.length > 0 && assumptionsText(run),
     report.limit && !isLimitReported && limitText(report.limit),
     report.output?.timeouts &&
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
@@ -211,14 +211,15 @@ function lastEntry(run, { endText, notes, isEndTextMain }, violations) {
 /**
  * Describes which of the algorithm's assumptions the run broke, without claiming that this caused a
  * violation. If the run has violations, anything after the last one is ignored.
- * @param {Header} header
+ * @param {Run} run
  */
-export function assumptionsText(header) {
+export function assumptionsText({ trace: { header }, report }) {
+  const hasFailed = report.violations.length > 0;
   const brokenAssumptions = header.broken_assumptions;
   return joinSentences(
     brokenAssumptions.length > 0 && t('story-assumption', { count: brokenAssumptions.length }),
     ...brokenAssumptions.map((assumption) =>
-      tFor(header, `story-assumption.${assumption.name}`, assumption),
+      tFor(header, `story-assumption.${assumption.name}`, { ...assumption, hasFailed }),
     ),
     brokenAssumptions.some((assumption) => 'has_crash' in assumption && assumption.has_crash) &&
       t('story-assumption.crash'),

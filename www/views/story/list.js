@@ -106,9 +106,20 @@ export const mount = defineView(({ el, store }, { commands }) => {
   // Entries that the user has already seen remain listed when the playhead moves back.
   let seenEntries = { story: /** @type {Entry[]} */ ([]), count: 0 };
   const shownStory = () => displayedStory(store.state(), store.run());
+  /** @param {import('../../store/state.js').State} state */
+  function nextSteps(state) {
+    const run = store.run();
+    return run?.ui.nextSteps?.(run, state, commands);
+  }
   return {
     responsive: true,
-    reads: ['stage', 'phase', shownStory, (state) => currentEntryIndex(state, shownStory())],
+    reads: [
+      'stage',
+      'phase',
+      shownStory,
+      (state) => currentEntryIndex(state, shownStory()),
+      (state) => Boolean(nextSteps(state)),
+    ],
     render(state, run) {
       if (!run) return noRunNote(state);
       const story = shownStory();
@@ -117,7 +128,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
       const entries = story.slice(0, seenEntries.count);
       if (count === 1) entries[0] = withoutHeadline(entries[0]);
       return html`${storyList(store, entries)}
-        ${state.now >= state.ticks ? run.ui.nextSteps?.(run, state, commands) : nothing}
+        ${nextSteps(state)}
         <button class="plain link story-events" id="view-events"
           @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>
         <span class="small quiet">${state.comparison ? nothing : messagesText(run)}</span>`;

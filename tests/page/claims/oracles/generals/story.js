@@ -369,8 +369,9 @@ const assumptions = [
       run.nodes.length < needed,
   ),
   sentence(
-    '{OM|SM}({number}) tolerates [no|at most {number}] traitor[s|], but this run had {number} by the time it failed.',
-    ({ run }, ...[name, m, tolerated = 0, traitors]) =>
+    '{OM|SM}({number}) tolerates [no|at most {number}] traitor[s|], but this run had {number}{ by the time it failed|}.',
+    ({ run }, ...[name, m, tolerated = 0, traitors, failure]) =>
+      Boolean(failure) === run.report.violations.length > 0 &&
       name.toLowerCase() === run.algorithm &&
       m === depthOf(run) &&
       tolerated === m &&
@@ -393,7 +394,7 @@ const assumptions = [
     ({ run }) => traitorsOf(run) > untilViolation(run).everChosen.length,
   ),
   sentence(
-    'Nothing failed in this run, but this algorithm needs more {generals|rounds} to tolerate {number} traitor[s|].',
+    'No property was violated, but this algorithm needs more {generals|rounds} to tolerate {number} traitor[s|].',
     ({ run }, what, traitors) =>
       run.report.violations.length === 0 &&
       traitors === traitorsOf(run) &&
@@ -406,7 +407,10 @@ const assumptions = [
       const { text } = story[story.length - 1];
       if (run.report.violations.length === 0 && !hasTwoLoyal(run)) return;
       const isBeyond = hasTooFewGenerals(run) || traitorsOf(run) > depthOf(run);
-      expect(text.startsWith('Nothing failed'), isBeyond && run.report.violations.length === 0);
+      expect(
+        text.startsWith('No property was violated'),
+        isBeyond && run.report.violations.length === 0,
+      );
       expect(/at least \d+ generals/.test(text), hasTooFewGenerals(run), 'too few generals');
       expect(/tolerates/.test(text), traitorsOf(run) > depthOf(run), 'too many traitors');
     },

@@ -25,19 +25,30 @@ export const oracles = [
       });
     },
   ),
-  sentence('These correct nodes are missing a payment: {ids}.', ({ run, tick }, ids) =>
-    run.all('produce').some((_, payment) => {
-      const lacking = run.correct.filter((node) => !versionsAt(run, tick, [node])[payment][0]);
-      return areIds(ids, lacking);
-    }),
-  ),
-  sentence('{node} holds {word}, but {node} holds {word}.', ({ run, tick }, ...said) => {
+  sentence('These correct nodes are missing payment {number}: {ids}.', (context, number, ids) => {
+    const { run, tick } = context;
+    const lacking = run.correct.filter((node) => !versionsAt(run, tick, [node])[number - 1][0]);
+    return areIds(ids, lacking);
+  }),
+  sentence('The correct nodes hold different versions of payment {number}.', (context, number) => {
+    context.payment = number - 1;
+    return new Set(versionsAt(context.run, context.tick, context.run.correct)[number - 1]).size > 1;
+  }),
+  fact('a disagreement is the last headline of gossip', ({ tick, passages }, run, expect) => {
+    if (tick < run.end || run.report.verdict.convergence !== 'violated') return;
+    const text = String(passages.find(({ view }) => view === 'headline')?.text);
+    expect(text.includes('different versions'), true, text);
+  }),
+  sentence('{node} holds {word}, but {node} holds {word}.', ({ run, tick, payment }, ...said) => {
     const [one, word, other, otherWord] = said;
     const [own, others] = [one, other].map((node) => versionsAt(run, tick, [node]));
     return (
       [one, other].every((node) => run.correct.includes(node)) &&
       word !== otherWord &&
-      own.some(([held], i) => held === letterOf(word) && others[i][0] === letterOf(otherWord))
+      own.some(
+        ([held], i) =>
+          i === (payment ?? i) && held === letterOf(word) && others[i][0] === letterOf(otherWord),
+      )
     );
   }),
   sentence('The run ends at {number} ms.', ({ run }, ms) => ticksIn(ms) === run.end),

@@ -1,8 +1,8 @@
 // The badges of a lottery: the definitions of its properties, and the reasons of their violations.
 
 import { fact, labels } from '../oracle.js';
-import { verdictAt } from '../shared/verdicts.js';
-import { claim, isIn, isValid, lotteryOf, placeOf } from './lottery.js';
+import { UNSEEN_DOUBLE_SPEND, verdictAt } from '../shared/verdicts.js';
+import { claim, isIn, isValid, longestVersions, lotteryOf, placeOf } from './lottery.js';
 
 /** @import { RunRecord } from '../../record.js' */
 /** @import { Block, Lottery } from './lottery.js' */
@@ -91,6 +91,20 @@ export const oracles = [
         if (badge && verdictAt(run, tick, property) === 'held')
           expect(badge.verdict, applies ? 'held' : hollow, label);
       }
+    },
+  ),
+  fact(
+    'a green badge does not deny a double spend in a longest correct chain',
+    (moment, run, expect) => {
+      const { tick, passages } = moment;
+      const badge = passages.find(
+        ({ view, text }) => view === 'badge' && /double spend/.test(text),
+      );
+      if (badge?.verdict !== 'held') return;
+      const isSpent = run
+        .upTo(tick, 'ship')
+        .some(({ subject }) => longestVersions(run, tick, subject).includes('b'));
+      expect(badge.text.startsWith(UNSEEN_DOUBLE_SPEND), isSpent, badge.text);
     },
   ),
   fact('no chain has both versions of a payment', ({ tick }, run, expect) => {

@@ -137,7 +137,7 @@ const payment = [
       !run.isDown(tick, node),
   ),
   ofNode(
-    'That version is no longer in its chain, so the goods have not been paid for.',
+    'That version is no longer in its chain, so as far as it knows, the goods have not been paid for.',
     (context) => context.lottery.isUnpaid(context.tick, context.payment),
   ),
 ];

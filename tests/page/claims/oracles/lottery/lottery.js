@@ -306,6 +306,17 @@ export function publicEnds({ longest, mining, tip }, tick) {
   return followed.length > 0 ? followed : ends;
 }
 
+/**
+ * The version of a payment in each of the longest chains of correct miners.
+ * @type {(run: RunRecord, tick: number, payment: string) => (string | undefined)[]}
+ */
+export function longestVersions(run, tick, payment) {
+  const heads = run.correct.map((node) => lotteryOf(run).head(tick, node));
+  return heads
+    .filter((head) => heads.every((other) => other.height <= head.height))
+    .map((head) => placeOf(head, payment)?.version);
+}
+
 /** @param {Block[]} heads */
 export const hasFork = (heads) =>
   heads.some((one) => heads.some((other) => !isIn(one, other) && !isIn(other, one)));

@@ -10,6 +10,7 @@ import {
   isShare,
   isSwitch,
   isValid,
+  longestVersions,
   lotteryOf,
   publicEnds,
   placeOf,
@@ -61,6 +62,36 @@ function finalChains(run, word) {
 /** @param {Block[]} heads */
 const largestGroup = (heads) =>
   Math.max(...heads.map((head) => heads.filter((one) => one === head).length));
+
+/**
+ * The payments for which the merchant has shipped, and about which a longest correct chain disagrees
+ * with the merchant's own.
+ * @param {RunRecord} run
+ */
+const disputedPayments = (run) =>
+  run
+    .all('ship')
+    .map(({ subject }) => subject)
+    .filter((id) =>
+      longestVersions(run, run.end, id).some(
+        (version) => (version === 'a') === lotteryOf(run).isUnpaid(run.end, id),
+      ),
+    );
+
+/**
+ * A sentence about a disputed payment.
+ * @param {string} pattern
+ * @param {(versions: (string | undefined)[], isUnpaid: boolean) => boolean} isTrue gets the versions in the
+ *   longest correct chains, and what the merchant's own chain says
+ */
+const dispute = (pattern, isTrue) =>
+  claim(pattern, ({ run, lottery }, number) => {
+    const id = paymentOf(lottery, number);
+    return (
+      disputedPayments(run).includes(id) &&
+      isTrue(longestVersions(run, run.end, id), lottery.isUnpaid(run.end, id))
+    );
+  });
 
 const start = [
   ...labels('The longest chain wins.'),
@@ -225,6 +256,7 @@ const merchant = [
     'The merchant {was paid|lost a payment for a while, but was paid in the end}.',
     ({ run, lottery: { payments, isUnpaid, switches } }, how) =>
       run.all('ship').length > 0 &&
+      disputedPayments(run).length === 0 &&
       !payments.some((id) => isUnpaid(run.end, id)) &&
       (how !== 'was paid') ===
         switches.some(({ tick }) => payments.some((id) => isUnpaid(tick, id))),
@@ -233,10 +265,28 @@ const merchant = [
     'The merchant was not paid for [its goods|{number} of {number} shipments].',
     ({ run, lottery }, unpaid = 1, shipped = 1) =>
       run.all('ship').length === shipped &&
+      disputedPayments(run).length === 0 &&
       lottery.payments.filter((id) => lottery.isUnpaid(run.end, id)).length === unpaid,
   ),
+  dispute(
+    `In the longest correct chain, ${PAYMENT} goes to somebody else instead of the merchant.` +
+      '[ The merchant has not seen this double spend in its own chain.|]',
+    (versions, isUnpaid) => !isUnpaid && versions.every((version) => version === 'b'),
+  ),
+  dispute(
+    `The merchant gets ${PAYMENT} in its own chain, but not in the longest correct chain.`,
+    (versions, isUnpaid) => !isUnpaid && !versions.includes('a'),
+  ),
+  dispute(
+    `The merchant gets ${PAYMENT} in the longest correct chain, but not in its own chain.`,
+    (versions, isUnpaid) => isUnpaid && versions.every((version) => version === 'a'),
+  ),
+  dispute(
+    `The longest correct chains disagree on whether the merchant gets ${PAYMENT}.`,
+    (versions) => versions.includes('a') && versions.some((version) => version !== 'a'),
+  ),
   claim(
-    'The merchant shipped nothing for {number} payment[s|], because [it|they] went to somebody else.[ That is not a violation.|]',
+    'The merchant shipped nothing for {number} payment[s|], because in its chain the money went to somebody else.[ That is not a violation.|]',
     ({ run, lottery }, count) =>
       lottery.payments.filter((id) => lottery.isDiverted(run.end, id)).length === count,
   ),
@@ -246,7 +296,7 @@ const merchant = [
       const { payments, isDiverted } = lotteryOf(run);
       if (run.correct.length === 0) return;
       expect(
-        story[story.length - 1].text.includes('somebody else'),
+        story[story.length - 1].text.includes('went to somebody else'),
         payments.some((id) => isDiverted(run.end, id)),
       );
     },
@@ -398,7 +448,10 @@ const headline = [
       const isCheated = isTold('was cheated');
       if (isLoss) expect(isCheated || isTold('The merchant lost'), true, 'the loss');
       const wouldRepeat = isCheated && run.all('ship').length === 1;
-      if (run.correct.length > 0) expect(isTold('was not paid'), isLoss && !wouldRepeat, 'the end');
+      if (run.correct.length === 0) return;
+      const isDisputed = disputedPayments(run).length > 0;
+      expect(isTold('longest correct chain'), isDisputed, 'the dispute');
+      expect(isTold('was not paid'), isLoss && !wouldRepeat && !isDisputed, 'the end');
     },
   ),
 ];

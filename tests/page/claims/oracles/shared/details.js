@@ -87,6 +87,18 @@ export const oracles = [
     'This message was changed in transit. It originally said {value}.',
     ({ isLie, held, value }, _, said) => !isLie && held === said && value !== held,
   ),
+  aboutMessage('This message was {dropped|delayed|changed} on purpose.', ({ faults }, _, what) =>
+    faults.includes({ dropped: 'drop', delayed: 'delay', changed: 'alter' }[what]),
+  ),
+  aboutMessage(
+    'This is a copy. The original message was sent only once.',
+    ({ id, from, to, faults }, { run }) =>
+      faults.includes('duplicate') &&
+      run.messages.some((one) => one.id < id && one.from === from && one.to === to),
+  ),
+  aboutMessage('This message was injected. The algorithm did not send it.', ({ faults }) =>
+    faults.includes('inject'),
+  ),
   aboutMessage('This message was injected, not sent by the algorithm.', ({ faults }) =>
     faults.includes('inject'),
   ),

@@ -232,6 +232,10 @@ export const oracles = [
       if (view === 'headline' || view === 'event') expect(first.length <= 100, true, first);
     }
   }),
+  fact('only a run with a violation has words that presuppose one', ({ story }, run, expect) => {
+    if (run.report.violations.length > 0) return;
+    for (const { text } of story) expect(/\bfail|was cheated|is violated/.test(text), false, text);
+  }),
   fact('no sentence ends with a number where the next begins with one', ({ story }, _, expect) => {
     for (const { text } of story) expect(/\d\. \d/.test(text), false, text);
   }),

@@ -20,6 +20,9 @@ const PROPERTIES = {
   no_double_spend: ['No double spend', 'A coin was spent twice'],
 };
 
+/** The label of `no_double_spend` if it holds only because the merchant knows no better. */
+export const UNSEEN_DOUBLE_SPEND = 'The merchant has seen no double spend';
+
 /**
  * The plainer words with which the Story of some algorithms reports a violation.
  * @type {Record<string, RegExp>}
@@ -27,7 +30,7 @@ const PROPERTIES = {
 export const PLAIN_VIOLATIONS = {
   agreement: /lieutenants made different decisions/,
   validity: /did not follow the loyal/,
-  convergence: /still disagree|never agree/,
+  convergence: /still disagree|never agree|hold different versions/,
   no_double_spend: /merchant was cheated/,
 };
 
@@ -101,6 +104,13 @@ export const oracles = [
       );
     },
   ),
+  sentence(`${UNSEEN_DOUBLE_SPEND}:`, (context) => {
+    context.property = 'no_double_spend';
+    return (
+      context.verdict === 'held' &&
+      verdictAt(context.run, context.tick, context.property) === 'held'
+    );
+  }),
   sentence(`${choiceOf(1)}[.|:]`, (context, label) => {
     const { run, tick, view, verdict = 'violated' } = context;
     context.property = propertyOf(label, 1);
