@@ -204,3 +204,20 @@ test('a frame with few controls follows any lieutenant, but cannot change a lie'
   await expect(inboxOf(page, 2).getByRole('button')).toHaveCount(0);
   expect(await page.locator('#stage').evaluate((el) => Reflect.get(el, 'targets'))).toEqual([]);
 });
+
+test('a double click follows the general under the pointer, whichever it is', async ({ page }) => {
+  await page.goto(`./#${SEVEN}`);
+  for (const node of [3, 6, 2, 5, 1, 4]) {
+    const position = await positionOf(page, node);
+    await stageOf(page).click({ position });
+    await expect(inboxOf(page, node)).toBeAttached();
+    // The stage has been rearranged by the time of the second click.
+    const { x, y } = await stageOf(page).boundingBox();
+    await page.mouse.move(x + position.x, y + position.y);
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(resolve)));
+    await expect(inboxOf(page, node)).toBeAttached();
+    await expect(page.locator('.action-row > b')).toHaveText(`General ${node}`);
+  }
+});

@@ -28,8 +28,12 @@ import { LANGUAGES } from '../i18n/catalogs.js';
 /** @import { Mount } from '../ui/view.js' */
 
 /**
- * @typedef {{ commands: Commands, chooseLanguage: (tag: string) => void, href: () => string }}
- *   Services `href` returns the base URL for links
+ * @typedef {object} Services
+ * @property {Commands} commands
+ * @property {(tag: string) => void} chooseLanguage
+ * @property {() => string} href returns the base URL for links
+ * @property {(algorithm: string) => string | null} lastRun returns the scenario of an algorithm's
+ *   last run in this browser tab
  */
 
 /** The algorithms that have their own button in the header. The others are in a menu. */
@@ -48,8 +52,8 @@ const ORDERED_ALGORITHMS = [...MAIN_ALGORITHMS, ...Object.values(ALGORITHM_GROUP
 const TEMPLATE_ALGORITHMS = ['program', 'missing-line', 'signed-messages'];
 
 /**
- * For each algorithm, in the order of the header, the example that opens when the user chooses that
- * algorithm.
+ * For each algorithm, in the order of the header, the example that opens when the user first chooses
+ * that algorithm.
  */
 const OPENING_EXAMPLES = [
   ...new Set([...ORDERED_ALGORITHMS, ...EXAMPLES.map(({ algorithm }) => algorithm)]),
@@ -72,22 +76,22 @@ const isWindowAtLeast = (px) => matchMedia(`(min-width: ${px / 16}em)`).matches;
 
 /**
  * @param {string} current the name of an algorithm
- * @param {Commands} commands
+ * @param {Services} services
  */
-function algorithmNav(current, { openRun }) {
+function algorithmNav(current, { commands, lastRun }) {
   const base = baseAlgorithm(current);
   const isShown = (/** @type {string} */ algorithm) => [current, base].includes(algorithm);
   const isMain = (/** @type {Example} */ { algorithm }) => MAIN_ALGORITHMS.includes(algorithm);
   /**
-   * Renders an algorithm's button. Clicking the current algorithm does nothing, to keep the user's
-   * changes.
-   * @param {Example} example
+   * Returns to an algorithm's last run, or else opens its example.
+   * @param {string} algorithm
+   * @param {string} example the example's scenario
    */
-  const algorithmButton = ({
-    algorithm,
-    text,
-  }) => html`<button class="ghost" data-algorithm=${algorithm}
-    aria-current=${isShown(algorithm)} @click=${() => isShown(algorithm) || openRun(text)}
+  const open = (algorithm, example) =>
+    isShown(algorithm) || commands.openRun(lastRun(algorithm) ?? example);
+  /** @param {Example} example */
+  const algorithmButton = ({ algorithm, text }) => html`<button class="ghost"
+    data-algorithm=${algorithm} aria-current=${isShown(algorithm)} @click=${() => open(algorithm, text)}
     >${MAIN_ALGORITHMS.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
   const others = OPENING_EXAMPLES.filter((example) => !isMain(example));
   const label = html`${isWindowAtLeast(700) ? t(isWindowAtLeast(940) ? 'header-others' : 'header-others.short') : nothing}${icons.chevron}`;
@@ -183,7 +187,7 @@ export const mount = defineView(({ store }, services) => ({
     const titleAddsInformation =
       title !== null || (algorithm !== '' && !MAIN_ALGORITHMS.includes(baseAlgorithm(algorithm)));
     return html`<span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
-      ${algorithmNav(algorithm, services.commands)}
+      ${algorithmNav(algorithm, services)}
       <h1 class="run-title" ?data-news=${titleAddsInformation}><bdi>${runTitle(state) || 'Bivouac'}</bdi></h1>
       ${headerTools(state, store, services)}`;
   },

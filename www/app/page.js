@@ -7,6 +7,7 @@ import * as drop from './file-drop.js';
 import * as header from './header.js';
 import * as keys from './keyboard.js';
 import * as panel from './panel.js';
+import { trackLastRuns } from './last-runs.js';
 import { createLessons } from './lessons.js';
 import { loadUi } from './algorithms.js';
 import { createScheduler } from './animation-frame.js';
@@ -147,6 +148,8 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
   });
   startPlayer(store, scheduler, prefersReducedMotion);
   syncWindowTitle(store);
+  // The frames of one page share their tab's storage, but not their runs.
+  const lastRun = trackLastRuns(store, isFramed() ? null : window);
   const lessons = createLessons(byId('lesson'), store, {
     commands,
     documents,
@@ -163,7 +166,7 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
     setTimer(() => formatNumber(0), 0);
     await Promise.race([firstRun, sleep(FIRST_RUN_WAIT_MS)]);
     const announce = createAnnouncer(byId('live-region'), setTimer);
-    const services = { commands, lessons, announce, href, chooseLanguage };
+    const services = { commands, lessons, announce, href, chooseLanguage, lastRun };
     keys.installShortcuts(store, commands, lessons);
     for (const [id, mountPart] of Object.entries(MOUNT_BY_ELEMENT_ID))
       mountPart(byId(id), store, services);

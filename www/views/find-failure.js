@@ -28,9 +28,9 @@ export const mount = defineView(({ store, query }, { commands }) => {
   return {
     reads: ['check', 'preview', 'lesson', 'phase', 'programs', store.run],
     render(state, run) {
-      // The search works by adding faults, which is impossible in a large run that is computed
-      // without messages.
-      const isTooLarge = run?.trace.header.has_messages === false;
+      // The search works by adding faults, which is impossible in a run that is too large to
+      // simulate message by message.
+      const isTooLarge = state.phase === 'refused' || run?.trace.header.has_messages === false;
       const parsed = usableSettings(state);
       if (state.lesson || !parsed || isTooLarge || state.ui?.guaranteesNothing) return nothing;
       const view = state.programs?.checkView;

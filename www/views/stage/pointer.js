@@ -95,6 +95,22 @@ export function trackGestures(host, stage) {
   /** @param {State['editPreview']} editPreview */
   const showPreview = (editPreview) => store.dispatch({ type: 'previewEdit', editPreview });
 
+  /** @type {number | null | undefined} the node that the stage followed before the last click */
+  let followedBeforeClick;
+
+  /**
+   * Following another node rearranges the stage, so the second click of a double click would then
+   * hit something that the user has not aimed at.
+   * @param {MouseEvent} event
+   * @param {Point} at
+   */
+  function click({ detail: clickCount }, at) {
+    const followed = currentFrame()?.followedNode;
+    if (press.hasMoved || (clickCount > 1 && followed !== followedBeforeClick)) return;
+    followedBeforeClick = followed;
+    clickStage(stage, at);
+  }
+
   function cancel() {
     if (press.drag) showPreview(null);
     press = { hasMoved: true };
@@ -130,7 +146,7 @@ export function trackGestures(host, stage) {
     // The browser cancels the pointer when it begins to scroll.
     pointercancel: cancel,
     touchmove: (event) => press.drag && event.preventDefault(),
-    click: (_, at) => press.hasMoved || clickStage(stage, at),
+    click,
   });
 }
 
