@@ -1,15 +1,10 @@
 //! The rules for imports that Cargo does not enforce by itself.
 
-use crate::support::repository;
+use crate::support::repository::{self, entries};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-
-fn entries(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("a folder");
-    entries.map(|entry| entry.expect("an entry").path()).collect()
-}
 
 fn files_below(path: &Path) -> Vec<PathBuf> {
     if path.is_file() {

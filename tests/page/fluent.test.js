@@ -12,6 +12,7 @@ import { scenarioTitle } from '../../www/i18n/core-texts.js';
 import { hasTranslation, setLanguage, t } from '../../www/i18n/index.js';
 import { GLOSSARY_LINK } from '../../www/ui/glossary.js';
 import { nodesOf, sentencesOf } from './support/fluent.js';
+import { namesIn } from './support/folders.js';
 
 /** @import { Sentence } from './support/fluent.js' */
 
@@ -298,7 +299,7 @@ for (const [tag, catalog] of catalogs)
     const folder = `lessons/content/${tag}/`;
     const texts = [
       ...Array.from(catalog.values(), ({ text }) => text),
-      ...readdirSync(new URL(folder, WWW)).flatMap((file) => read(folder + file).split('\n')),
+      ...namesIn(new URL(folder, WWW)).flatMap((file) => read(folder + file).split('\n')),
     ];
     assert.deepEqual(
       texts.filter((text) => /[ck]lick|\b(hover|mouse|maus|tap\b|antipp|tippe auf)/i.test(text)),

@@ -3,8 +3,9 @@
 // engines compute sines differently; words may not.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { namesIn } from './support/folders.js';
 import { KEPT, pictures } from './support/pictures.js';
 
 const VIEWS = new URL('../data/golden/pictures/', import.meta.url);
@@ -48,18 +49,18 @@ function keep(folder, { name, svg }) {
  * @param {URL} folder
  * @returns {string[]}
  */
-const namesIn = (folder) =>
-  readdirSync(folder)
+const picturesIn = (folder) =>
+  namesIn(folder)
     .map((file) => file.replace(/\.svg$/, ''))
     .sort();
 
 test('every view is drawn as in its approved picture', async () => {
   for await (const picture of pictures()) keep(VIEWS, picture);
-  assert.deepEqual(namesIn(VIEWS), KEPT.map(({ name }) => name).sort());
+  assert.deepEqual(picturesIn(VIEWS), KEPT.map(({ name }) => name).sort());
 });
 
 test('the pictures are small enough to be kept as text', () => {
-  const bytes = readdirSync(VIEWS)
+  const bytes = namesIn(VIEWS)
     .map((file) => readFileSync(new URL(file, VIEWS)).length)
     .reduce((sum, one) => sum + one, 0);
   assert.ok(bytes < BYTES_MAX, `${bytes} bytes`);

@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { runnerImport } from 'vite';
+import { namesIn } from './support/folders.js';
 
 /** @import * as Parser from '@actions/workflow-parser' */
 
@@ -32,7 +33,7 @@ const {
 
 const read = (/** @type {string} */ path) => readFileSync(new URL(path, FOLDER), 'utf8');
 const WORKFLOWS = [
-  ...readdirSync(FOLDER).map((name) => [name, read(name)]),
+  ...namesIn(FOLDER).map((name) => [name, read(name)]),
   [
     'classroom.yml',
     read('../../docs/assignments.md')

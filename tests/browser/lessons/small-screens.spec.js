@@ -1,7 +1,7 @@
 // Lessons on small screens: the question can be seen, nothing lies over the text, and each picture
 // is large enough. TEST_LEVEL=long measures the pictures of every step.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { pack } from '../../../www/platform/packed-text.js';
 import { lessonOf } from '../../page/support/lessons.js';
 import { IS_LONG } from '../../page/support/level.js';
@@ -9,6 +9,7 @@ import { outOfView } from '../support/out-of-view.js';
 import { holdDownloads } from '../support/slow-network.js';
 import { goToEnd } from '../support/panel.js';
 import { expect, test } from '../support/test.js';
+import { namesIn } from '../../page/support/folders.js';
 
 const LESSONS = new URL('../../../www/lessons/content/en/', import.meta.url);
 const PHONES = [
@@ -74,7 +75,7 @@ for (const screen of PHONES) {
     const picture = page.locator(
       '#stage :is(canvas:not(.legend), .step-body:has(> svg, .inbox:not([data-strip]), .replicated-logs, .block-card, .runs-figure)):visible',
     );
-    for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SAMPLE) {
+    for (const step of IS_LONG ? namesIn(LESSONS).flatMap(stepsOf) : SAMPLE) {
       const [name, number] = step.split('.');
       const { show } = lessonOf(name).steps[+number - 1];
       if (show.view === 'none') continue;
@@ -133,7 +134,7 @@ for (const screen of [PHONES[0], { width: 360, height: 560 }]) {
         );
         return text.bottom > cover.top + 1;
       });
-    for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SCROLL_SAMPLE) {
+    for (const step of IS_LONG ? namesIn(LESSONS).flatMap(stepsOf) : SCROLL_SAMPLE) {
       await page.goto('about:blank');
       await page.goto(`./?lang=de#lesson=${step}`);
       await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
@@ -188,7 +189,7 @@ test('on a phone, a lesson opens at its picture, and the header can be scrolled 
 /** Answers below a table, below a large army and below a world, and a stepper. */
 const TASK_SAMPLE = ['three-generals.1', 'oral-messages.2', 'oral-messages.8', 'three-generals.4'];
 
-for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : TASK_SAMPLE) {
+for (const step of IS_LONG ? namesIn(LESSONS).flatMap(stepsOf) : TASK_SAMPLE) {
   test(`on a phone, the run of ${step} arrives without moving a control of the task`, async ({
     page,
   }) => {

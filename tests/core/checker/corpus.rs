@@ -25,9 +25,7 @@ const CRASH: &str = "n=3 f=1 faults=crash timing=sync";
 
 /// The paths and texts of the programs with a prefix.
 fn corpus(prefix: &str) -> Vec<(String, String)> {
-    let files = fs::read_dir(repository::path("tests/data/corpus"))
-        .unwrap()
-        .map(|file| file.unwrap().path());
+    let files = repository::entries("tests/data/corpus").into_iter();
     let files = files.map(|path| (path.display().to_string(), fs::read_to_string(path).unwrap()));
     files.filter(|(path, _)| path.contains(&format!("corpus{MAIN_SEPARATOR}{prefix}"))).collect()
 }
@@ -749,17 +747,13 @@ fn details_are_printed_only_on_request() {
 /// wrong one those of a default check, which must miss exactly those in `missed`. The short test
 /// has only the `quick` ones.
 fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: &[&str]) {
-    let files: Vec<_> = fs::read_dir(repository::path(&format!("tests/data/{folder}")))
-        .unwrap()
-        .flatten()
-        .collect();
+    let files = repository::entries(format!("tests/data/{folder}"));
     assert_eq!(files.len(), count);
     files.par_iter().for_each(|file| {
-        let name = file.file_name().into_string().unwrap();
+        let name = file.file_name().unwrap().to_string_lossy();
         let is_among = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
         if is_among(quick) || level::is_long() {
-            let checker =
-                Checker::new(&REGISTRY, &text_of(&fs::read_to_string(file.path()).unwrap()));
+            let checker = Checker::new(&REGISTRY, &text_of(&fs::read_to_string(file).unwrap()));
             let is_wrong = name.starts_with("wrong");
             let found = first(&checker.unwrap(), if is_wrong { DEFAULT_RUNS } else { 2_000 });
             assert_eq!(found.is_some(), is_wrong && !is_among(missed), "{name}");

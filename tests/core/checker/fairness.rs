@@ -40,12 +40,11 @@ fn assert_says(name: &str, arguments: &[&str], parts: &[&str]) {
 #[test]
 #[ignore = "slow"]
 fn right_algorithms_from_textbooks_are_not_accused() {
-    let files: Vec<_> =
-        fs::read_dir(repository::path("tests/data/fairness/textbook")).unwrap().flatten().collect();
+    let files = repository::entries("tests/data/fairness/textbook");
     assert_eq!(files.len(), 20);
     let runs = if level::is_long() { 5_000 } else { RUNS_WITH_CUTS };
     files.par_iter().for_each(|file| {
-        let report = search::random(&checker(&fs::read_to_string(file.path()).unwrap(), ""), runs);
+        let report = search::random(&checker(&fs::read_to_string(file).unwrap(), ""), runs);
         assert_eq!((report.scenario, report.unjudged), (None, 0), "{file:?}");
     });
     for name in ["right-om", "right-lottery", "namedtuple-result"] {

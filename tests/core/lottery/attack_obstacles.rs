@@ -1,7 +1,7 @@
 //! The notice that something keeps an attack on the lottery from working. Its claims are compared
 //! with what happens in runs.
 
-use crate::support::repository::path;
+use crate::support::repository::entries;
 use bivouac::gossip::ledger;
 use bivouac::trace::EventKind;
 use bivouac::{Limit, REGISTRY, Run, Source, preview};
@@ -157,9 +157,9 @@ fn attacks_that_work_have_no_notice() {
 #[test]
 fn the_lotteries_of_examples_and_lessons_have_no_notice() {
     let folders = ["crate/core/examples", "www/lessons/content/en", "www/lessons/content/de"];
-    let files = folders.iter().flat_map(|it| fs::read_dir(path(it)).unwrap());
+    let files = folders.iter().flat_map(entries);
     let mut count = 0;
-    for content in files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap()) {
+    for content in files.map(|file| fs::read_to_string(file).unwrap()) {
         for text in content.split(['"', '\n']).filter(|it| it.starts_with("v=2&alg=lottery")) {
             assert_eq!(preview(&REGISTRY, text, Source::File).notices, [], "{text}");
             count += 1;

@@ -182,10 +182,8 @@ fn a_single_raft_server_is_a_majority() {
 /// of the default seed.
 #[test]
 fn programs_in_ordinary_python_decide() {
-    for file in
-        std::fs::read_dir(repository::path("tests/data/program/ordinary")).expect("a folder")
-    {
-        let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
+    for file in repository::entries("tests/data/program/ordinary") {
+        let text = std::fs::read_to_string(file).expect("a program");
         let seed = if text.contains("decided too early") { "&seed=2" } else { "" };
         let settings = format!("n=5&f=1&t=0&inputs=a,a,b,a,b{seed}");
         let run = Run::start_from_text(&REGISTRY, &scenario(&text, &settings)).expect(&text);

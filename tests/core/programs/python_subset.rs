@@ -69,6 +69,8 @@ fn output(snippet: &str) -> Result<String, Error> {
 fn of_python(snippets: &[String]) -> Vec<Result<String, String>> {
     let mut python = Command::new(std::env::var_os("PYTHON").unwrap_or("python3".into()));
     python.arg(path("run.py")).stdin(Stdio::piped()).stdout(Stdio::piped());
+    // Use the default encoding of Windows everywhere, so that run.py cannot rely on UTF-8.
+    python.env("PYTHONIOENCODING", "cp1252");
     let mut python = python.env("PYTHONHASHSEED", "0").spawn().expect("Python is installed");
     let input = serde_json::to_vec(snippets).expect("texts are JSON");
     python.stdin.take().expect("a pipe").write_all(&input).expect("Python reads");

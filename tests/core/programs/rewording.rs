@@ -2,7 +2,7 @@
 //! docstrings change no run, no property and no grade. Forks of the random search are not compared:
 //! the choice of their parents depends on hashes of line numbers.
 
-use crate::support::repository::path;
+use crate::support::repository::entries;
 use bivouac::check::{CheckReport, CheckResult, Checker, Origin};
 use bivouac::scenario::Pairs;
 use bivouac::scenario::escape;
@@ -31,9 +31,9 @@ const MODEL: &str = "# bivouac: n=4 f=1 faults=crash timing=sync problem=consens
 const RUNS: u32 = 100;
 
 fn programs() -> Vec<PathBuf> {
-    let entries = |folder: &str| fs::read_dir(path(folder)).unwrap().map(|it| it.unwrap().path());
-    let library = entries("crate/programs/library").map(|folder| folder.join("program.py"));
-    let corpora = CORPORA.iter().flat_map(|folder| entries(&format!("tests/data/{folder}")));
+    let library =
+        entries("crate/programs/library").into_iter().map(|folder| folder.join("program.py"));
+    let corpora = CORPORA.iter().flat_map(|folder| entries(format!("tests/data/{folder}")));
     let mut all: Vec<PathBuf> = library.chain(corpora).collect();
     all.retain(|file| file.is_file() && file.extension().is_some_and(|it| it == "py"));
     // It is the script that runs snippets in CPython.
@@ -86,8 +86,8 @@ def go(): pass
 def idle(): pass
 def invariant_x(nodes): return True";
     assert_eq!(uncalled(&format!("alg=program&n=1&py={}", escape(program))), json!(["idle"]));
-    for folder in fs::read_dir(path("crate/programs/library")).unwrap() {
-        let name = folder.unwrap().file_name().into_string().unwrap();
+    for folder in entries("crate/programs/library") {
+        let name = folder.file_name().unwrap().to_string_lossy();
         assert_eq!(uncalled(&format!("alg={name}&n=4")), json!([]), "{name}");
     }
 }

@@ -21,4 +21,4 @@ def output(program):
     return {'Ok': out.getvalue()}
 
 
-json.dump([output(program) for program in json.load(sys.stdin)], sys.stdout)
+json.dump([output(program) for program in json.load(sys.stdin.buffer)], sys.stdout)

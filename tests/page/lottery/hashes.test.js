@@ -9,6 +9,7 @@ import { setImmediate } from 'node:timers/promises';
 import { BlockCopy, commandFor } from '../../../www/algorithms/lottery/blocks/editable-copy.js';
 import { blocksView } from '../../../www/algorithms/lottery/blocks/view.js';
 import { chainOf } from '../../../www/algorithms/lottery/chain.js';
+import { t } from '../../../www/i18n/index.js';
 import { availableFigures } from '../../../www/views/figures.js';
 import { built } from '../../browser/support/site.js';
 import { marksOf } from '../claims/observe.js';
@@ -294,6 +295,11 @@ test('a late answer replaces neither what was typed meanwhile, nor a reset', asy
   assert.deepEqual(await show(), original);
 });
 
+test('the notice about the copied command says which shell it needs', () => {
+  for (const isCopied of [true, false])
+    assert.match(t('hashes-copied', { isCopied }), /Unix shell/);
+});
+
 const hasShell = spawnSync('sh', ['-c', 'command -v sha256sum']).status === 0;
 
 test('a shell prints the shown hash, whatever was typed', { skip: !hasShell }, async () => {
@@ -310,7 +316,8 @@ test('a shell prints the shown hash, whatever was typed', { skip: !hasShell }, a
     await copy.edit(0, { payments });
     const { line = '', hash } = copy.get(0)?.hashed ?? {};
     assert.doesNotMatch(line, /\p{Cc}/u);
-    assert.equal(String(execFileSync('sh', ['-c', commandFor(line)])), `${hash}  -\n`);
+    // On Windows, sha256sum marks its input as binary, with `*-`.
+    assert.match(String(execFileSync('sh', ['-c', commandFor(line)])), RegExp(`^${hash} [ *]-\n$`));
   }
 });
 

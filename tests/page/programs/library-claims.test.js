@@ -2,7 +2,7 @@
 // time axis, and the pointer to timeouts. They are compared with what the CLI records of the run.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { randomFaults } from '../claims/faults.js';
 import { open } from '../claims/observe.js';
@@ -12,9 +12,10 @@ import { parse, run as simulate } from '../support/core.js';
 import { byLevel } from '../support/level.js';
 import { chooser } from '../support/random.js';
 import { slowTest } from '../support/slow-test.js';
+import { namesIn } from '../support/folders.js';
 
 const LIBRARY = new URL('../../../crate/programs/library/', import.meta.url);
-const PROGRAMS = readdirSync(LIBRARY).map((name) => ({
+const PROGRAMS = namesIn(LIBRARY).map((name) => ({
   name,
   source: readFileSync(new URL(`${name}/program.py`, LIBRARY), 'utf8'),
 }));

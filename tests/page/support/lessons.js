@@ -1,10 +1,11 @@
 // The page's own lessons, read from their files.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { withPrograms } from '../../../www/lessons/programs.js';
 import { emptyPage } from './commands.js';
 import { ask, parse } from './core.js';
+import { namesIn } from './folders.js';
 
 /** @import { Lesson } from '../../../www/lessons/parse.js' */
 
@@ -17,7 +18,7 @@ const CONTENT = new URL('../../../www/lessons/content/', import.meta.url);
 const read = (path) => readFileSync(new URL(path, CONTENT), 'utf8');
 
 export const lessonNames = (language = 'en') =>
-  readdirSync(new URL(language, CONTENT))
+  namesIn(new URL(language, CONTENT))
     .map((file) => file.replace(/\.md$/, ''))
     .sort();
 

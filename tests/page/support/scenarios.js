@@ -1,9 +1,10 @@
 // The examples, further scenarios that tests use, and the digests that every machine must find.
 
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { LIBRARY } from '../../../www/programs/library.js';
+import { namesIn } from './folders.js';
 
 const further = new URL('../../data/scenarios/', import.meta.url);
 const golden = new URL('../../data/golden/', import.meta.url);
@@ -17,7 +18,7 @@ const read = (file) => readFileSync(file, 'utf8').trim();
 /** @returns {Map<string, string>} the text of each example and further scenario by its name */
 export const scenarios = () =>
   new Map([
-    ...readdirSync(further).map(
+    ...namesIn(further).map(
       (file) => /** @type {const} */ ([basename(file, '.bivouac'), read(new URL(file, further))]),
     ),
     ...EXAMPLES.map(({ name, text }) => /** @type {const} */ ([name, text])),

@@ -192,8 +192,10 @@ hashes-verify = Prüfen
 hashes-copy = Befehl kopieren
 hashes-copied =
     { $isCopied ->
-        [true] Der Befehl wurde kopiert. Füge ihn in ein Terminal ein.
+        [true] Der Befehl wurde kopiert. Füge ihn in eine Unix-Shell wie Bash ein. Verwende unter
+            Windows Git Bash oder WSL.
        *[false] Der Browser erlaubt das Kopieren nicht. Markiere den Befehl und kopiere ihn selbst.
+            Er braucht eine Unix-Shell wie Bash.
     }
 hashes-progress = Frühere Blöcke
 hashes-continue = Fortsetzen

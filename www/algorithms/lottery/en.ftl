@@ -189,8 +189,10 @@ hashes-verify = Verify
 hashes-copy = Copy command
 hashes-copied =
     { $isCopied ->
-        [true] The command has been copied. Paste it into a terminal.
-       *[false] Your browser blocked copying. Select the command and copy it manually.
+        [true] The command has been copied. Paste it into a Unix shell such as Bash. On Windows, use
+            Git Bash or WSL.
+       *[false] Your browser blocked copying. Select the command and copy it manually. It needs
+            a Unix shell such as Bash.
     }
 hashes-progress = Earlier blocks
 hashes-continue = Continue
