@@ -2,6 +2,7 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from './support/test.js';
@@ -32,6 +33,33 @@ for (const words of [
     }
   });
 }
+
+if (process.platform === 'linux')
+  test('another user cannot get the scenario from the server or the list of processes', async ({
+    request,
+  }) => {
+    const browser = test.info().outputPath('browser');
+    writeFileSync(browser, '#!/bin/sh\necho "$1" > "$0.new" && mv "$0.new" "$0.url"\n', {
+      mode: 0o700,
+    });
+    const env = { ...process.env, BROWSER: browser };
+    const server = spawn(built('debug/bivouac'), ['open', PROGRAM, '--port', '0'], { env });
+    const target = async (/** @type {string} */ url) =>
+      (await request.get(url, { maxRedirects: 0 })).headers().location;
+    try {
+      const printed = String(await once(server.stdout, 'data')).trim();
+      expect(await target(new URL('/run', printed).href)).toBeUndefined();
+      expect(printed).toMatch(/[0-9a-f]{32}$/);
+      await expect.poll(() => existsSync(`${browser}.url`)).toBe(true);
+      const visible = readFileSync(`${browser}.url`, 'utf8').trim();
+      expect(await target(visible)).toContain('py=');
+      expect(await target(visible)).toBeUndefined();
+      expect(await target(printed)).toContain('py=');
+      expect(await target(printed)).toContain('py=');
+    } finally {
+      server.kill();
+    }
+  });
 
 test('the command serves the guides, with their search and their runs', async ({ page }) => {
   const server = spawn(built('debug/bivouac'), ['open', '--no-browser', '--port', '0']);

@@ -50,6 +50,17 @@ test('any kind of message reads back, and none becomes a formula in a spreadshee
   assert.deepEqual([...found], ['a,"b"', "'=1+1", "'@x", "'+1+1"]);
 });
 
+test('no cell is a formula, whichever separator a spreadsheet expects', () => {
+  const starts = ['', ' ', 'k;', 'k; ', 'k;"', 'k\t', 'k\n', 'k\r', 'k;;'];
+  const texts = starts.flatMap((start) => [...'=+-@'].map((sign) => `${start}${sign}1+1;`));
+  const py = `def start(me):\n for text in ${JSON.stringify(texts)}: me.send(1, kind=text, text=text)`;
+  const { trace } = load(`v=2&alg=program&n=2&py=${encodeURIComponent(py)}`);
+  assert.doesNotMatch([...toCsvChunks(trace)].join(''), /[,;\t\n\r][ "]*[=+\-@]/);
+  const [keys, ...lines] = readBack(toCsvChunks(trace));
+  const fields = lines.map((line) => line[keys.indexOf('fields')]).filter(Boolean);
+  assert.deepEqual(new Set(fields.map((json) => JSON.parse(json).text)), new Set(texts));
+});
+
 test('the stage of every kind of run is plain SVG', () => {
   for (const text of [GENERALS, VOTE, SPREAD, MINED]) {
     const picture = stagePicture(storeAt(text), SIZE);

@@ -51,13 +51,18 @@ function createCellReader({ header }, key, column) {
 
 /**
  * Formats a CSV cell, quoting it if it contains a separator. Text that a spreadsheet would treat as
- * a formula is prefixed with an apostrophe.
+ * a formula is prefixed with an apostrophe. Control characters are escaped as in JSON, and so is a
+ * semicolon before a formula, because in many countries a spreadsheet begins a new cell there.
+ * The CLI does the same.
  * @param {string | number | null} cell
  * @returns {string}
  */
 function escapeCell(cell) {
   const plain = String(cell ?? '');
-  const isFormula = /^[=+\-@\t\r]/.test(plain) && !Number.isFinite(Number(plain));
-  const text = isFormula ? `'${plain}` : plain;
-  return /[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  const isFormula = /^ *[=+\-@]/.test(plain) && !Number.isFinite(Number(plain));
+  const text = (isFormula ? `'${plain}` : plain).replace(
+    /\p{Cc}|;(?=[ "]*[=+\-@])/gu,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  return /[",]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

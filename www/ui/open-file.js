@@ -13,6 +13,9 @@ export const FILE_BYTES_MAX = 1024 * 1024;
 /** An edge list may be larger. */
 const EDGE_LIST_BYTES_MAX = 10_000_000;
 
+/** @type {Record<string, string>} The encoding for a byte order mark, unless it is UTF-8. */
+const ENCODINGS = { '255,254': 'utf-16le', '254,255': 'utf-16be' };
+
 /**
  * @param {string} name
  * @param {string} text
@@ -24,26 +27,67 @@ function detectKind(name, text) {
   if (/\.(csv|tsv)$/i.test(name)) return 'edges';
   // A heading (`# Title`) looks like a comment of an edge list, but only a lesson has directives.
   if (/\.md$/i.test(name) || /^:{2,}run\b/m.test(text)) return 'lesson';
+  if (/^\[\[case\]\]/m.test(text)) return 'assignment';
+  if (/^(def \w+\(|# bivouac:)/m.test(text)) return 'python';
   // The labels of an edge list may be addresses such as `watch?v=1`, but they name no algorithm.
   const isScenario = /^(\S*[#&;=])?(alg=|v=\d+&(amp;)?z=)|^#?v=\d/.test(text);
   return /\.bivouac$/i.test(name) || isScenario ? 'scenario' : 'edges';
 }
 
 /**
+ * Decodes UTF-8, or UTF-16 with a byte order mark, and removes that mark.
+ * @param {Uint8Array} bytes
+ * @param {TextDecoderOptions} [options]
+ */
+const decode = (bytes, options) =>
+  new TextDecoder(ENCODINGS[bytes.slice(0, 2).join()], options).decode(bytes);
+
+/**
+ * Moves the `# bivouac:` line of a program above the other comments that it begins with, so that
+ * the line takes effect and all code keeps its line numbers. The CLI does the same with a file.
+ * @param {string} program
+ */
+function withSettingsLineFirst(program) {
+  const lines = program.split('\n');
+  const at = lines.findIndex((line) => /^\s*(#[ \t]*bivouac:|[^#\s])/.test(line));
+  if (!lines[at]?.trimStart().startsWith('#')) return program;
+  const first = lines.findIndex((line) => line.trim());
+  lines.splice(first, 0, ...lines.splice(at, 1));
+  return lines.join('\n');
+}
+
+/**
  * Reads a file, and detects its kind from its extension and content.
  * @param {File} file
  * @returns {Promise<OpenedFile>}
- * @throws {Error} with a message for the user, if the file is too large, empty or binary
+ * @throws {Error} with a message for the user, if the file is too large, empty, not plain text, or
+ *   in another encoding
  */
 export async function readFile(file) {
   const { name } = file;
   const start = file.slice(0, EDGE_LIST_BYTES_MAX);
-  // `text()` already strips a byte order mark.
-  const text = (await start.text().catch(() => '')).replace(/\r\n?/g, '\n');
-  const kind = detectKind(name, text.trim());
+  const bytes = await start.arrayBuffer().then(
+    (buffer) => new Uint8Array(buffer),
+    () => null,
+  );
+  if (!bytes) throw new Error(t('file-unreadable', { name }));
+  const text = decode(bytes).replace(/\r\n?/g, '\n');
+  // Notepad saves `a.py` as `a.py.txt`.
+  const kind = detectKind(name.replace(/\.txt$/i, ''), text.trim());
   const max = kind === 'edges' ? EDGE_LIST_BYTES_MAX : FILE_BYTES_MAX;
   if (file.size > max) throw new Error(t('file-too-long', { name, max }));
-  if (!text.trim() || text.includes('\0')) throw new Error(t('file-unreadable', { name }));
+  if (!text.trim()) throw new Error(`${name}: ${t('core-file.empty')}`);
+  if (text.includes('\0') || text.startsWith('{\\rtf'))
+    throw new Error(`${name}: ${t('core-file.not_text')}`);
+  // The comments of an edge list may have any encoding, so its parser looks for invalid bytes.
+  if (kind === 'edges') return { kind, text };
+  try {
+    decode(bytes, { fatal: true });
+  } catch {
+    const line = String(text.split('\uFFFD')[0].split('\n').length);
+    throw new Error(`${name}: ${t('core-file.encoding', { line })}`);
+  }
+  if (kind === 'python') return { kind, text: withSettingsLineFirst(text) };
   if (kind !== 'scenario') return { kind, text };
   return { kind, text: withoutParams(text.trim().replace(/^#/, ''), PAGE_PARAMETERS) };
 }

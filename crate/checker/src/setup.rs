@@ -4,6 +4,7 @@
 use crate::unjudged::{EVENTS_MAX, is_out_of_budget};
 use crate::vocabulary::Vocabulary;
 use crate::{Case, Checker, lies, random_faults};
+use bivouac_interpreter::source_text;
 use bivouac_programs::SHUFFLED_KEYWORD;
 use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocol::Registry;
@@ -65,7 +66,7 @@ pub fn complete_scenario_text(registry: &'static Registry, text: &str) -> String
         let pairs = Pairs::of(&plain_text(registry, text));
         // Prefer the program in the text: if that has an error, `scenario` holds a fallback program
         // instead.
-        let written = pairs.get("py").and_then(unescape);
+        let written = pairs.get("py").and_then(unescape).map(|it| source_text(&it));
         let program = written.as_ref().unwrap_or(&scenario.config::<ProgramConfig>().text);
         return pairs.or_first_line(program).to_string();
     }

@@ -1,8 +1,13 @@
 //! Writes all of the CLI's CSV. Fields can come from untrusted programs and file names, so they are
-//! made safe for spreadsheets and terminals. The crate `csv` does the quoting.
+//! made safe for spreadsheets and terminals, unless the Python package reads them. The crate `csv`
+//! does the quoting.
 
+use crate::python::is_from_python;
 use std::borrow::Cow;
 use std::io::{self, Write};
+
+/// A spreadsheet takes a cell that begins with one of these for a formula.
+const FORMULA_STARTS: [char; 4] = ['=', '+', '-', '@'];
 
 /// Writes rows of CSV through a buffer. Call [`finish`](Self::finish) after the last row.
 pub(crate) struct CsvWriter<W: Write>(csv::Writer<W>);
@@ -22,7 +27,9 @@ impl<W: Write> CsvWriter<W> {
         fields: impl IntoIterator<Item = impl AsRef<str>>,
     ) -> io::Result<()> {
         for field in fields {
-            self.0.write_field(sanitize(field.as_ref()).as_bytes()).map_err(to_io_error)?;
+            let text = field.as_ref();
+            let text = if is_from_python() { text.into() } else { sanitize(text) };
+            self.0.write_field(text.as_bytes()).map_err(to_io_error)?;
         }
         self.0.write_record(None::<&[u8]>).map_err(to_io_error)
     }
@@ -41,22 +48,30 @@ fn to_io_error(error: csv::Error) -> io::Error {
     }
 }
 
-/// Puts an apostrophe before text that a spreadsheet would take for a formula, and escapes control
-/// characters as JSON does. Numbers stay as they are.
+/// Puts an apostrophe before text that a spreadsheet would take for a formula. Numbers stay as they
+/// are. Control characters are escaped as in JSON, and so is a semicolon before a formula, because
+/// in many countries a spreadsheet begins a new cell there. `www/trace/csv.js` does the same.
 fn sanitize(text: &str) -> Cow<'_, str> {
-    let is_formula = text.starts_with(['=', '+', '-', '@']) && text.parse::<f64>().is_err();
-    if !is_formula && !text.contains(char::is_control) {
+    let is_formula = begins_formula(text) && text.parse::<f64>().is_err();
+    if !is_formula && !text.contains(|it: char| it == ';' || it.is_control()) {
         return text.into();
     }
     let mut field = String::from(if is_formula { "'" } else { "" });
-    for character in text.chars() {
-        if character.is_control() {
+    for (at, character) in text.char_indices() {
+        if character.is_control()
+            || (character == ';' && begins_formula(text[at + 1..].trim_start_matches([' ', '"'])))
+        {
             field.push_str(&format!("\\u{:04x}", character as u32));
         } else {
             field.push(character);
         }
     }
     field.into()
+}
+
+/// Whether `text` begins like a formula. A spreadsheet may trim the spaces before it.
+fn begins_formula(text: &str) -> bool {
+    text.trim_start_matches(' ').starts_with(FORMULA_STARTS)
 }
 
 #[cfg(test)]
@@ -76,6 +91,8 @@ mod tests {
             ("=1,2", "\"'=1,2\""),
             ("-5.25", "-5.25"),
             ("a=b", "a=b"),
+            ("k;=1+1;", "k\\u003b=1+1;"),
+            ("a; b", "a; b"),
             ("a \"b\"", "\"a \"\"b\"\"\""),
             ("", ""),
         ] {

@@ -1,8 +1,7 @@
 //! Real networks: the file of `--edges`, and the networkx graphs of the Python package.
 
 use crate::error::{Error, Result};
-use crate::input::read_start;
-use crate::texts;
+use crate::{text_file, texts};
 use bivouac::edge_list::{EdgeList, FILE_MAX};
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -11,7 +10,10 @@ use std::path::Path;
 /// Reads an edge list, prints its notice, and returns its settings.
 pub(crate) fn read(path: &Path) -> Result<String> {
     let file = path.display();
-    let list = EdgeList::parse(&read_start(path, FILE_MAX + 1)?)
+    // Comments may have any encoding, so it is the parser that looks for invalid bytes.
+    let (text, _) =
+        text_file::read_lossy(path, FILE_MAX).map_err(|error| Error::unreadable(path, &error))?;
+    let list = EdgeList::parse(&text)
         .map_err(|error| Error::Usage(format!("{file}: {}", texts::edge_list_error(&error))))?;
     eprintln!("bivouac: {file}: {}", notice_lines(&list).join(" "));
     Ok(list.settings)

@@ -1,8 +1,10 @@
 //! The errors that end the CLI, and its exit codes.
 
-use crate::texts;
+use crate::output::file_error;
+use crate::{text_file, texts};
 use bivouac::InputError;
 use std::io;
+use std::path::Path;
 
 /// The exit code if a file cannot be read or written, or the system refuses something else.
 const EXIT_SYSTEM: u8 = 1;
@@ -30,6 +32,12 @@ pub(crate) enum Error {
 pub(crate) type Result<T, E = Error> = std::result::Result<T, E>;
 
 impl Error {
+    /// The error for an input file that [`text_file`] could not read.
+    pub(crate) fn unreadable(path: &Path, error: &io::Error) -> Self {
+        let named = file_error(path, error);
+        if text_file::is_refusal(error) { Self::Usage(named.to_string()) } else { named.into() }
+    }
+
     pub(crate) fn exit_code(&self) -> u8 {
         match self {
             Self::Usage(_) | Self::Scenario(_) => EXIT_INPUT,

@@ -3,9 +3,10 @@
 mod formats;
 
 use crate::error::{EXIT_VIOLATED, Error, Result, is_closed_pipe};
-use crate::input::{read_text, shell_quote};
+use crate::input::shell_quote;
 use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::output::Output;
+use crate::text_file::{self, FILE_MAX};
 use crate::texts::{self, one_line, strip_control_characters, translate};
 use crate::threads::Threads;
 use crate::{check, progress};
@@ -18,6 +19,7 @@ use clap::ValueEnum;
 use rayon::prelude::*;
 use serde_json::json;
 use std::collections::BTreeMap;
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::{fs, io, panic};
 
@@ -29,10 +31,8 @@ Exit codes:
   0    All test cases passed
   1    A test case failed, or the output could not be written
   2    An option, the assignment or one of its properties is invalid
-  130  Grading was interrupted with Ctrl+C (the grades completed so far are still written)";
-
-/// The maximum size of a submission, in bytes. A larger file is not read.
-const FILE_MAX: u64 = 1 << 20;
+  130  Grading was interrupted with Ctrl+C (the grades completed so far are still written,
+       but they do not replace the file that `--out` names)";
 
 /// What to grade.
 #[derive(clap::Args)]
@@ -110,12 +110,11 @@ pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
     if !is_shipped(&arguments.assignment) {
         inputs.push(Path::new(&arguments.assignment));
     }
+    interrupt::install_handler()?;
     let mut out = Output::open(arguments.out.as_deref(), &inputs)?;
     arguments.threads.start()?;
-    interrupt::install_handler()?;
     let submissions = grade_all(&arguments.submissions, &cases);
-    let is_partial = submissions.len() < count;
-    if is_partial {
+    if is_interrupted() {
         eprintln!(
             "bivouac: interrupted after grading {} of {count} submissions.",
             submissions.len()
@@ -123,6 +122,10 @@ pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
     }
     if submissions.is_empty() {
         return Ok(EXIT_INTERRUPTED);
+    }
+    if arguments.format == GradeFormat::Csv && arguments.out.is_some() {
+        // Without a byte order mark, Excel would show Müller as MÃ¼ller.
+        write!(out, "\u{feff}")?;
     }
     let write = match arguments.format {
         GradeFormat::Table => formats::write_table,
@@ -142,10 +145,8 @@ pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
             eprintln!("bivouac: {}, case {}: {head}", submission.file, case.number);
         }
     }
-    if is_partial {
-        return Ok(EXIT_INTERRUPTED);
-    }
-    Ok(if submissions.iter().any(|it| it.failed().next().is_some()) { EXIT_VIOLATED } else { 0 })
+    let has_failure = submissions.iter().any(|it| it.failed().next().is_some());
+    Ok(interrupt::exit_code_or(if has_failure { EXIT_VIOLATED } else { 0 }))
 }
 
 /// Whether `name` is one of the assignments that the CLI contains, and so does not name a file.
@@ -155,8 +156,12 @@ fn is_shipped(name: &str) -> bool {
 
 fn read_assignment(name: &str) -> Result<Assignment> {
     let names = BUILT_IN_ASSIGNMENTS.map(|(name, _)| name);
-    let source = if is_shipped(name) { Ok(name.into()) } else { read_text(Path::new(name)) };
+    let path = Path::new(name);
+    let source = if is_shipped(name) { Ok(name.into()) } else { text_file::read(path, FILE_MAX) };
     let source = source.map_err(|error| {
+        if text_file::is_refusal(&error) {
+            return Error::unreadable(path, &error);
+        }
         Error::Usage(format!(
             "{name}: {error}. Use a TOML file or one of these built-in assignments: {}.",
             names.join(", ")
@@ -171,16 +176,12 @@ fn read_assignment(name: &str) -> Result<Assignment> {
 /// Reads a student's file. Anything but a regular file is rejected, because a symbolic link could
 /// point to another student's program or to a device that never ends.
 fn read_submission(path: &Path) -> io::Result<String> {
-    let metadata = fs::symlink_metadata(path)?;
-    if !metadata.is_file() {
+    if !fs::symlink_metadata(path)?.is_file() {
         return Err(io::Error::other(
             "it is not a regular file (links, folders and devices are not accepted)",
         ));
     }
-    if metadata.len() > FILE_MAX {
-        return Err(io::Error::other(format!("it is too large ({} bytes)", metadata.len())));
-    }
-    read_text(path)
+    text_file::read(path, FILE_MAX)
 }
 
 /// Grades all submissions in parallel. After Ctrl+C, returns only the submissions that are
@@ -204,8 +205,12 @@ fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<Graded
     if is_interrupted() {
         return None;
     }
-    let program =
-        read_submission(path).map_err(|error| format!("The file could not be read: {error}."));
+    let program = read_submission(path).map_err(|error| {
+        if text_file::is_refusal(&error) {
+            return error.to_string();
+        }
+        format!("The file could not be read: {error}.")
+    });
     let outcome = program.and_then(|program| {
         let attempt = panic::catch_unwind(|| {
             let mut grader = Grader::new(&REGISTRY, case, &program);

@@ -2,17 +2,19 @@
 //! them in the same way.
 
 use crate::error::{Error, Result};
-use crate::output::file_error;
-use crate::{edges, list, texts};
+use crate::{edges, list, text_file, texts};
 use bivouac::check::complete_scenario_text;
+use bivouac::programs::PROGRAM_MAX;
 use bivouac::scenario::params::{Param, Role};
-use bivouac::scenario::{Allowed, Pairs, ParamType, Reason, WHOLE_SCENARIO_KEY, escape, unescape};
+use bivouac::scenario::{
+    Allowed, Pairs, ParamType, Reason, WHOLE_SCENARIO_KEY, escape, unescape,
+    with_settings_line_first,
+};
 use bivouac::{
     InputError, Notice, Preview, REGISTRY, Scenario, Source, plain_text, with_constants,
 };
 use std::borrow::Cow;
-use std::fs;
-use std::io::{self, BufRead, Read};
+use std::io::{self, BufRead, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
@@ -163,7 +165,7 @@ pub(crate) fn shell_quote(word: &str) -> String {
 fn scenario_from_words<'a>(words: impl Iterator<Item = &'a str>) -> Result<String> {
     let (programs, others): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
     if let Some(file) = others.iter().skip(1).find(|word| is_scenario_file(word)) {
-        return Err(misplaced_file_error(file));
+        return Err(no_scenario_error(file, "a scenario file must be the first argument."));
     }
     let mut others = others.into_iter().peekable();
     if let Some(file) = others.next_if(|word| is_scenario_file(word)) {
@@ -198,33 +200,39 @@ fn is_scenario_file(word: &str) -> bool {
 
 /// Reads a file whose only line is a scenario or a share link.
 fn read_scenario(file: &str) -> Result<String> {
-    let limit = bivouac::TEXT_MAX + ADDRESS_MAX;
-    let bytes = read_start(Path::new(file), limit)?;
-    let is_complete = bytes.len() < limit;
-    let text = decode(bytes).ok().map(|text| text.trim().to_owned());
-    text.filter(|it| is_complete && it.contains('=') && !it.contains('\n'))
-        .ok_or_else(|| misplaced_file_error(file))
+    let text = match text_file::read(Path::new(file), bivouac::TEXT_MAX + ADDRESS_MAX) {
+        Err(error) if error.kind() == ErrorKind::FileTooLarge => {
+            return Err(no_scenario_error(file, &error.to_string()));
+        }
+        read => read.map_err(|error| Error::unreadable(Path::new(file), &error))?,
+    };
+    let text = text.trim();
+    if text.contains('=') && !text.contains('\n') {
+        return Ok(text.into());
+    }
+    if text_file::is_source(text) && !is_for_browser(file) {
+        return Err(Error::Usage(format!(
+            "{file} is not a scenario. If it is a program, its name must end in .py."
+        )));
+    }
+    Err(no_scenario_error(file, "a scenario file must contain a single line of settings."))
 }
 
-/// The error for a file that is given as an argument, but cannot be used as the scenario.
-fn misplaced_file_error(file: &str) -> Error {
-    Error::Usage(match Path::new(file).extension().and_then(|it| it.to_str()) {
-        Some("toml" | "md") => format!(
+/// The error for a file that is given as an argument, but for this `reason` is not the scenario.
+fn no_scenario_error(file: &str, reason: &str) -> Error {
+    Error::Usage(if is_for_browser(file) {
+        format!(
             "{file} is not a scenario. To load an assignment or a lesson, run `bivouac open` and \
              drop the file into the browser window."
-        ),
-        _ => format!(
-            "{file}: a scenario file must be the first argument and must contain a single line of \
-             settings (at most 1 MiB). If this file is an edge list, use `--edges {file}`."
-        ),
+        )
+    } else {
+        format!("{file}: {reason} If this file is an edge list, use `--edges {file}`.")
     })
 }
 
-/// Reads at most `limit` bytes of a file.
-pub(crate) fn read_start(path: &Path, limit: usize) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    let read = fs::File::open(path).and_then(|it| it.take(limit as u64).read_to_end(&mut bytes));
-    read.map(|_| bytes).map_err(|error| file_error(path, &error))
+/// Whether `file` has the extension of an assignment or a lesson.
+fn is_for_browser(file: &str) -> bool {
+    ["toml", "md"].contains(&text_file::extension(file).as_str())
 }
 
 /// Whether a word can be the name of an algorithm or a scenario.
@@ -255,24 +263,12 @@ fn combine_into_scenario<'a>(
     Ok(with_constants(&REGISTRY, text))
 }
 
-/// Reads a text file.
-///
-/// # Errors
-///
-/// If the file cannot be read, or is not valid UTF-8. In that case the error names the first
-/// invalid line.
-pub(crate) fn read_text(path: &Path) -> io::Result<String> {
-    String::from_utf8(fs::read(path)?).map_err(|error| {
-        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        let line = valid.split(|&byte| byte == b'\n').count();
-        let advice = format!("line {line} is not valid UTF-8. Save the file as UTF-8");
-        io::Error::new(io::ErrorKind::InvalidData, advice)
-    })
-}
-
-fn with_program(text: &str, file: &str) -> io::Result<String> {
-    let named = |error| file_error(Path::new(file), &error);
-    let program = read_text(Path::new(file)).map_err(named)?;
+fn with_program(text: &str, file: &str) -> Result<String> {
+    let path = Path::new(file);
+    let program = text_file::read(path, text_file::FILE_MAX)
+        .map_err(|error| Error::unreadable(path, &error))?;
+    InputError::check_program_length("py", &program, PROGRAM_MAX)?;
+    let program = with_settings_line_first(&program);
     let pairs = Pairs::of(&with_settings(text, &format!("py={}", escape(&program))));
     let defaults = Pairs::of("alg=program").with_defaults(Pairs::of(DEFAULT_N));
     Ok(pairs.or_first_line(&program).with_defaults(defaults).to_string())
@@ -299,8 +295,7 @@ pub(crate) fn checksum_notice(text: &str) -> Option<Notice> {
 
 /// Whether a word names a program's file. `title=a.py` is a setting.
 fn is_program(word: &str) -> bool {
-    let path = Path::new(word);
-    path.extension().is_some_and(|it| it == "py") && (!word.contains('=') || path.is_file())
+    text_file::extension(word) == "py" && (!word.contains('=') || Path::new(word).is_file())
 }
 
 /// Whether the CLI treats this notice as an error, because the run would not be the one that the
@@ -390,8 +385,8 @@ fn scenario_from_query(query: &str) -> Option<Cow<'_, str>> {
 /// in front of the scenario in a share link.
 const ADDRESS_MAX: usize = 4_096;
 
-/// The number of bytes before the first invalid one that an error about bad UTF-8 quotes.
-const CONTEXT_BYTES: usize = 20;
+/// The number of characters before the first invalid byte that an error about bad UTF-8 quotes.
+const CONTEXT_LENGTH: usize = 20;
 
 /// The text of a line, or what is wrong with it.
 pub(crate) type Line = Result<String, InputError>;
@@ -424,20 +419,20 @@ pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
             let line = if is_too_long {
                 Err(InputError::too_long(WHOLE_SCENARIO_KEY, length, limit))
             } else {
-                decode(buffer)
+                decode_line(&buffer)
             };
             return Ok(Some(line));
         }
     }
 }
 
-/// Decodes a line as UTF-8, and removes the byte order mark that some editors add.
-fn decode(bytes: Vec<u8>) -> Line {
-    let text = String::from_utf8(bytes);
-    text.map(|text| text.trim_start_matches('\u{feff}').to_owned()).map_err(|error| {
-        let bytes = error.as_bytes();
-        let at = error.utf8_error().valid_up_to();
-        let got = String::from_utf8_lossy(&bytes[at.saturating_sub(CONTEXT_BYTES)..]).into_owned();
-        InputError::new(Reason::Unreadable, WHOLE_SCENARIO_KEY, &got, Allowed::Utf8)
-    })
+/// Decodes one line. It may begin with a byte order mark, if several files were concatenated.
+fn decode_line(bytes: &[u8]) -> Line {
+    let (text, has_errors) = text_file::decode(bytes);
+    if !has_errors {
+        return Ok(text.into());
+    }
+    let valid = text.chars().take_while(|&it| it != char::REPLACEMENT_CHARACTER).count();
+    let got: String = text.chars().skip(valid.saturating_sub(CONTEXT_LENGTH)).collect();
+    Err(InputError::new(Reason::Unreadable, WHOLE_SCENARIO_KEY, &got, Allowed::Utf8))
 }

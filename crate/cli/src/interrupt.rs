@@ -1,4 +1,4 @@
-//! Handles Ctrl+C for the subcommands that print their partial results when they are interrupted.
+//! Handles Ctrl+C for the subcommands that keep their partial results when they are interrupted.
 
 use signal_hook::consts::SIGINT;
 use signal_hook::flag;
@@ -15,6 +15,11 @@ static INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 pub(crate) fn install_handler() -> io::Result<()> {
     flag::register_conditional_default(SIGINT, INTERRUPTED.clone())?;
     flag::register(SIGINT, INTERRUPTED.clone()).map(drop)
+}
+
+/// The exit code of a subcommand: `code`, unless the user has pressed Ctrl+C.
+pub(crate) fn exit_code_or(code: u8) -> u8 {
+    if is_interrupted() { EXIT_INTERRUPTED } else { code }
 }
 
 /// Whether the user has pressed Ctrl+C.

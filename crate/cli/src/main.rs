@@ -15,12 +15,14 @@ mod list;
 mod open;
 mod output;
 mod progress;
+mod python;
 mod report;
 mod run;
 mod style;
 mod sweep;
 mod sweep_run_table;
 mod table;
+mod text_file;
 mod texts;
 mod threads;
 
@@ -31,8 +33,8 @@ use clap::{CommandFactory, Parser, Subcommand, ValueHint};
 use clap_complete::Shell;
 use std::ffi::OsString;
 use std::io::{self, Write};
+use std::path::PathBuf;
 use std::process::ExitCode;
-use std::sync::atomic::Ordering::Relaxed;
 
 /// Python programs allocate many small objects, and the system allocator would take a fifth of the
 /// time of a check. Debug builds keep the system allocator, because unoptimised mimalloc is slower.
@@ -43,11 +45,12 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// The meaning of the exit codes, for the help.
 const EXIT_CODES: &str = "\
 Exit codes:
-  0  Success
-  1  Your Python program or one of its properties raised an error, or a file could
-     not be read or written
-  2  The input is invalid
-  3  The run was refused because it would send too many messages
+  0    Success
+  1    Your Python program or one of its properties raised an error, or a file could
+       not be read or written
+  2    The input is invalid
+  3    The run was refused because it would send too many messages
+  130  The command was interrupted with Ctrl+C
 
 If you run several scenarios, the command exits with the highest code that occurred.";
 
@@ -95,19 +98,9 @@ enum Command {
     /// Convert a graph to settings, for the Python package.
     #[command(hide = true)]
     Networkx { graph: String },
-}
-
-/// The command-line arguments. The Python package passes only `--from-python`, and writes the real
-/// arguments to standard input as a JSON list, because a scenario can be longer than a command
-/// line.
-fn command_line_arguments() -> io::Result<Vec<OsString>> {
-    let mut words: Vec<OsString> = std::env::args_os().collect();
-    if words.len() == 2 && words.pop_if(|word| word == "--from-python").is_some() {
-        progress::AS_LINES.store(true, Relaxed);
-        let arguments: Vec<String> = serde_json::from_reader(io::stdin().lock())?;
-        words.extend(arguments.into_iter().map(OsString::from));
-    }
-    Ok(words)
+    /// Print a text file as UTF-8, for the Python package.
+    #[command(hide = true)]
+    Text { file: PathBuf },
 }
 
 /// Parses the command line. For `--help` and for most errors, this prints a message and exits.
@@ -162,18 +155,20 @@ fn main() -> ExitCode {
 }
 
 fn execute() -> ExitCode {
-    let result =
-        command_line_arguments().map_err(Error::from).and_then(|words| match parse(words)? {
-            Command::Open(arguments) => open::serve_page(&arguments),
-            Command::List(arguments) => list::print_list(&arguments),
-            Command::Run(arguments) => run::run(&arguments),
-            Command::Check(arguments) => check::check(&arguments),
-            Command::Grade(arguments) => grade::grade_submissions(&arguments),
-            Command::Sweep(arguments) => sweep::run_sweep(&arguments),
-            Command::Networkx { graph } => edges::convert_and_print(&graph),
-            Command::Describe => Ok(describe::describe()?),
-            Command::Completions { shell } => Ok(print_completions(shell)?),
-        });
+    // On Windows, it is the program and not the shell that expands `*.py`.
+    let words = python::real_arguments(wild::args_os().collect());
+    let result = words.map_err(Error::from).and_then(|words| match parse(words)? {
+        Command::Open(arguments) => open::serve_page(&arguments),
+        Command::List(arguments) => list::print_list(&arguments),
+        Command::Run(arguments) => run::run(&arguments),
+        Command::Check(arguments) => check::check(&arguments),
+        Command::Grade(arguments) => grade::grade_submissions(&arguments),
+        Command::Sweep(arguments) => sweep::run_sweep(&arguments),
+        Command::Networkx { graph } => edges::convert_and_print(&graph),
+        Command::Text { file } => python::print_text(&file),
+        Command::Describe => Ok(describe::describe()?),
+        Command::Completions { shell } => Ok(print_completions(shell)?),
+    });
     ExitCode::from(match result {
         Ok(code) => code,
         Err(Error::System(error)) if is_closed_pipe(&error) => 0,

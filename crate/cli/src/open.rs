@@ -1,6 +1,7 @@
 //! `bivouac open`: serves the page on loopback, and opens a run in the browser.
 //!
-//! The server only serves the page's static files. The scenario travels in the fragment of the URL.
+//! The server only serves the page's static files. The scenario travels in the fragment of the URL,
+//! to which a secret path redirects, because other users of the machine can reach the server too.
 
 use crate::error::{EXIT_INPUT, Result};
 use crate::input::{self, InputArguments};
@@ -12,7 +13,7 @@ use std::io::{self, Write};
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::Path;
 use std::{fs, thread};
-use tiny_http::{Header, Method, Request, Response, ResponseBox, Server};
+use tiny_http::{Header, Method, Response, ResponseBox, Server};
 
 /// The files of the page. A release embeds them in `files`, by path, and other builds read them
 /// from `folder`.
@@ -25,9 +26,6 @@ const SITE: Site = include!(concat!(env!("OUT_DIR"), "/site.rs"));
 /// The ports to try, in order. The browser stores the user's unfinished programs per port, so the
 /// same port is used whenever it is free.
 const PORTS: std::ops::Range<u16> = 8462..8482;
-/// The URL path that redirects to the run. It is needed because the full URL may be too long for a
-/// browser's command line.
-const RUN_PATH: &str = "run";
 /// The maximum length of a scenario that is included in the printed URL. A longer one is reached
 /// through a redirect.
 const PRINTED_MAX: usize = 300;
@@ -65,25 +63,39 @@ pub(crate) fn serve_page(arguments: &OpenArguments) -> Result<u8> {
         .into());
     }
     let listener = listen(arguments.port)?;
+    let origin = format!("http://{}", listener.local_addr()?);
+    let printed_path = secret_path()?;
     let path = match scenario.len() {
         0 => String::new(),
         1..=PRINTED_MAX => format!("#{scenario}"),
-        _ => RUN_PATH.into(),
+        _ => printed_path.clone(),
     };
-    let address = format!("http://{}/{path}", listener.local_addr()?);
+    // Other users can see the browser's command line, so the URL in it works only once.
+    let browser_path = secret_path()?;
+    let browser_url = format!("{origin}/{browser_path}");
+    let mut unused_path = Some(browser_path);
     let server = Server::from_listener(listener, None).map_err(io::Error::other)?;
-    writeln!(io::stdout(), "{address}")?;
+    writeln!(io::stdout(), "{origin}/{path}")?;
     eprintln!("bivouac: the server is running. Press Ctrl+C to stop it.");
-    let scenario = scenario.as_str();
     thread::scope(|scope| {
         scope.spawn(|| {
-            if !arguments.no_browser && opener::open_browser(&address).is_err() {
+            if !arguments.no_browser && opener::open_browser(&browser_url).is_err() {
                 eprintln!("bivouac: could not start a browser. Please open the URL manually.");
             }
         });
         // Ignore errors when responding, because a browser may close a connection at any time.
         for request in server.incoming_requests() {
-            let response = respond(&request, scenario);
+            let url = request.url().split('?').next().unwrap_or_default();
+            let response = match url.strip_prefix('/').filter(|_| *request.method() == Method::Get)
+            {
+                Some(path)
+                    if path == printed_path || unused_path.take_if(|it| it == path).is_some() =>
+                {
+                    redirect(&scenario)
+                }
+                Some(path) => site_file(path),
+                None => Response::empty(404).boxed(),
+            };
             let response = response.with_header(header("Cache-Control", "no-store"));
             scope.spawn(|| request.respond(response));
         }
@@ -122,30 +134,29 @@ fn listen(port: Option<u16>) -> io::Result<TcpListener> {
     })
 }
 
-/// The response to a request: a file of the page, the redirect to the scenario, or 404.
-fn respond(request: &Request, scenario: &str) -> ResponseBox {
-    let mut path = request.url().split('?').next().unwrap_or_default().to_owned();
-    if path.ends_with('/') {
-        path += "index.html";
+/// A URL path that cannot be guessed.
+fn secret_path() -> io::Result<String> {
+    Ok(format!("run-{:016x}{:016x}", getrandom::u64()?, getrandom::u64()?))
+}
+
+/// The response that sends the browser to the page with `scenario`.
+fn redirect(scenario: &str) -> ResponseBox {
+    let location = format!("/#{}", escape_for_header(scenario));
+    if scenario.len() <= HEADER_MAX {
+        return Response::empty(302).with_header(header("Location", &location)).boxed();
     }
-    match path.strip_prefix('/').filter(|_| *request.method() == Method::Get) {
-        Some(RUN_PATH) if scenario.len() > HEADER_MAX => {
-            let fragment = escape_for_header(scenario).replace('&', "&amp;").replace('"', "%22");
-            let page = format!(r#"<meta http-equiv="refresh" content="0;url=/#{fragment}">"#);
-            Response::from_data(page).with_header(header("Content-Type", "text/html")).boxed()
-        }
-        Some(RUN_PATH) => {
-            let location = format!("/#{}", escape_for_header(scenario));
-            Response::empty(302).with_header(header("Location", &location)).boxed()
-        }
-        Some(path) if let Some(bytes) = SITE.read(path) => {
-            let media_type = mime_guess::from_path(path).first_or_octet_stream();
-            Response::from_data(bytes)
-                .with_header(header("Content-Type", media_type.as_ref()))
-                .boxed()
-        }
-        _ => Response::empty(404).boxed(),
-    }
+    let location = location.replace('&', "&amp;").replace('"', "%22");
+    let page = format!(r#"<meta http-equiv="refresh" content="0;url={location}">"#);
+    Response::from_data(page).with_header(header("Content-Type", "text/html")).boxed()
+}
+
+/// The response with a file of the page, or 404.
+fn site_file(path: &str) -> ResponseBox {
+    let is_folder = path.is_empty() || path.ends_with('/');
+    let path = if is_folder { format!("{path}index.html") } else { path.into() };
+    let Some(bytes) = SITE.read(&path) else { return Response::empty(404).boxed() };
+    let media_type = mime_guess::from_path(path).first_or_octet_stream();
+    Response::from_data(bytes).with_header(header("Content-Type", media_type.as_ref())).boxed()
 }
 
 fn header(name: &str, value: &str) -> Header {

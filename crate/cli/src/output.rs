@@ -1,24 +1,22 @@
 //! The output of a subcommand: standard output, or a file that is written under a temporary name
 //! and renamed when it is complete. All files are written through [`Output`], which refuses to
-//! overwrite the user's own work.
+//! overwrite the user's own work, and never replaces an earlier result with a partial one.
 
 use crate::error::{Error, Result};
-use anstream::{AutoStream, ColorChoice, StripStream};
+use crate::interrupt::is_interrupted;
+use crate::text_file;
+use anstream::StripStream;
 use same_file::Handle;
 use std::ffi::OsString;
 use std::fs::{self, File};
-use std::io::{self, BufWriter, ErrorKind, Read, Write};
+use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
-use std::process;
 
 /// The extensions of programs, assignments and scenarios.
 const SOURCE_EXTENSIONS: [&str; 3] = ["py", "toml", "bivouac"];
-/// An existing file with a line that starts with one of these is taken to be a program or an
-/// assignment, whatever its extension. A result only has such a line if a program printed it.
-const SOURCE_LINES: [&str; 3] = ["def ", "# bivouac:", "[[case]]"];
-/// The number of bytes of an existing file that are searched for `SOURCE_LINES`. A table of runs
-/// can be huge.
-const SEARCHED_BYTES: u64 = 1 << 20;
+/// The number of bytes of an existing file that are searched for source code. A table of runs can
+/// be huge.
+const SEARCHED_BYTES: usize = 1 << 20;
 
 /// Adds the file's path to the message of `error`.
 pub(crate) fn file_error(path: &Path, error: &io::Error) -> io::Error {
@@ -28,8 +26,9 @@ pub(crate) fn file_error(path: &Path, error: &io::Error) -> io::Error {
 /// Standard output, or a file.
 pub(crate) struct Output {
     sink: BufWriter<Box<dyn Write>>,
+    /// The file as the user named it, or `None` for standard output.
+    name: Option<PathBuf>,
     temp: Option<TempFile>,
-    has_colours: bool,
 }
 
 /// A file that is being written. `temp` is next to the final `path`, and has `.incomplete` in its
@@ -50,9 +49,8 @@ impl Output {
     /// message names the file.
     pub(crate) fn open(path: Option<&Path>, inputs: &[&Path]) -> Result<Self> {
         let Some(path) = path else {
-            let has_colours = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
             let sink = BufWriter::new(Box::new(io::stdout().lock()) as Box<dyn Write>);
-            return Ok(Self { sink, temp: None, has_colours });
+            return Ok(Self { sink, name: None, temp: None });
         };
         if let Some(reason) = reason_to_keep(path, inputs) {
             return Err(Error::Usage(format!(
@@ -72,7 +70,7 @@ impl Output {
                 (file, Some(TempFile { temp, path: target }))
             }
         };
-        Ok(Self { sink: BufWriter::new(Box::new(file)), temp, has_colours: false })
+        Ok(Self { sink: BufWriter::new(Box::new(file)), name: Some(path.into()), temp })
     }
 
     /// Calls `write` to produce coloured text. The colours are stripped unless the output is a
@@ -81,23 +79,40 @@ impl Output {
         &mut self,
         write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
     ) -> io::Result<()> {
-        if self.has_colours {
-            return write(self);
+        if self.name.is_some() {
+            return write(&mut StripStream::new(self as &mut dyn Write));
         }
-        write(&mut StripStream::new(self as &mut dyn Write))
+        self.flush()?;
+        let mut stdout = BufWriter::new(anstream::stdout());
+        write(&mut stdout).and_then(|()| stdout.flush()).map_err(|error| self.named(&error))
     }
 
-    /// Flushes the output and renames the temporary file to its final name.
+    /// Flushes the output and renames the temporary file to its final name. After Ctrl+C, the
+    /// temporary file keeps its name instead, which is printed.
     ///
     /// # Errors
     ///
     /// If the last bytes cannot be written, or the file cannot be renamed.
     pub(crate) fn finish(mut self) -> io::Result<()> {
         self.flush()?;
-        match self.temp.take() {
-            Some(TempFile { temp, path }) => fs::rename(temp, path),
-            None => Ok(()),
+        let Some(TempFile { temp, path }) = self.temp.take() else { return Ok(()) };
+        if !is_interrupted() {
+            // Renaming fails on Windows while a spreadsheet has the earlier file open.
+            return fs::rename(&temp, path).map_err(|error| {
+                let error = self.named(&error);
+                io::Error::other(format!("{error}. The results are in {}.", temp.display()))
+            });
         }
+        eprintln!(
+            "bivouac: the results so far are in {}. Nothing was written to {}.",
+            temp.display(),
+            path.display()
+        );
+        Ok(())
+    }
+
+    fn named(&self, error: &io::Error) -> io::Error {
+        file_error(self.name.as_deref().unwrap_or(Path::new("standard output")), error)
     }
 }
 
@@ -129,20 +144,16 @@ fn has_source_extension(path: &Path) -> bool {
 }
 
 fn has_source_line(path: &Path) -> bool {
-    let mut bytes = Vec::new();
-    let read = |file: File| file.take(SEARCHED_BYTES).read_to_end(&mut bytes);
-    let is_source = |line: &str| SOURCE_LINES.iter().any(|start| line.starts_with(start));
-    path.is_file()
-        && File::open(path).and_then(read).is_ok()
-        && String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines().any(is_source)
+    let start = || text_file::read_start(path, SEARCHED_BYTES);
+    path.is_file() && start().is_ok_and(|bytes| text_file::is_source(&text_file::decode(&bytes).0))
 }
 
-/// Creates a temporary file next to `path`, with a name that no other process uses.
+/// Creates a temporary file next to `path`, with a name that no other file has.
 fn create_beside(path: &Path) -> io::Result<(File, PathBuf)> {
-    for number in 0.. {
+    for number in 1.. {
         let mut name = OsString::from(path);
-        name.push(format!(".incomplete-{}-{number}", process::id()));
-        match File::create_new(&name) {
+        name.push(format!(".incomplete-{number}"));
+        match create_like(path, Path::new(&name)) {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
             created => return created.map(|file| (file, name.into())),
         }
@@ -150,13 +161,33 @@ fn create_beside(path: &Path) -> io::Result<(File, PathBuf)> {
     unreachable!("some number is free")
 }
 
+/// Creates the file `new`, which is never open to more users than the file `earlier`, if that
+/// exists.
+#[cfg(unix)]
+fn create_like(earlier: &Path, new: &Path) -> io::Result<File> {
+    use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt, fchown};
+    let Ok(earlier) = fs::metadata(earlier) else { return File::create_new(new) };
+    let file = File::options().write(true).create_new(true).mode(0o600).open(new)?;
+    // The rights of the earlier file's group must not pass to another group.
+    let kept_bits = if fchown(&file, None, Some(earlier.gid())).is_ok() { 0o777 } else { 0o707 };
+    // Ignore an error, because file systems such as FAT have no permissions to set.
+    let _ = file.set_permissions(fs::Permissions::from_mode(earlier.mode() & kept_bits));
+    Ok(file)
+}
+
+/// Creates the file `new`, with the permissions of its folder.
+#[cfg(not(unix))]
+fn create_like(_earlier: &Path, new: &Path) -> io::Result<File> {
+    File::create_new(new)
+}
+
 impl Write for Output {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.sink.write(bytes)
+        self.sink.write(bytes).map_err(|error| self.named(&error))
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.sink.flush()
+        self.sink.flush().map_err(|error| self.named(&error))
     }
 }
 

@@ -2,11 +2,13 @@
 
 use crate::error::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Error, Result};
 use crate::input::{self, InputArguments};
+use crate::interrupt::{self, is_interrupted};
 use crate::output::Output;
 use crate::{report, texts};
 use bivouac::{InputError, REGISTRY, Run, RunReport, Source, preview};
 use clap::ValueEnum;
-use std::io::{self, Write};
+use encoding_rs_io::DecodeReaderBytesBuilder;
+use std::io::{self, BufReader, IsTerminal, Write};
 use std::path::PathBuf;
 
 /// What to run and how to print it.
@@ -57,12 +59,20 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
              or CSV. To save a figure, run `bivouac open` and choose Share."
         )));
     }
+    // While it waits for the user to type, the command would not notice that the handler has run.
+    let is_typed = arguments.input.is_list() && io::stdin().is_terminal();
+    if arguments.out.is_some() && !is_typed {
+        interrupt::install_handler()?;
+    }
     let mut out = Output::open(arguments.out.as_deref(), &arguments.input.input_files())?;
     let mut exit_code = 0;
     if arguments.input.is_list() {
-        let mut input = io::stdin().lock();
+        let input = DecodeReaderBytesBuilder::new().utf8_passthru(true).build(io::stdin());
+        let mut input = BufReader::new(input);
         let mut number = 0;
-        while let Some(line) = input::read_line(&mut input).map_err(|error| stdin_error(&error))? {
+        while !is_interrupted()
+            && let Some(line) = input::read_line(&mut input).map_err(|error| stdin_error(&error))?
+        {
             number += 1;
             let code = match line.as_deref().map(str::trim) {
                 Ok("") => continue,
@@ -91,7 +101,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
         }
     }
     out.finish()?;
-    Ok(exit_code)
+    Ok(interrupt::exit_code_or(exit_code))
 }
 
 /// Applies `--random-seed` to the scenario `text`, and prints the new seed so that the run can be

@@ -4,6 +4,7 @@
 
 use crate::error::{EXIT_INPUT, Error, Result};
 use crate::input::{self, InputArguments};
+use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::table::{Destination, Each, TableWriter};
 use crate::threads::Threads;
 use crate::{progress, texts};
@@ -14,8 +15,8 @@ use bivouac::{Notice, REGISTRY, Scenario, Source, plain_text, preview};
 use clap::builder::ArgPredicate;
 use rayon::prelude::*;
 use serde_json::json;
-use std::io;
 use std::ops::Range;
+use std::{io, iter};
 
 /// How many units of work (`SeedBlock`) per thread are computed before their results are written.
 /// This bounds the memory use.
@@ -112,12 +113,19 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
     }
     let shard = arguments.shard.unwrap_or(Shard::ALL);
     let inputs = arguments.input.input_files();
+    interrupt::install_handler()?;
     let mut table =
         TableWriter::open(&grid, arguments.each, &arguments.destination, &inputs, shard.part == 1)?;
     compute(arguments, &grid, shard.block_range(&grid), &mut table)?;
+    if is_interrupted() {
+        eprintln!("bivouac: interrupted after {} runs.", table.run_count());
+        if table.run_count() == 0 {
+            return Ok(EXIT_INTERRUPTED);
+        }
+    }
     // A shard without valid runs is no error if another shard has some.
     let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
-    if !(table.has_runs() || (shard.count > 1 && grid.cells().iter().any(is_valid))) {
+    if !(table.run_count() > 0 || (shard.count > 1 && grid.cells().iter().any(is_valid))) {
         let first = preview(&REGISTRY, grid.cells()[0].text(), Source::File);
         for error in &first.errors {
             eprintln!("bivouac: {}", texts::error_message(error));
@@ -135,11 +143,11 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
         return Err(Error::Usage("none of the scenarios in this sweep can be run.".into()));
     }
     table.write_cells(&arguments.measures)?;
-    Ok(table.finish()?)
+    Ok(interrupt::exit_code_or(table.finish()?))
 }
 
 /// Runs the sweep's units of work with these `numbers` on all threads, and adds their results to
-/// `table` in order.
+/// `table` in order. After Ctrl+C, each thread only finishes its current run.
 fn compute(
     arguments: &SweepArguments,
     grid: &Grid,
@@ -147,14 +155,20 @@ fn compute(
     table: &mut TableWriter,
 ) -> io::Result<()> {
     arguments.threads.start()?;
-    let results = if arguments.by_engine { run_block_in_engine } else { run_block };
+    let results = |block: &SeedBlock| {
+        if arguments.by_engine {
+            until_interrupted(run_block_in_engine(grid, block))
+        } else {
+            until_interrupted(run_block(grid, block))
+        }
+    };
     let bar =
         progress::create_bar(numbers.end - numbers.start, "{wide_bar} {percent}%, {eta} left");
     let format = table.formatter();
-    while !numbers.is_empty() {
+    while !numbers.is_empty() && !is_interrupted() {
         let batch = numbers.by_ref().take(BLOCKS_PER_THREAD * rayon::current_num_threads());
         let blocks: Vec<SeedBlock> = batch.map(|number| grid.block(number)).collect();
-        let computed = blocks.par_iter().with_max_len(1).map(|it| format(it, &results(grid, it)));
+        let computed = blocks.par_iter().with_max_len(1).map(|it| format(it, &results(it)));
         let computed: Vec<_> = computed.inspect(|_| bar.inc(1)).collect::<io::Result<_>>()?;
         for (block, (sums, lines)) in blocks.iter().zip(computed) {
             table.push(block, &sums, &lines)?;
@@ -162,6 +176,10 @@ fn compute(
     }
     bar.finish_and_clear();
     Ok(())
+}
+
+fn until_interrupted<T>(mut runs: impl Iterator<Item = T>) -> Vec<T> {
+    iter::from_fn(|| if is_interrupted() { None } else { runs.next() }).collect()
 }
 
 /// Prints the notices about a sweep. Returns whether none of them is an error.

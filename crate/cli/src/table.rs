@@ -21,7 +21,8 @@ pub(crate) struct Destination {
     #[arg(long, value_enum)]
     format: Option<TableFormat>,
     /// Write the table to this file instead of standard output. The file is not created until the
-    /// sweep has finished. Programs are never overwritten.
+    /// sweep has finished. After Ctrl+C, the results so far are saved beside it. Programs are never
+    /// overwritten.
     #[arg(long)]
     out: Option<PathBuf>,
 }
@@ -131,7 +132,9 @@ impl<'a> TableWriter<'a> {
         if self.each == Each::Run {
             return Ok(());
         }
-        let rows = build_rows(self.grid, &self.cells);
+        let mut rows = build_rows(self.grid, &self.cells);
+        // An interrupted sweep has not reached every cell.
+        rows.retain(|row| row.runs + row.refused > 0);
         let mut columns = Columns::of(self.grid, &rows);
         if !measures.is_empty() {
             columns = columns.retain_columns(measures);
@@ -150,15 +153,15 @@ impl<'a> TableWriter<'a> {
         }
     }
 
-    /// Whether at least one run was valid and small enough to execute.
-    pub(crate) fn has_runs(&self) -> bool {
-        self.cells.iter().any(|cell| cell.runs > 0)
+    /// The number of runs so far that were valid and small enough to execute.
+    pub(crate) fn run_count(&self) -> u64 {
+        self.cells.iter().map(|cell| cell.runs).sum()
     }
 
     /// Ends the table and returns the exit code.
     pub(crate) fn finish(self) -> io::Result<u8> {
+        let runs = self.run_count();
         let Self { grid, cells, out, .. } = self;
-        let runs = cells.iter().map(|cell| cell.runs).sum();
         out.finish()?;
         print_refused(grid, &cells, runs);
         print_errors(grid, &cells, runs);

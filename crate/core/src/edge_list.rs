@@ -1,15 +1,17 @@
 //! Turns an edge list, as SNAP, KONECT, networkx or a spreadsheet writes it, into the settings `n`,
 //! `edges` and `names`. `docs/scenarios/neighbours.md` describes the format.
 //!
-//! `table` splits the file, `layout` finds the nodes in it, and `refusals` rejects what only looks
-//! like an edge list. To support another kind of file, prefer a clearer error to a further rule.
+//! `title` removes what is above the table, `table` splits the rest, `layout` finds the nodes in it,
+//! and `refusals` rejects what only looks like an edge list. To support another kind of file, prefer
+//! a clearer error to a further rule.
 
 mod layout;
 mod refusals;
 mod table;
+mod title;
 
 use crate::scenario::params::NODES_MAX;
-use crate::scenario::{ParamType, ParamValue, labels};
+use crate::scenario::{ParamType, ParamValue, labels, unicode};
 use crate::{NodeId, REGISTRY, TEXT_MAX, topology};
 use layout::Layout;
 use serde::Serialize;
@@ -70,12 +72,18 @@ pub struct EdgeCounts {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct EdgeQuotes {
+    /// The first line that was skipped as a title, or an empty text.
+    pub title: String,
     /// The line that was skipped as the header, or an empty text.
     pub header: String,
     /// One label of the first edge.
     pub source: String,
     /// The other label of the first edge.
     pub target: String,
+    /// A label that is almost the same as `twin`, or an empty text.
+    pub label: String,
+    /// The label of the other node.
+    pub twin: String,
 }
 
 /// The line of a file that an error is about.
@@ -111,6 +119,7 @@ pub enum EdgeListError {
     Uneven(Line),
     OpenQuote(Line),
     UnclearHeader(Line),
+    LateHeader(Line),
     UnclearColumns(Line),
     UnclearComment(Line),
     UnclearSeparator(Line),
@@ -124,20 +133,21 @@ pub enum EdgeListError {
 }
 
 impl EdgeList {
-    /// Parses the contents of a file.
+    /// Parses the text of a file, in which U+FFFD stands for bytes that could not be decoded.
     ///
     /// # Errors
     ///
-    /// If the file is not clearly an edge list in UTF-8, or the graph has no edges or exceeds a
-    /// limit.
-    pub fn parse(bytes: &[u8]) -> Result<Self, EdgeListError> {
-        let file = decode(bytes)?;
+    /// If the file is not clearly an edge list, or the graph has no edges or exceeds a limit.
+    pub fn parse(text: &str) -> Result<Self, EdgeListError> {
+        let file = normalize(text)?;
+        let (title, file) = title::split(&file).unwrap_or((String::new(), file));
         let separator = table::find_separator(&file)?;
         let mut buffer = Vec::new();
         let mut rows = table::split(&file, separator, &mut buffer)?;
         let marked: Vec<_> = rows.extract_if(.., |row| has_comment_marker(row.text)).collect();
         let (&first, body) = rows.split_first().ok_or(EdgeListError::NoEdges)?;
         let mut layout = Layout::with_header(first, body)?;
+        refusals::check_late_header(&layout, &rows)?;
         if !layout.is_named {
             refusals::check_sections(&marked, &rows)?;
             refusals::check_shape(&rows)?;
@@ -162,12 +172,14 @@ impl EdgeList {
         let mut list = Self::from_rows(&rows, &layout)?;
         let [source, target] = layout.labels(rows[0])?.map(|it| quote(&unescape(it)));
         let header = layout.header.map(|row| quote(row.text)).unwrap_or_default();
-        list.quotes = EdgeQuotes { header, source, target };
+        list.quotes = EdgeQuotes { title: quote(&title), header, source, target, ..list.quotes };
         list.counts.columns =
             rows.iter().filter_map(|&row| layout.further_columns(row).next()).count();
         list.counts.zeros = rows.iter().filter(|&&row| layout.has_zero(row)).count();
         list.counts.comments = marked.len() - marked_edges.len();
         let remarks = [
+            ("twins", !list.quotes.twin.is_empty()),
+            ("title", !list.quotes.title.is_empty()),
             ("header", layout.header.is_some()),
             ("first_columns", !layout.is_named && layout.columns == [0, 1]),
             ("first_edge", true),
@@ -201,7 +213,9 @@ impl EdgeList {
                 break;
             }
         }
-        Self::new(&labels, &pairs)
+        let mut list = Self::new(&labels, &pairs)?;
+        [list.quotes.label, list.quotes.twin] = find_twins(&labels).unwrap_or_default().map(quote);
+        Ok(list)
     }
 
     /// Numbers the nodes, and drops loops and repeated edges. `pairs` has indices into `labels`.
@@ -260,18 +274,18 @@ impl EdgeList {
     }
 }
 
-/// Returns the text of a file, with `\n` at the ends of its lines.
+/// Returns `text` with `\n` at the ends of its lines, and in NFC, so that an accented letter is
+/// always written in the same way.
 ///
 /// # Errors
 ///
-/// If the file is too large, has the keywords of another format, or is not UTF-8 outside its
-/// comments.
-fn decode(bytes: &[u8]) -> Result<String, EdgeListError> {
-    if bytes.len() > FILE_MAX {
+/// If the file is too large, has the keywords of another format, or has invalid bytes outside
+/// its comments.
+fn normalize(text: &str) -> Result<String, EdgeListError> {
+    if text.len() > FILE_MAX {
         return Err(EdgeListError::TooManyBytes { max: FILE_MAX });
     }
-    let file = String::from_utf8_lossy(bytes);
-    let file = file.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let file = unicode::to_nfc(text).replace("\r\n", "\n").replace('\r', "\n");
     if file.len() > LINES_MAX && file.lines().count() > LINES_MAX {
         return Err(EdgeListError::TooManyLines { max: LINES_MAX });
     }
@@ -282,6 +296,26 @@ fn decode(bytes: &[u8]) -> Result<String, EdgeListError> {
         }
     }
     Ok(file)
+}
+
+/// The first two labels that are almost the same, and so may be meant as one node.
+fn find_twins(labels: &[String]) -> Option<[&str; 2]> {
+    let mut seen = BTreeMap::new();
+    labels.iter().find_map(|label| Some([seen.insert(fold(label), label.as_str())?, label]))
+}
+
+/// Removes from a label what is easily typed in two ways: case, spaces, a final full stop, the width
+/// of letters, and the notation of a number.
+fn fold(label: &str) -> String {
+    let narrow = |it: char| match it {
+        '！'..='～' => char::from((it as u32 - '！' as u32) as u8 + b'!'),
+        _ => it,
+    };
+    let text: String = label.chars().filter(|it| !it.is_whitespace()).map(narrow).collect();
+    let text = text.trim_end_matches('.').to_lowercase();
+    // Long integers stay as they are, because different ones can round to the same float.
+    let number = text.parse().ok().filter(|it: &f64| it.abs() < 1e15);
+    number.map_or(text, |it| it.to_string())
 }
 
 /// CSV doubles a quote within a field.

@@ -8,6 +8,8 @@ core-errors =
     .not_allowed = { $key }: „{ $got }“ ist nicht erlaubt. Verwende { $allowed }.
     .unreadable = { $key }: „{ $got }“ lässt sich nicht lesen. Verwende { $allowed }.
     .too_long = { $key }: Der Text ist zu lang ({ $got } Byte). Verwende { $allowed }.
+    .program_too_long = { $key }: Das Programm ist zu lang ({ $got } Zeichen). Verwende { $allowed }.
+    .too_many_keys = { $key }: Es gibt zu viele Schlüssel ({ $got }). Verwende { $allowed }.
     .older = { $key }: Dieses Szenario hat ein altes Format (v=1), das Bivouac nicht mehr öffnen kann.
         Bitte erstelle den Lauf neu.
     .newer = { $key }: „{ $got }“ erfordert eine neuere Version von Bivouac. Diese Version kann nur
@@ -17,7 +19,7 @@ core-errors =
     .too_many_messages = In diesem Lauf könnten bis zu { $got } Nachrichten gesendet werden, aber
         Bivouac simuliert { $allowed }.
     .probably_too_many_messages = In diesem Lauf würden voraussichtlich etwa { $got } Nachrichten
-        gesendet, aber Bivouac simuliert { $allowed }.
+        gesendet, aber Bivouac erlaubt als Schätzung { $allowed }.
     .program_error = { $key ->
             [properties] Eigenschaften
            *[py] Programm
@@ -69,6 +71,16 @@ core-notices =
             oder „faulty“, damit er von Anfang an angreift.
     }
 
+# Why a file cannot be read as text.
+core-file =
+    .empty = Die Datei ist leer.
+    .too_large = Die Datei ist zu groß. Erlaubt sind höchstens { $max } Byte.
+    .not_text = Die Datei ist keine reine Textdatei. Wenn sie aus einer Textverarbeitung oder
+        Tabellenkalkulation stammt, speichere sie als Text oder CSV in UTF-8. Wenn sie komprimiert
+        ist, entpacke sie.
+    .encoding = Zeile { $line } ist kein gültiges UTF-8. Die Datei hat also wahrscheinlich eine
+        ältere Kodierung wie Windows-1252. Speichere sie als UTF-8.
+
 core-edge-list =
     .size = Das Netz hat { $n } Knoten und { $edges ->
         [one] eine ungerichtete Kante.
@@ -90,6 +102,9 @@ core-edge-list =
             [one] Eine doppelte oder umgekehrte Kante wurde
            *[other] { $repeats } doppelte oder umgekehrte Kanten wurden
         } entfernt.
+    .twins = Manche Bezeichnungen, etwa „{ $label }“ und „{ $twin }“, sind fast gleich, gelten aber
+        als verschiedene Knoten.
+    .title = Der Text über der Kopfzeile, der mit „{ $title }“ beginnt, wurde als Titel übersprungen.
     .header = Die Zeile „{ $header }“ wurde als Kopfzeile übersprungen.
     .first_columns = Die Kanten wurden aus den ersten beiden Spalten gelesen.
     .first_edge = Die erste Kante verbindet „{ $source }“ und „{ $target }“.
@@ -107,8 +122,7 @@ core-edge-list =
         } eine 0 in einer zusätzlichen Spalte. Solche Zeilen zählen trotzdem als Kanten. Lösche sie,
         wenn 0 „keine Kante“ bedeutet.
     .no_edges = Es gibt keine Kanten zwischen verschiedenen Knoten.
-    .not_text = Zeile { $line } ist kein gültiger UTF-8-Text. Speichere die Datei in dieser
-        Kodierung, oder entpacke sie, wenn sie komprimiert ist.
+    .not_text = { core-file.encoding }
     .no_pair = Zeile { $line } („{ $got }“) lässt sich nicht als Kante lesen. Lösche sie oder
         schreibe sie in der Form a,b. Alle Zeilen müssen dasselbe Trennzeichen verwenden:
         Leerzeichen, Tabulator, Komma, Semikolon oder |.
@@ -123,6 +137,10 @@ core-edge-list =
     .unclear_header = Zeile { $line } („{ $got }“) kann eine Kopfzeile oder eine Kante sein. Wenn
         sie eine Kopfzeile ist, lösche sie. Füge andernfalls eine erste Zeile mit den Spaltennamen
         „source“ und „target“ ein.
+    .late_header = Zeile { $line } („{ $got }“) sieht wie eine Kopfzeile aus, steht aber nicht am
+        Anfang. Lösche den Titel darüber, oder lösche diese Zeile, wenn sie zu einer zweiten Tabelle
+        gehört. Wenn sie eine Kante ist, füge eine erste Zeile mit den Spaltennamen „source“ und
+        „target“ ein.
     .unclear_columns = In Zeile { $line } („{ $got }“) ist unklar, welche Spalten die Knoten
         enthalten. Schreibe Zeilen wie a,b oder ergänze eine Kopfzeile, die alle Spalten benennt,
         darunter „source“ und „target“.
@@ -140,7 +158,7 @@ core-edge-list =
     .other_format = Zeile { $line } hat das Format { $format }, das nicht unterstützt wird. Verwende
         eine Datei mit einer Kante pro Zeile, wie sie write_edgelist in networkx erzeugt.
     .too_many_lines = Die Datei hat zu viele Zeilen. Erlaubt sind höchstens { $max }.
-    .too_many_bytes = Die Datei ist zu groß. Erlaubt sind höchstens { $max } Byte.
+    .too_many_bytes = { core-file.too_large }
     .too_many_nodes = Es gibt zu viele Knoten. Erlaubt sind höchstens { $max }.
     .too_many_edges = { $edges } Kanten sind zu viele. Ein Szenario darf höchstens { $max } Byte
         groß sein.
@@ -232,6 +250,7 @@ core-allowed =
     .all_links = graph=complete, weil in diesem Algorithmus jeder Knoten an alle anderen sendet
     .utf8 = UTF-8-Text mit %25 für jedes Prozentzeichen
     .entries = höchstens { $max } Einträge
+    .unknown_keys = höchstens { $max } unbekannte Schlüssel
     .bytes = höchstens { $max } Byte
     .whole_link = die gesamten komprimierten Daten
     .unpacked_keys = die Schlüssel v und c außerhalb des komprimierten Teils des Links (z=…) und
@@ -250,6 +269,8 @@ core-allowed =
     .properties = nur Funktionen, deren Namen mit invariant_ oder eventually_ beginnen, und
         Funktionen, die von diesen aufgerufen werden
     .toml = gültiges TOML ({ $problem })
+    .toml_characters = gewöhnliche Leerzeichen und gerade Anführungszeichen. Diese Zeile enthält
+        das Zeichen { $code }, das aus einer Textverarbeitung stammen könnte
     .toml_string = einen nicht leeren String in Anführungszeichen
     .cases = 1 bis { $max } Tabellen, jede unter der Überschrift [[case]]
     .axis = einen Bereich (n=4..16), eine Liste (n=4,7,10), Listen in Klammern (faulty=[0,1],[5,6])

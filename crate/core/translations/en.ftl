@@ -8,6 +8,8 @@ core-errors =
     .not_allowed = { $key }: “{ $got }” is not allowed. Use { $allowed }.
     .unreadable = { $key }: “{ $got }” cannot be read. Use { $allowed }.
     .too_long = { $key }: the text is too long ({ $got } bytes). Use { $allowed }.
+    .program_too_long = { $key }: the program is too long ({ $got } characters). Use { $allowed }.
+    .too_many_keys = { $key }: there are too many keys ({ $got }). Use { $allowed }.
     .older = { $key }: this scenario is in an old format (v=1) that Bivouac can no longer open.
         Please set up the run again.
     .newer = { $key }: “{ $got }” requires a newer version of Bivouac. This version can only read
@@ -17,7 +19,7 @@ core-errors =
     .too_many_messages = This run could send up to { $got } messages, but Bivouac can simulate
         { $allowed }.
     .probably_too_many_messages = This run would probably send about { $got } messages, but Bivouac
-        can simulate { $allowed }.
+        only starts runs with an estimate of { $allowed }.
     .program_error = { $key ->
             [properties] Properties
            *[py] Program
@@ -66,6 +68,15 @@ core-notices =
                 to attack from the start.
         }
 
+# Why a file cannot be read as text.
+core-file =
+    .empty = The file is empty.
+    .too_large = The file is too large. The limit is { $max } bytes.
+    .not_text = The file is not plain text. If it comes from a word processor or a spreadsheet, save
+        it as text or CSV in UTF-8. If it is compressed, unpack it.
+    .encoding = Line { $line } is not valid UTF-8, so the file probably has an older encoding such as
+        Windows-1252. Save it as UTF-8.
+
 # The sentences of the notice about an edge list, and its errors.
 core-edge-list =
     .size = The network has { $n } nodes and { $edges ->
@@ -87,6 +98,9 @@ core-edge-list =
             [one] One duplicate or reversed edge was
            *[other] { $repeats } duplicate or reversed edges were
         } removed.
+    .twins = Some labels, such as “{ $label }” and “{ $twin }”, are almost the same, but count as
+        different nodes.
+    .title = The text above the header, beginning with “{ $title }”, was skipped as a title.
     .header = The line “{ $header }” was skipped as a header.
     .first_columns = The edges were read from the first two columns.
     .first_edge = The first edge joins “{ $source }” and “{ $target }”.
@@ -104,8 +118,7 @@ core-edge-list =
         } a 0 in an extra column. Such lines still count as edges, so delete them if 0 means “no
         edge”.
     .no_edges = There are no edges between different nodes.
-    .not_text = Line { $line } is not valid UTF-8 text. Save the file in that encoding, or unpack it
-        if it is compressed.
+    .not_text = { core-file.encoding }
     .no_pair = Line { $line } (“{ $got }”) cannot be read as an edge. Delete it, or write it in the
         form a,b. All lines must use the same separator: spaces, a tab, a comma, a semicolon or |.
     .missing_value = Line { $line } (“{ $got }”) seems to be missing a node. Delete the line or, if
@@ -117,6 +130,9 @@ core-edge-list =
         not end with one.
     .unclear_header = Line { $line } (“{ $got }”) could be either a header or an edge. If it is a
         header, delete it. Otherwise, add a first line with the column names “source” and “target”.
+    .late_header = Line { $line } (“{ $got }”) looks like a header, but it is not at the top. Delete
+        the title above it, or delete this line if it belongs to a second table. If it is an edge,
+        add a first line with the column names “source” and “target”.
     .unclear_columns = Line { $line } (“{ $got }”) does not make clear which columns contain the
         nodes. Write lines such as a,b, or add a header that names every column, including “source”
         and “target”.
@@ -132,7 +148,7 @@ core-edge-list =
     .other_format = Line { $line } is in { $format } format, which is not supported. Use a file with
         one edge per line, such as the output of write_edgelist in networkx.
     .too_many_lines = The file has too many lines. The limit is { $max }.
-    .too_many_bytes = The file is too large. The limit is { $max } bytes.
+    .too_many_bytes = { core-file.too_large }
     .too_many_nodes = There are too many nodes. The limit is { $max }.
     .too_many_edges = The { $edges } edges do not fit into a scenario, which is limited to { $max }
         bytes.
@@ -220,6 +236,7 @@ core-allowed =
     .all_links = graph=complete, because in this algorithm every node sends to every other node
     .utf8 = UTF-8 text, with each percent sign written as %25
     .entries = at most { $max } entries
+    .unknown_keys = at most { $max } unknown keys
     .bytes = at most { $max } bytes
     .whole_link = all of the compressed data
     .unpacked_keys = the keys v and c outside the link’s compressed part (z=…), and all other keys
@@ -236,6 +253,8 @@ core-allowed =
     .properties = only functions whose names begin with invariant_ or eventually_, and the functions
         that they call
     .toml = valid TOML ({ $problem })
+    .toml_characters = ordinary spaces and straight quotes. This line contains the character
+        { $code }, which may come from a word processor
     .toml_string = a non-empty string in quotes
     .cases = 1 to { $max } tables, each under the heading [[case]]
     .axis = a range (n=4..16), a list (n=4,7,10), lists in brackets (faulty=[0,1],[5,6]), or

@@ -82,6 +82,11 @@ impl Cost {
         Self::estimated(Some(messages_per_round * rounds.min(USUAL_ROUNDS)))
     }
 
+    /// The number of messages above which the run is refused.
+    pub fn limit(&self) -> u128 {
+        if self.exact { MESSAGES_MAX } else { ESTIMATE_MAX }
+    }
+
     /// The size class of the run. An estimate up to `ESTIMATE_MAX` is not refused: if the run
     /// really sends that much, it stops undecided at the message limit.
     pub fn band(&self) -> Band {

@@ -1,7 +1,7 @@
 //! The preview: everything that is known about a scenario without running it, such as its errors,
 //! its settings, its cost, and which conditions of the algorithm's theorem hold.
 
-use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
+use crate::cost::{Band, Cost, count_text};
 use crate::monitor::PropertyInfo;
 use crate::run::too_many_messages_error;
 use crate::scenario::ParseResult;
@@ -102,7 +102,7 @@ pub struct CostPreview {
     pub exact: bool,
     /// The size class, which says whether the run starts at once, needs confirmation or is refused.
     pub band: Band,
-    /// The maximum number of messages that a run may have, as a string.
+    /// The value of `messages` above which a run is refused, as a string.
     pub limit: String,
     /// If the run is refused as too large, the closest settings that would run.
     pub nearest: Vec<Nearest>,
@@ -184,7 +184,7 @@ fn preview_cost(scenario: &Scenario) -> CostPreview {
         messages: count_text(cost.messages),
         exact: cost.exact,
         band: cost.band(),
-        limit: MESSAGES_MAX.to_string(),
+        limit: cost.limit().to_string(),
         nearest: cost.cheaper_settings(scenario).into_iter().map(suggestion).collect(),
     }
 }

@@ -153,7 +153,7 @@ pub fn too_many_messages_error(scenario: &Scenario, record: Record) -> Option<In
     }
     let nearest = cost.cheaper_settings(scenario).into_iter();
     let nearest: Vec<String> = nearest.map(|(key, value, _)| format!("{key}={value}")).collect();
-    let max = MESSAGES_MAX as u32;
+    let max = cost.limit() as u32;
     let allowed = match nearest[..] {
         [] => Allowed::Messages { max },
         _ => Allowed::MessagesOr { max, nearest },

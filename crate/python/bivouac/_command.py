@@ -111,6 +111,11 @@ def call(*words, progress=False):
     return answer
 
 
+def read_text(path):
+    """Reads a text file as the CLI does. Raises `BivouacError` for an unsupported encoding."""
+    return call("text", Path(path).resolve(strict=True)).output.decode()
+
+
 @cache
 def _description():
     return call("describe").output

@@ -24,6 +24,6 @@ def program(*parts, **settings) -> str:
     if not parts:
         raise TypeError("A program needs at least one function or string of source code.")
     source = build_source(parts)
-    declared_n = re.match(r"\ufeff?\s*#[ \t]*bivouac:.*\bn=(\d+)", source)
+    declared_n = re.match(r"\s*#[ \t]*bivouac:.*\bn=(\d+)", source)
     defaults = {"v": 2, "alg": "program", "n": declared_n[1] if declared_n else 4}
     return ScenarioText("&".join(pairs({**defaults, **settings, "py": source})))

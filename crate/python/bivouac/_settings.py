@@ -11,8 +11,9 @@ from urllib.parse import quote
 
 import numpy
 
-from ._command import describe, not_allowed
+from ._command import describe, not_allowed, read_text
 from ._network import Network
+from ._source import is_program_file, with_settings_line_first
 from ._values import is_list, to_builtin
 
 # The decimal places of a share or a weight in a scenario.
@@ -75,9 +76,9 @@ def is_graph(key, value):
 def text(key, value):
     """Formats `value` as the text that follows `key=` in a scenario."""
     types = _types(key)
-    is_path = isinstance(value, os.PathLike) or re.fullmatch(r".*\.py", str(value))
+    is_path = isinstance(value, os.PathLike) or is_program_file(value)
     if "program" in types and is_path:
-        value = Path(value).read_text(encoding="utf-8")
+        value = with_settings_line_first(read_text(value))
     if is_edge_map(key, value):
         value = list(value)
     value = to_builtin(value)
@@ -118,8 +119,7 @@ def words(scenario, settings):
         raise ValueError("this result has no run, because nothing was found")
     if isinstance(scenario, os.PathLike):
         path = Path(scenario)
-        is_program = path.suffix == ".py"
-        scenario = str(path.absolute()) if is_program else path.read_text(encoding="utf-8").strip()
+        scenario = str(path.absolute()) if is_program_file(path) else read_text(path).strip()
     if not isinstance(scenario, str | None):
         raise TypeError(not_allowed("scenario", scenario, "a string, a path or an earlier result"))
     arguments = [scenario] * bool(scenario) + pairs(settings)

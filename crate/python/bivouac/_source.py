@@ -11,6 +11,7 @@ import dis
 import inspect
 import io
 import os
+import re
 import textwrap
 import tokenize
 from contextlib import suppress
@@ -25,9 +26,22 @@ _USE_TEXT = "Pass the code as a string instead."
 
 def build_source(parts):
     """The program that consists of these texts and functions. See `program` for the errors."""
-    sources = [_dedent(part if isinstance(part, str) else _definition(part)) for part in parts]
+    # A text still has a byte order mark if the caller has read it with the encoding "utf-8".
+    texts = [it.removeprefix("\ufeff") if isinstance(it, str) else _definition(it) for it in parts]
+    sources = [_dedent(text) for text in texts]
     _check_names(list(zip(parts, sources, strict=True)))
-    return "\n".join(sources)
+    return with_settings_line_first("\n".join(sources))
+
+
+def is_program_file(name):
+    """Whether this is the name of a program. Notepad saves `a.py` as `a.py.txt`."""
+    return bool(re.fullmatch(r".*\.py(\.txt)?", str(name), re.IGNORECASE))
+
+
+def with_settings_line_first(source):
+    """Moves the `# bivouac:` line above the other opening comments, as the CLI does for a file."""
+    comment = r"[ \t\r]*(?:#.*)?\n"
+    return re.sub(rf"\A(\s*\n)?+((?:{comment})*?)([ \t]*#[ \t]*bivouac:.*\n)", r"\1\3\2", source)
 
 
 def _dedent(source):
@@ -140,7 +154,7 @@ def _check_names(parts):
     functions = [(part, source) for part, source in parts if not isinstance(part, str)]
     if not functions:
         return
-    texts = [source.removeprefix("\ufeff") for part, source in parts if isinstance(part, str)]
+    texts = [source for part, source in parts if isinstance(part, str)]
     try:
         in_texts = {name for text in texts for name in _global_names(text)[1]}
         names = [_global_names(source) for _, source in functions]

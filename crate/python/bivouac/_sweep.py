@@ -14,6 +14,7 @@ import pyarrow.json
 from ._command import call, describe, not_allowed, progress_bar, warn
 from ._network import Network
 from ._settings import is_edge_map, is_graph, options, text, words
+from ._source import is_program_file
 from ._values import is_list
 
 
@@ -124,7 +125,7 @@ def _sweep_with(executor, arguments, tasks, progress):
         raise TypeError(not_allowed("executor", executor, expected))
     if tasks not in range(1, 100_001):
         raise ValueError(not_allowed("tasks", tasks, "a whole number from 1 to 100000"))
-    is_file = arguments[0].endswith(".py") and os.path.isfile(arguments[0])
+    is_file = is_program_file(arguments[0]) and os.path.isfile(arguments[0])
     program = Path(arguments[0]).read_bytes() if is_file else None
     shards = [f"{part + 1}/{int(tasks)}" for part in range(int(tasks))]
     futures = [executor.submit(_compute_shard, arguments, program, shard) for shard in shards]

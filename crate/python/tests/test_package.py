@@ -71,9 +71,23 @@ class Check(unittest.TestCase):
             with self.assertRaisesRegex(TypeError, f"^{name} was removed.*set runs"):
                 bivouac.check("floodset", **{name: value})
 
-    def test_the_first_line_counts_after_a_byte_order_mark_and_with_a_tab(self):
+    def test_files_are_read_as_the_command_reads_them(self):
+        program = "# Zählen\n# bivouac: problem=election\ndef start(me): me.send(1, kind='@ä;=1')\n"
+        with tempfile.TemporaryDirectory() as folder:
+            scenario, py = Path(folder, "a.bivouac"), Path(folder, "a.py.txt")
+            for encoding in ["utf-8-sig", "utf-16"]:
+                scenario.write_text("alg=program&n=2&title=Zählen\n", encoding)
+                py.write_text(program, encoding)
+                for run in [bivouac.run(scenario, py=py), bivouac.run(py)]:
+                    self.assertIn("py=%23%20bivouac", run.scenario)
+                    self.assertEqual(set(run.trace.message_kind.dropna()), {"@ä;=1"})
+            py.write_text(program, "cp1252")
+            with self.assertRaisesRegex(bivouac.BivouacError, "Line 1 .* Windows-1252"):
+                bivouac.run(scenario, py=py)
+
+    def test_the_first_line_counts_after_a_byte_order_mark_a_comment_and_with_a_tab(self):
         rest = "bivouac: n=3 faults=crash timing=sync problem=consensus\ndef start(me): pass"
-        for start in ["\ufeff# ", "#\t"]:
+        for start in ["\ufeff# ", "#\t", "\n# Sheet 2\n\n# "]:
             with self.subTest(start=start):
                 self.assertIn("&n=3&", bivouac.run(bivouac.program(start + rest)).scenario)
 

@@ -151,6 +151,11 @@ pub enum Allowed {
         /// The maximum number of entries.
         max: usize,
     },
+    /// A scenario with at most `max` keys that no algorithm has.
+    UnknownKeys {
+        /// The maximum number of such keys.
+        max: usize,
+    },
     /// A text of at most `max` bytes.
     Bytes {
         /// The maximum length in bytes.
@@ -211,6 +216,11 @@ pub enum Allowed {
     Toml {
         /// The TOML parser's error message, in English.
         problem: String,
+    },
+    /// TOML without the special spaces and curly quotes that word processors insert.
+    TomlCharacters {
+        /// The first such character, as in `U+00A0`.
+        code: String,
     },
     /// A TOML string.
     TomlString,

@@ -2,7 +2,7 @@
 //! that explain them to users are in `crate/core/translations`.
 
 use crate::allowed::Allowed;
-use crate::{labels, unescape};
+use crate::{ParamType, labels, unescape};
 use serde::Serialize;
 
 /// One error in a scenario. The `Display` output is for developers; the CLI and the page build the
@@ -39,6 +39,10 @@ pub enum Reason {
     Unreadable,
     /// The text or the value has too many bytes.
     TooLong,
+    /// The program has too many characters.
+    ProgramTooLong,
+    /// The text has too many keys.
+    TooManyKeys,
     /// The text uses version 1 of the format, which is no longer supported.
     Older,
     /// The text uses a newer version of the format than this build understands.
@@ -57,7 +61,11 @@ impl Reason {
     /// The stable error code, such as `E_VALUE`, on which scripts can rely.
     pub fn code(self) -> &'static str {
         match self {
-            Self::Missing | Self::Unknown | Self::NotAllowed => "E_VALUE",
+            Self::Missing
+            | Self::Unknown
+            | Self::NotAllowed
+            | Self::ProgramTooLong
+            | Self::TooManyKeys => "E_VALUE",
             Self::Unreadable => "E_ESCAPE",
             Self::TooLong => "E_LONG",
             Self::Older => "E_OLDER",
@@ -102,6 +110,20 @@ impl InputError {
     /// Creates the error for a text of `bytes` bytes, where at most `max` are allowed.
     pub fn too_long(key: &str, bytes: usize, max: usize) -> Self {
         Self::new(Reason::TooLong, key, &bytes.to_string(), Allowed::Bytes { max })
+    }
+
+    /// Checks the length of the program under `key`.
+    ///
+    /// # Errors
+    ///
+    /// If the program has more than `max` characters.
+    pub fn check_program_length(key: &str, program: &str, max: usize) -> Result<(), Self> {
+        let length = program.chars().count();
+        if length <= max {
+            return Ok(());
+        }
+        let allowed = Allowed::Type(ParamType::Program { max });
+        Err(Self::new(Reason::ProgramTooLong, key, &length.to_string(), allowed))
     }
 
     /// Whether this error makes the whole text unusable, because the text is too long. After other

@@ -48,7 +48,7 @@ pub use allowed::{Allowed, nearest_name};
 pub use error::{InputError, Notice, Reason, WHOLE_SCENARIO_KEY};
 pub use extension::Extension;
 pub use network::{GraphKind, P2PSIMPY};
-pub use pairs::{CONSTANTS_KEY, PROPERTIES_KEY, Pairs};
+pub use pairs::{CONSTANTS_KEY, PROPERTIES_KEY, Pairs, with_settings_line_first};
 pub use param_reader::{ParamReader, random_ids};
 pub use param_types::{ParamType, ParamValue};
 pub use schedule::{Lie, ParsedEntry, format_entry};

@@ -10,10 +10,11 @@
 //!
 //! A program's first line may hold settings, as in `# bivouac: n=3 f=1`. The checker uses all of
 //! them, and so does the CLI when it reads a program from a file. Any other run takes only
-//! `problem`, `channels=fifo` and the keys about clients from that line.
+//! `problem`, `channels=fifo` and the keys about clients from that line. A file may have comments
+//! above the line, because [`with_settings_line_first`] moves it up.
 
 use crate::text::escape;
-use std::fmt;
+use std::{fmt, iter};
 
 /// The key that holds Python properties written by someone other than the program's author, such as
 /// the teacher of an assignment.
@@ -37,11 +38,45 @@ pub(crate) fn key_and_value(pair: &str) -> (&str, &str) {
     pair.split_once('=').unwrap_or((pair, ""))
 }
 
-/// What follows `# bivouac:` in a program's first line; empty without such a line.
-fn first_line(program: &str) -> &str {
-    let line = program.trim_start_matches('\u{feff}').trim_start().lines().next();
-    let comment = line.and_then(|line| line.strip_prefix('#'));
-    comment.and_then(|text| text.trim_start().strip_prefix("bivouac:")).unwrap_or_default()
+/// What follows `# bivouac:`, if `line` is such a comment.
+fn settings_in(line: &str) -> Option<&str> {
+    line.trim_start().strip_prefix('#')?.trim_start().strip_prefix("bivouac:")
+}
+
+/// Moves the `# bivouac:` line of a program above the other comments that it begins with, so that
+/// the line takes effect and all code keeps its line numbers. Call this when a file is opened, but
+/// not for the program of a link, whose run would change.
+pub fn with_settings_line_first(program: &str) -> String {
+    let mut lines: Vec<&str> = program.split('\n').collect();
+    let is_comment = |line: &&&str| line.trim_start().chars().next().is_none_or(|it| it == '#');
+    if let Some(at) = lines.iter().take_while(is_comment).position(|it| settings_in(it).is_some()) {
+        let blank = lines.iter().take_while(|line| line.trim().is_empty()).count();
+        lines[blank..=at].rotate_right(1);
+    }
+    lines.join("\n")
+}
+
+/// Splits settings at spaces, except inside a value in brackets, as in `values=['yes', 'no']`.
+fn split_model(model: &str) -> impl Iterator<Item = &str> {
+    let mut rest = model;
+    iter::from_fn(move || {
+        rest = rest.trim_start();
+        let word = rest.split_whitespace().next()?;
+        let setting;
+        (setting, rest) = rest.split_at(bracketed_length(word, rest).unwrap_or(word.len()));
+        Some(setting)
+    })
+}
+
+/// The length of the setting that begins with the first `word` of `text`, if its value is in
+/// brackets that close before the next `=`.
+fn bracketed_length(word: &str, text: &str) -> Option<usize> {
+    let (key, value) = word.split_once('=')?;
+    let (_, closing) = [('[', ']'), ('{', '}')].into_iter().find(|it| value.starts_with(it.0))?;
+    let start = key.len() + 1;
+    let span = text[start..].split('=').next()?;
+    let mut ends = span.match_indices(closing).map(|(at, _)| start + at + 1);
+    ends.find(|&end| text[end..].chars().next().is_none_or(char::is_whitespace))
 }
 
 impl Pairs {
@@ -60,12 +95,13 @@ impl Pairs {
             let value = if value.starts_with(['[', '{']) { escape(value) } else { value.into() };
             format!("{key}={value}")
         };
-        Self(model.split_whitespace().map(pair).collect())
+        Self(split_model(model).map(pair).collect())
     }
 
     /// Parses the settings in a Python program's first line, such as `# bivouac: n=3 f=1`.
     pub fn from_first_line(program: &str) -> Self {
-        Self::from_model(first_line(program))
+        let line = program.trim_start().lines().next();
+        Self::from_model(line.and_then(settings_in).unwrap_or_default())
     }
 
     /// Iterates over the keys and their still percent-encoded values.

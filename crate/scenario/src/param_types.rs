@@ -180,7 +180,8 @@ impl ParamType {
         let value = match (*self, python) {
             (Self::Program { max }, Some(python)) => {
                 let source = python.normalize_source(key, &pieces[0])?;
-                (source.chars().count() <= max).then_some(ParamValue::Text(source))
+                InputError::check_program_length(key, &source, max)?;
+                Some(ParamValue::Text(source))
             }
             _ => self.parse_pieces(&pieces, python),
         };

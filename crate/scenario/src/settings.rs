@@ -2,7 +2,7 @@
 //! with other keys. This module also writes settings back as text, in a fixed (canonical) form.
 
 use crate::allowed::Allowed;
-use crate::error::{InputError, Notice, Reason};
+use crate::error::{InputError, Notice, Reason, WHOLE_SCENARIO_KEY};
 use crate::packed;
 use crate::pairs::{key_and_value, split_pairs};
 use crate::param_types::{ParamType, ParamValue};
@@ -150,9 +150,11 @@ impl Settings {
             Some(names) => Some(Allowed::OnlyWith {
                 needs: names.iter().map(|name| format!("alg={name}")).collect(),
             }),
-            None => {
-                (self.unknown.len() == UNKNOWN_MAX).then_some(Allowed::Entries { max: UNKNOWN_MAX })
+            None if self.unknown.len() == UNKNOWN_MAX => {
+                let allowed = Allowed::UnknownKeys { max: UNKNOWN_MAX };
+                return Err(InputError::new(Reason::Unknown, WHOLE_SCENARIO_KEY, key, allowed));
             }
+            None => None,
         };
         if let Some(allowed) = error_hint {
             return Err(InputError::bad_escaped_value(key, raw, allowed));

@@ -3,7 +3,7 @@
 //! the parameter table.
 
 use crate::allowed::Allowed;
-use crate::error::{InputError, WHOLE_SCENARIO_KEY};
+use crate::error::{InputError, Reason, WHOLE_SCENARIO_KEY};
 use crate::pairs::{key_and_value, split_pairs};
 use std::fmt::Write;
 
@@ -39,7 +39,8 @@ pub(crate) fn split<'a>(text: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair
         let (key, value) = key_and_value(piece);
         if index == PAIRS_MAX {
             let count = split_pairs(text).count().to_string();
-            errors.push(InputError::bad_value(
+            errors.push(InputError::new(
+                Reason::TooManyKeys,
                 WHOLE_SCENARIO_KEY,
                 &count,
                 Allowed::Entries { max: PAIRS_MAX },

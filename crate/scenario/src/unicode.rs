@@ -8,8 +8,9 @@
 mod tables {
     use unicode_normalization::UnicodeNormalization;
 
-    pub(crate) fn to_nfc(text: &str) -> String {
-        text.nfc().collect()
+    /// Normalises a text to NFC.
+    pub fn to_nfc(text: &str) -> String {
+        if text.is_ascii() { text.into() } else { text.nfc().collect() }
     }
 
     pub(crate) fn is_combining_mark(c: char) -> bool {
@@ -35,7 +36,8 @@ mod tables {
         FUNCTIONS.get_or_init(|| (to_nfc, is_combining_mark));
     }
 
-    pub(crate) fn to_nfc(text: &str) -> String {
+    /// Normalises a text to NFC.
+    pub fn to_nfc(text: &str) -> String {
         // ASCII text is already in NFC.
         match FUNCTIONS.get() {
             Some((to_nfc, _)) if !text.is_ascii() => to_nfc(text),
@@ -50,4 +52,5 @@ mod tables {
 
 #[cfg(not(feature = "unicode-tables"))]
 pub use tables::install_unicode_functions;
-pub(super) use tables::{is_combining_mark, to_nfc};
+pub(super) use tables::is_combining_mark;
+pub use tables::to_nfc;

@@ -36,27 +36,33 @@ pub fn all_measures(registry: &'static Registry) -> impl Iterator<Item = &'stati
     std::iter::once(&DURATION_MEASURE).chain(&registry.measures)
 }
 
-/// Executes the runs of `block`, and returns their results in seed order. A result is `None` if its
-/// scenario is invalid or too large. Messages are simulated only if there is no faster way, or if
-/// the sweep needs durations.
-pub fn run_block(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
+/// Executes the runs of `block` lazily, and yields their results in seed order. A result is `None`
+/// if its scenario is invalid or too large. Messages are simulated only if there is no faster way,
+/// or if the sweep needs durations.
+pub fn run_block<'a>(
+    grid: &'a Grid,
+    block: &SeedBlock,
+) -> impl Iterator<Item = Option<RunResult>> + use<'a> {
     let result = if grid.needs_duration { RunResult::with_duration } else { RunResult::of };
     run_block_with(result, grid, block)
 }
 
 /// Like [`run_block`], but always uses the engine. Tests compare the two.
 #[doc(hidden)]
-pub fn run_block_in_engine(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
+pub fn run_block_in_engine<'a>(
+    grid: &'a Grid,
+    block: &SeedBlock,
+) -> impl Iterator<Item = Option<RunResult>> + use<'a> {
     run_block_with(RunResult::by_engine, grid, block)
 }
 
-fn run_block_with(
-    result: impl Fn(Scenario) -> Option<RunResult>,
-    grid: &Grid,
+fn run_block_with<'a>(
+    result: fn(Scenario) -> Option<RunResult>,
+    grid: &'a Grid,
     block: &SeedBlock,
-) -> Vec<Option<RunResult>> {
+) -> impl Iterator<Item = Option<RunResult>> + use<'a> {
     let scenarios = grid.scenarios(block.cell, block.seeds.clone());
-    let measured = |scenario: Scenario| {
+    let measured = move |scenario: Scenario| {
         let has_duration = grid.has_duration(scenario.protocol.algorithm());
         let mut result = result(scenario)?;
         if let Some(ticks) = result.duration.take().filter(|_| has_duration) {
@@ -64,7 +70,7 @@ fn run_block_with(
         }
         Some(result)
     };
-    scenarios.map(|scenario| scenario.and_then(measured)).collect()
+    scenarios.map(move |scenario| scenario.and_then(measured))
 }
 
 const fn rounded_milliseconds(ticks: u64) -> u64 {

@@ -88,7 +88,7 @@ impl Session {
                 to_js(&seed.to_string())
             }
             _ if IS_SMALL => return Err(needs_full_core()),
-            Request::EdgeList { text } => to_js(&EdgeList::parse(text.as_bytes())),
+            Request::EdgeList { text } => to_js(&EdgeList::parse(&text)),
             Request::CheckPlan { from } => {
                 to_js(&Series::split_runs(from..from.saturating_add(check::DEFAULT_RUNS)))
             }

@@ -382,10 +382,10 @@ def receive(me, m):
     me.broadcast('a')
 ";
     let programs: [(&[u8], &str); 8] = [
-        (b"", "a value is missing"),
+        (b"", "The file is empty"),
         (b"def start(me:\n", "SyntaxError"),
-        (b"# Latin-1\n# Gr\xfc\xdfe\n", "line 2 is not valid UTF-8"),
-        (&vec![b'#'; 40_000], "too long (40000 bytes)"),
+        (b"# Latin-1\n# Gr\xfc\xdfe\n", "Line 2 is not valid UTF-8"),
+        (&vec![b'#'; 40_000], "too long (40000 characters)"),
         (b"def start(me):\n    start(me)\n", "RecursionError"),
         (storm.as_bytes(), "more than 1 million steps"),
         (slow.as_bytes(), "budget of 20 million steps"),

@@ -48,17 +48,15 @@ fn empty_binary_and_huge_files_are_refused() {
     let folder = Folder::new("no-edge-list");
     let huge = folder.file("huge");
     fs::File::create(&huge).and_then(|it| it.set_len(100_000_000)).expect("it can be written");
-    for (path, sentence) in [
-        (write(&folder, "empty", ""), "There are no edges"),
-        (write(&folder, "binary", b"\x1f\x8b \x08"), "Line 1 is not valid UTF-8"),
-        (huge, "The limit is 10000000 bytes"),
+    for (path, sentence, as_scenario) in [
+        (write(&folder, "empty", ""), "There are no edges", "is empty"),
+        (write(&folder, "binary", b"\x1f\x8b\x08\0"), "unpack it", "unpack it"),
+        (huge, "The limit is 10000000 bytes", "use `--edges"),
     ] {
         for verb in ["run", "sweep", "check", "open"] {
             let answer = call(&[verb, "neighbours", "--edges", &path], "");
             assert!(answer.code == 2 && answer.err.contains(sentence), "{}", answer.err);
-            assert!(
-                call(&[verb, &path], "").err.contains("If this file is an edge list, use `--edges")
-            );
+            assert!(call(&[verb, &path], "").err.contains(as_scenario), "{verb} {path}");
         }
     }
 }

@@ -4,8 +4,12 @@ mod documented_commands;
 mod grade;
 mod input_files;
 mod overwriting;
+#[cfg(unix)]
+mod protected_results;
 mod queries;
 mod reports;
 mod run_table;
+mod saved_files;
+mod spreadsheets;
 mod sweep;
 mod usage_errors;

@@ -8,7 +8,7 @@ use bivouac::{Draws, Purpose, TEXT_MAX, below};
 use crate::support::fuzzed;
 
 fn parse(text: &str) -> Result<EdgeList, EdgeListError> {
-    EdgeList::parse(text.as_bytes())
+    EdgeList::parse(text)
 }
 
 fn joined(lines: impl Iterator<Item = String>) -> String {
@@ -23,11 +23,7 @@ fn each_format_gives_the_same_path() {
         ("0 1 {}\r1 2 {}", "", "size"),
         ("z y {'a': 1, 'b': 2}\ny x", "z,y,x", "size named columns"),
         ("(0, 1) y {}\ny x {}", "%280%2C%201%29,y,x", "size named"),
-        (
-            "\u{feff}Source,TARGET,Weight\r\n100, 20,\r\n20,-3,\r\n",
-            "-3,20,100",
-            "size named header",
-        ),
+        ("Source,TARGET,Weight\r\n100, 20,\r\n20,-3,\r\n", "-3,20,100", "size named header"),
         ("\"from\",\"to\"\n\"a,\"\"b\",c d\nc d,e", "a%2C%22b,c%20d,e", "size named header"),
         ("a, b\tfrom\nfrom\tto", "a%2C%20b,from,to", "size named"),
         ("x 1e1\n1e1 2.5", "2.5,1e1,x", "size named"),

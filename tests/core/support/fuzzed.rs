@@ -59,14 +59,16 @@ fn read(bytes: &[u8], source: Source) {
 
 /// Reads an edge list. Its settings must be valid, and its own edges must need no cleaning.
 pub(crate) fn edge_list(bytes: &[u8]) {
-    let Ok(EdgeList { settings, counts, .. }) = EdgeList::parse(bytes) else { return };
+    let Ok(EdgeList { settings, counts, .. }) = EdgeList::parse(&String::from_utf8_lossy(bytes))
+    else {
+        return;
+    };
     let seen = preview(&REGISTRY, &format!("alg=neighbours&rounds=1&{settings}"), Source::File);
     assert!(seen.ok, "{settings} {:?}", seen.errors);
     let parsed = seen.parsed.expect("it is valid");
     assert_eq!(parsed.n, counts.n);
     let lines = parsed.values["edges"].replace(',', "\n").replace('-', " ");
-    let again =
-        EdgeList::parse(format!("source target\n{lines}").as_bytes()).expect("it has edges").counts;
+    let again = EdgeList::parse(&format!("source target\n{lines}")).expect("it has edges").counts;
     assert_eq!((again.edges, again.loops, again.repeats), (counts.edges, 0, 0), "{settings}");
 }
 

@@ -56,8 +56,8 @@ slowTest('a file that cannot be used leaves the run alone', async () => {
   const star = Array.from({ length: 10_000 }, (_, id) => `0 ${id}`).join('\n');
   for (const [content, reason] of /** @type {[BlobPart, RegExp][]} */ ([
     ['', /is empty/],
-    [new Uint8Array([31, 139, 8, 0]), /not a UTF-8 text file/],
-    [new Uint8Array([65, 32, 228]), /Line 1 is not valid UTF-8 text/],
+    [new Uint8Array([31, 139, 8, 0]), /not plain text/],
+    [new Uint8Array([65, 32, 228]), /Line 1 is not valid UTF-8.*Windows-1252/],
     [new Uint8Array(100_000_000), /too large.*10,000,000/],
     ['*Vertices 2\n*Edges\n1 2', /Line 1 .* Pajek format, which is not supported/],
     ['\n1 2\n3', /Line 3 \(“3”\)/],
@@ -73,6 +73,13 @@ slowTest('a file that cannot be used leaves the run alone', async () => {
 test('the notice quotes the skipped header and the first edge', async () => {
   const { notice } = await open('alg=neighbours&n=2', 'id,source,target\n1,x,y');
   assert.match(notice, /“id,source,target” was skipped.* joins “x” and “y”/);
+});
+
+test('a title adds no nodes, and similar names are merged or reported', async () => {
+  const list = 'Friends, class 7b\nsource,target\nAnn,Zoë\nZoe\u0308,ann';
+  const { given, notice } = await open('alg=neighbours&n=2', list);
+  assert.deepEqual([given.edges, given.names], ['0-1,1-2', 'Ann,Zoë,ann']);
+  assert.match(notice, /“Ann” and “ann”, are almost.*“Friends, class 7b”, was skipped as a title/);
 });
 
 test('the notice warns that lines with a 0 count as edges', async () => {

@@ -105,7 +105,7 @@ file-only-one = Du kannst nur eine Datei auf einmal öffnen.
 file-sandboxed = Falls keine Datei heruntergeladen wurde, öffne den Lauf in einem eigenen Fenster
     und versuche es noch einmal.
 file-too-long = { $name } ist zu groß. Erlaubt sind höchstens { $max } Byte.
-file-unreadable = { $name } ist leer oder keine UTF-8-Textdatei. Bivouac öffnet Szenarien
+file-unreadable = { $name } ließ sich nicht lesen. Bivouac öffnet Szenarien
     (.bivouac), Programme (.py), Lektionen (.md), Aufgaben (.toml) und Kantenlisten.
 file-edges =
     .refused = Diese Datei lässt sich nicht als Kantenliste öffnen. { $reason }

@@ -105,7 +105,7 @@ file-drop = Drop a scenario, a program, a lesson or an edge list anywhere on the
 file-only-one = You can only open one file at a time.
 file-sandboxed = If no file was downloaded, open the run in its own window and try again.
 file-too-long = { $name } is too large. The maximum file size is { $max } bytes.
-file-unreadable = { $name } is empty or is not a UTF-8 text file. Bivouac can open scenarios
+file-unreadable = { $name } could not be read. Bivouac can open scenarios
     (.bivouac), programs (.py), lessons (.md), assignments (.toml) and edge lists.
 file-edges =
     .refused = This file cannot be opened as an edge list. { $reason }

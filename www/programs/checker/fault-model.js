@@ -26,6 +26,9 @@ import { programSource } from '../../store/state.js';
  */
 export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
 
+/** Matches one setting of that line. Only a value in brackets may contain spaces. */
+const SETTING = /[^\s=]+=(?:\[[^=]*?\]|\{[^=]*?\})(?!\S)|\S+/g;
+
 /**
  * Parses the comment in a program's first line that tells the checker which faults to try.
  * @param {string} program
@@ -34,7 +37,7 @@ export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
  */
 export function parseFirstLine(program) {
   const line = FIRST_LINE.exec(program)?.[1];
-  return line === undefined ? null : parseParams(line.trim().replace(/\s+/g, '&'));
+  return line === undefined ? null : parseParams(line.match(SETTING)?.join('&') ?? '');
 }
 
 /**

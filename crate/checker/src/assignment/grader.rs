@@ -96,17 +96,18 @@ impl Grader {
     /// Starts grading `program`. An invalid program is no error here, but gets the grade `Refused`.
     pub fn new(registry: &'static Registry, case: &AssignmentCase, program: &str) -> Self {
         let program = bivouac_interpreter::source_text(program);
-        let checker = if program.chars().count() > PROGRAM_MAX {
-            Err(vec![InputError::too_long("py", program.len(), PROGRAM_MAX)])
-        } else if program.trim_start_matches('\u{feff}').trim().is_empty() {
-            // Reject an empty program, because a scenario without a program would run the default
-            // one.
-            let allowed = Allowed::Type(ParamType::Program { max: PROGRAM_MAX });
-            Err(vec![InputError::bad_value("py", "", allowed)])
-        } else {
-            Checker::new(registry, &format!("{}&py={}", case.scenario, escape(&program)))
-                .and_then(|checker| checker.with_schedule(&case.schedule))
-        };
+        let checker =
+            if let Err(error) = InputError::check_program_length("py", &program, PROGRAM_MAX) {
+                Err(vec![error])
+            } else if program.trim().is_empty() {
+                // Reject an empty program, because a scenario without a program would run the default
+                // one.
+                let allowed = Allowed::Type(ParamType::Program { max: PROGRAM_MAX });
+                Err(vec![InputError::bad_value("py", "", allowed)])
+            } else {
+                Checker::new(registry, &format!("{}&py={}", case.scenario, escape(&program)))
+                    .and_then(|checker| checker.with_schedule(&case.schedule))
+            };
         // Each run is its own series, so none forks from another, and a grade does not depend on
         // the program's line numbers.
         let series = (0..case.runs).map(|run| Series::new(run..run + 1));

@@ -32,12 +32,20 @@ fn line_at(source: &str, byte: usize) -> usize {
     source.bytes().take(byte).filter(|&it| it == b'\n').count() + 1
 }
 
+/// Whether a word processor puts this character where the user typed a space or a quote.
+fn is_typographic(character: char) -> bool {
+    ('‘'..='‟').contains(&character) || (character.is_whitespace() && !character.is_ascii())
+}
+
 impl<'a> TomlTable<'a> {
     pub(super) fn parse(source: &'a str, keys: &'static [&'static str]) -> Result<Self> {
         let entries = DeTable::parse(source).map_err(|error| {
             let line = line_at(source, error.span().map_or(0, |span| span.start));
             let got = source.lines().nth(line - 1).unwrap_or_default();
-            let allowed = Allowed::Toml { problem: error.message().into() };
+            let allowed = match got.chars().find(|&it| is_typographic(it)) {
+                Some(found) => Allowed::TomlCharacters { code: format!("U+{:04X}", found as u32) },
+                None => Allowed::Toml { problem: error.message().into() },
+            };
             let error = InputError::new(Reason::Unreadable, "assignment", got, allowed);
             AssignmentError { line, error }
         })?;

@@ -45,8 +45,7 @@ pub(super) fn write_table(submissions: &[Submission], out: &mut dyn Write) -> Re
 }
 
 pub(super) fn write_csv(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
-    // Remove semicolons and line breaks. A spreadsheet that splits at semicolons ignores the
-    // quotes, so a submission could otherwise start a cell with a formula.
+    // Keep each row readable in a spreadsheet that splits at semicolons, and so ignores the quotes.
     let plain = |text: &str| text.replace(';', ",").replace(['\n', '\r'], " ");
     let mut csv = CsvWriter::new(out);
     let mut header = ["file", "points", "max_points"].map(String::from).to_vec();

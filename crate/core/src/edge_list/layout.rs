@@ -44,8 +44,7 @@ impl<'a> Layout<'a> {
             .collect();
         let start =
             names.iter().take_while(|it| it.is_empty() || it.starts_with("unnamed: ")).count();
-        let find = |name| names.iter().position(|it| it == name);
-        let found = NODE_COLUMNS.iter().find_map(|[one, other]| Some([find(one)?, find(other)?]));
+        let found = named_columns(&names);
         let mut columns = found.unwrap_or([start, start + 1]);
         columns.sort_unstable();
         if columns[0] >= start + 2 && names[columns[0]] == "from" {
@@ -69,6 +68,11 @@ impl<'a> Layout<'a> {
             })
     }
 
+    /// Whether the first columns have names that are usual for nodes.
+    pub(super) fn has_usual_names(&self) -> bool {
+        self.has_paired_names(0) || NODE_NAMES.contains(&self.name(0))
+    }
+
     /// Whether the `first` row, from which this layout was made, is a header, although it has none
     /// of the exact names.
     ///
@@ -81,7 +85,8 @@ impl<'a> Layout<'a> {
         body: &[Row],
         separator: char,
     ) -> Result<bool, EdgeListError> {
-        if body.is_empty() {
+        // The row `,2` is an edge that lacks a node, because an index would leave only one column.
+        if body.is_empty() || matches!(first.fields, ["", _]) {
             return Ok(false);
         }
         // The row `n1,n2` is an edge if `n3` is a node.
@@ -102,9 +107,7 @@ impl<'a> Layout<'a> {
         match (has_node, is_above_numbers) {
             (false, true) => Ok(true),
             (true, false) => Ok(false),
-            (false, false) if self.has_paired_names(0) || NODE_NAMES.contains(&self.name(0)) => {
-                Ok(true)
-            }
+            (false, false) if self.has_usual_names() => Ok(true),
             (false, false)
                 if is_plain && (body.len() < PATTERN_ROWS_MIN || has_isolated_edge(body)) =>
             {
@@ -203,6 +206,12 @@ impl<'a> Layout<'a> {
     }
 }
 
+/// The two columns that exact `names` choose. The names are in lower case.
+pub(super) fn named_columns(names: &[String]) -> Option<[usize; 2]> {
+    let find = |name| names.iter().position(|it| it == name);
+    NODE_COLUMNS.iter().find_map(|[one, other]| Some([find(one)?, find(other)?]))
+}
+
 /// Whether the rows begin with an index for which the header has no field. With spaces as
 /// separators, pandas indents such a header, and R quotes it.
 fn lacks_index_name(header: Row, body: &[Row]) -> bool {
@@ -217,7 +226,7 @@ pub(super) fn first_two<'a>(row: &Row<'a>) -> [&'a str; 2] {
 }
 
 /// A label without the digits at its end, and whether it had any.
-fn stem(label: &str) -> (&str, bool) {
+pub(super) fn stem(label: &str) -> (&str, bool) {
     let stem = label.trim_end_matches(|it: char| it.is_ascii_digit());
     (stem, stem != label)
 }

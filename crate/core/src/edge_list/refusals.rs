@@ -1,13 +1,14 @@
 //! Refuses files that fit the grammar of an edge list, but mean something else. Nothing here
 //! changes how a file is read.
 
-use super::layout::{Layout, first_two};
+use super::layout::{Layout, first_two, stem};
 use super::table::{
     Row, distinct_fields, has_comment_marker, is_dictionary, is_edge_data, is_id, is_number,
     is_unique, parse_number,
 };
+use super::title::TITLE_LINES_MAX;
 use super::{EdgeListError, Line};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How a line begins that gives away another format, and the name of that format.
 const SIGNATURES: &[(&str, &str)] = &[
@@ -45,6 +46,31 @@ pub(super) fn check_signature(number: usize, text: &str) -> Result<(), EdgeListE
         Some((_, format)) => Err(EdgeListError::OtherFormat { line: number, format }),
         None => Ok(()),
     }
+}
+
+/// Refuses a header below the first row, which would be read as an edge. It may follow a title, or
+/// belong to a second table. `first` is the layout that the first of the `rows` gives as a header.
+pub(super) fn check_late_header(first: &Layout, rows: &[Row]) -> Result<(), EdgeListError> {
+    let has_header = first.is_named || first.has_usual_names();
+    let looks_like_header = |at: usize, row: Row| {
+        let names_columns =
+            |it: Layout| it.is_named || (at <= TITLE_LINES_MAX && it.has_usual_names());
+        let may_be_first = || Layout::with_header(row, &[]).is_ok_and(names_columns);
+        row.fields.len() > 1
+            && !row.fields.iter().any(|it| is_number(it))
+            && if has_header { row.fields == rows[0].fields } else { may_be_first() }
+    };
+    let found = (1..).zip(&rows[1..]).find(|&(at, &row)| looks_like_header(at, row));
+    let Some((_, header)) = found else { return Ok(()) };
+    // The row `n1,n2` is an edge if `n3` is a node.
+    let stems: BTreeSet<_> =
+        header.fields.iter().filter(|it| !it.is_empty()).map(|it| stem(it)).collect();
+    let others = rows.iter().filter(|row| row.fields != header.fields);
+    let mut labels = others.flat_map(|row| row.fields).peekable();
+    if labels.peek().is_none() || labels.any(|it| stems.contains(&stem(it))) {
+        return Ok(());
+    }
+    Err(EdgeListError::LateHeader(header.line()))
 }
 
 /// Refuses a table without named columns that is a matrix, begins with its size, or has a row with

@@ -15,7 +15,7 @@ pub(super) const COMMENT_MARKERS: [char; 2] = ['#', '%'];
 /// The separator that stands for any mix of spaces and tabs.
 pub(super) const SPACES: char = ' ';
 /// The separators besides white space.
-const DELIMITERS: [char; 3] = [',', ';', '|'];
+pub(super) const DELIMITERS: [char; 3] = [',', ';', '|'];
 /// How R, Python and databases write a missing value.
 pub(super) const MISSING_VALUES: [&str; 7] = ["NA", "nan", "NaN", "None", "null", "NULL", "\\N"];
 
@@ -129,7 +129,7 @@ fn take_unquoted(
 }
 
 /// The fields of one line, up to a quote that is not closed.
-fn fields_of(line: &str, separator: char) -> Vec<&str> {
+pub(super) fn fields_of(line: &str, separator: char) -> Vec<&str> {
     let mut fields = Vec::new();
     take_row(line, separator, &mut fields);
     fields
