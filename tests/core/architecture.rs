@@ -95,7 +95,7 @@ fn the_page_reads_nothing_from_the_cli() {
 /// folder it gets from the variable `BIVOUAC_SITE`. `xtask` and `book` are build tools, not products.
 #[test]
 fn no_crate_reads_the_sources_of_the_page() {
-    let crates = entries(&repository::path("crate"));
+    let crates = entries("crate");
     let products = crates.iter().filter(|path| !path.ends_with("xtask") && !path.ends_with("book"));
     let files = products.flat_map(|path| files_below(path));
     for file in files.filter(|file| file.extension().is_some_and(|it| it == "rs" || it == "toml")) {

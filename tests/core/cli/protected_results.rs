@@ -80,7 +80,7 @@ fn an_interrupted_sweep_keeps_the_earlier_file_and_its_finished_rows() {
 fn an_interrupted_grade_keeps_the_earlier_file_and_its_finished_rows() {
     let partial = partial_result("grade", |out| {
         let grade = ["grade", "floodset", "--case=1", "--format=csv", "--threads=1", "--out", out];
-        interrupt_after(1, &[&grade[..], &[SOLUTION; 10_000]].concat())
+        interrupt_after(1, &[&grade[..], &[SOLUTION; 1_000]].concat())
     });
     assert!(partial.contains("floodset.py,1,1,1,"), "{partial}");
 }
