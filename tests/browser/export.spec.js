@@ -157,7 +157,7 @@ test('an exported scenario file opens again, and another file is refused', async
     mimeType: 'text/plain',
     buffer: Buffer.from(' \n'),
   });
-  await expect(page.getByText('page.bivouac is empty').first()).toBeVisible();
+  await expect(page.getByText('page.bivouac: The file is empty').first()).toBeVisible();
   await choice.setInputFiles({
     name: 'long.bivouac',
     mimeType: 'text/plain',
