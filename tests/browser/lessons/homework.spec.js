@@ -1,13 +1,15 @@
 // A lesson as homework: a lecturer saves its SCORM package, and a student works on it in an LMS.
 
+import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import { pack } from '../../../www/platform/packed-text.js';
 import { goal, prose, question } from '../../page/support/lesson-texts.js';
+import { byLevel } from '../../page/support/level.js';
 import { saved } from '../support/downloads.js';
 import { launch, LESSON_FRAMES } from '../support/lms.js';
 import { outOfView } from '../support/out-of-view.js';
 import { expect, test } from '../support/test.js';
-import { fillWorksheet, SEED } from '../support/worksheets.js';
+import { fillWorksheet, SEED, submitAnswer } from '../support/worksheets.js';
 
 /** @import { FrameLocator, Page } from '@playwright/test' */
 
@@ -33,12 +35,17 @@ async function packageOf(page, fragment) {
   const known = packages.get(fragment);
   if (known) return known;
   await page.goto(`./#${fragment}`);
+  const files = await savePackage(page);
+  packages.set(fragment, files);
+  return files;
+}
+
+/** @param {Page} page */
+async function savePackage(page) {
   await openSection(page);
   const file = await saved(page, () => page.locator('[data-action=save-homework]').click());
   await expect(page.locator('.export-said')).toContainText(file.name);
-  const files = unzipSync(file.bytes);
-  packages.set(fragment, files);
-  return files;
+  return unzipSync(file.bytes);
 }
 
 /** @param {Page} page */
@@ -48,7 +55,7 @@ async function openSection(page) {
   await page.locator('[data-action=homework]').click();
 }
 
-/** @type {(lesson: FrameLocator, action: string) => Promise<void>} */
+/** @type {(lesson: Page | FrameLocator, action: string) => Promise<void>} */
 const press = (lesson, action) => lesson.locator(`[data-action=${action}]`).click();
 /** @type {(lesson: Page | FrameLocator, step: number) => Promise<void>} */
 const expectStep = (lesson, step) =>
@@ -148,6 +155,67 @@ test('a package that is saved from a link with a seed has the exercises of that 
   const inLink = await readExercises(page);
   const { lesson } = await launch(page, files, 'moodle');
   expect(await readExercises(lesson)).toEqual(inLink);
+});
+
+/**
+ * Goes to an exercise of Practice, and returns its run.
+ * @param {Page | FrameLocator} lesson
+ * @param {number} step
+ */
+async function exerciseAt(lesson, step) {
+  await lesson.locator('.lesson-mark', { hasText: `${step}` }).click();
+  await expectStep(lesson, step);
+  return lesson.locator('[data-lesson=asking] [data-digest]').getAttribute('data-digest');
+}
+
+test('a package has the numbers of all steps, and keeps half-done exercises over a new login', async ({
+  page,
+}) => {
+  await page.goto(`./#lesson=practice.4&seed=${SEED}`);
+  await press(page, 'another');
+  await expect(page).not.toHaveURL(RegExp(`seed=${SEED}$`));
+  const [ofTeacher] = [await exerciseAt(page, 4), await exerciseAt(page, 3)];
+  const files = await savePackage(page);
+
+  const first = await launch(page, files, 'moodle');
+  expect(await exerciseAt(first.lesson, 4)).toBe(ofTeacher);
+  await press(first.lesson, 'another');
+  const digest = first.lesson.locator('[data-digest]');
+  await expect(digest).not.toHaveAttribute('data-digest', `${ofTeacher}`);
+  const ofStudent = await exerciseAt(first.lesson, 4);
+  await exerciseAt(first.lesson, 3);
+  await submitAnswer(first.lesson, '4321');
+  await exerciseAt(first.lesson, 1);
+  await expect.poll(first.record).toMatchObject({ 'cmi.core.lesson_location': '1' });
+  await first.leave();
+  const record = await first.record();
+  expect(JSON.stringify(record)).not.toContain('"4321');
+
+  const { lesson } = await launch(page, files, 'moodle', { record });
+  expect(await exerciseAt(lesson, 4)).toBe(ofStudent);
+  await exerciseAt(lesson, 3);
+  await expect(lesson.locator('.lesson-guess')).toHaveText('Your answer: 4321');
+});
+
+test('a package continues where the same lesson’s package from Bivouac 5.4 was left', async ({
+  page,
+}) => {
+  const read = (/** @type {string} */ file) =>
+    readFileSync(new URL(`../../data/storage/${file}`, import.meta.url), 'utf8');
+  const { gossip, custom } = JSON.parse(read('format-2.json')).homework;
+  for (const [fragment, { record, localStorage: storage }, step] of [
+    ['lesson=gossip', gossip, 2],
+    [`lesson-text=${pack(read('custom-lesson.md'))}.1`, custom, 1],
+  ]) {
+    await page.unrouteAll();
+    // Without its steps, the record is that of a student whose progress has not reached the server.
+    const data = record['cmi.suspend_data'].replace(`;${step};`, ';;');
+    const options =
+      step === 1 ? { record } : { record: { ...record, 'cmi.suspend_data': data }, storage };
+    const { lesson } = await launch(page, await packageOf(page, fragment), 'moodle', options);
+    await expectStep(lesson, step + 1);
+    await expectFilled(lesson, [step]);
+  }
 });
 
 test('Share keeps its place when the run arrives, so that no click is lost', async ({ page }) => {
@@ -297,7 +365,10 @@ test('in Moodle, a completion arrives on the next visit, but only for the same a
   await expect.poll(second.record).toMatchObject(COMPLETED);
 });
 
-test('a completion that is lost at the last moment is never reported as sent', async ({ page }) => {
+test('a completion that is lost at the last moment is never reported as sent', async ({
+  page,
+  browser,
+}) => {
   const first = await goToLastTask(page, 'moodle');
   await first.setOutage('down at commit');
   await reachGoal(first.lesson);
@@ -307,9 +378,42 @@ test('a completion that is lost at the last moment is never reported as sent', a
   const record = await first.record();
   expect(record).toMatchObject({ [STATUS]: 'incomplete' });
   // The steps have arrived, so even another browser can complete the attempt.
-  await page.evaluate(() => localStorage.clear());
-  const second = await launch(page, first.files, 'moodle', { record });
+  const second = await launch(await browser.newPage(), first.files, 'moodle', { record });
   await expect.poll(second.record).toMatchObject(COMPLETED);
+  await second.lesson.owner().page().close();
+});
+
+for (const status of byLevel([303], [303, 403], [302, 303, 401, 403, 404]))
+  test(`after the login has expired (${status}), the student is told to log in, and loses nothing`, async ({
+    page,
+  }) => {
+    const first = await goToLastTask(page, 'moodle');
+    await first.setOutage(status);
+    await first.hideTab();
+    await reachGoal(first.lesson);
+    await expect(first.line).toContainText(
+      /has not been sent.* Log in .* open this activity again/,
+    );
+    // A login in another tab does not revive this page.
+    await first.setOutage(null);
+    await press(first.lesson, 'lesson-back');
+    await expectStep(first.lesson, 1);
+    await expect(first.line).toContainText('has not been sent');
+    await first.leave();
+    const record = await first.record();
+    expect(record).toMatchObject({ [STATUS]: 'incomplete' });
+    const second = await launch(page, first.files, 'moodle', { record });
+    await expect(second.line).toHaveText(SENT);
+    expect(await second.record()).toMatchObject(COMPLETED);
+  });
+
+test('a host that always refuses the package’s own requests still gets the completion', async ({
+  page,
+}) => {
+  const { lesson, line, record } = await goToLastTask(page, 'moodle', { outage: 403 });
+  await reachGoal(lesson);
+  await expect(line).toHaveText(SENT);
+  expect(await record()).toMatchObject(COMPLETED);
 });
 
 test('a commit that the platform refuses is repeated', async ({ page }) => {

@@ -9,14 +9,15 @@ import { readFileSync } from 'node:fs';
  * @property {Record<string, string>} record what the server has stored for the student
  */
 /**
- * @typedef {'down' | 'down at commit' | 'commits fail'} Outage how the server fails while the browser
- *   stays online. It answers nothing, or nothing from the next commit on, or everything but commits
+ * @typedef {'down' | 'down at commit' | 'commits fail' | number} Outage how the server fails while the
+ *   browser stays online. It answers nothing, or nothing from the next commit on, or everything but
+ *   commits. A number is the status with which it refuses a request after the login has expired, which
+ *   in Moodle is 303, a redirect to the login page
  */
 
 /** The size of the lesson inside Moodle's frame of each width, on a laptop and on a phone. */
 export const LESSON_FRAMES = { 714: { width: 714, height: 594 }, 367: { width: 345, height: 578 } };
 
-const ORIGIN = 'http://127.0.0.1:5199';
 const SCORM_AGAIN = new URL(
   '../../../node_modules/scorm-again/dist/scorm12.min.js',
   import.meta.url,
@@ -69,14 +70,17 @@ function moodleRuntime({ record }) {
     ...record,
   };
   const sent = { ...values };
-  // It sends only what has changed, in any mode, and does not notice if that is lost.
+  // It sends only what has changed, in any mode, and does not notice if the server is down. Once the
+  // login has expired, this page's commits fail even after a new login. A hidden tab does not notice
+  // that either, because it sends beacons.
   function commit() {
-    const arrives = navigator.onLine && !Reflect.get(window, 'losesCommits');
+    const hasExpired = Reflect.get(window, 'hasExpired');
+    const arrives = navigator.onLine && !Reflect.get(window, 'losesCommits') && !hasExpired;
     if (!arrives) Object.assign(window, { hasLostCommit: true });
     for (const [key, value] of Object.entries(values))
       if (arrives && sent[key] !== value && key !== SESSION_TIME) record[key] = value;
     Object.assign(sent, values);
-    return 'true';
+    return String(!hasExpired || document.hidden);
   }
   const API = {
     LMSInitialize: () => 'true',
@@ -104,15 +108,20 @@ const RUNTIMES = {
 
 /**
  * Opens a package as a student does. Like Moodle, the page has a fixed bar, a frame far below it, and
- * a button that floats over the left edge.
+ * a button that floats over the left edge. Each visit is a new login, at which Moodle clears
+ * `localStorage`.
  * @param {Page} page
  * @param {Record<string, Uint8Array>} files
  * @param {keyof typeof RUNTIMES} runtime
- * @param {Partial<Course> & { frameWidth?: number, allowsRequests?: boolean }} [options] a host
- *   may forbid a package to make requests of its own
+ * @param {Partial<Course> & { frameWidth?: number, allowsRequests?: boolean, outage?: Outage,
+ *   storage?: Record<string, string> }} [options] a host may forbid a package to make requests of its
+ *   own. `outage` lasts from the start, but spares commits. `storage` is put into `localStorage`
  */
 export async function launch(page, files, runtime, options = {}) {
-  const { frameWidth = 714, allowsRequests = true, record = {} } = options;
+  const { frameWidth = 714, allowsRequests = true, record = {}, storage = {} } = options;
+  // Playwright cannot answer a redirected request, so the site under test stands in for the login page.
+  const loginPage = String(process.env.SITE);
+  const { origin } = new URL(loginPage);
   const [, start] =
     /<resource [^>]*href="([^"]*)"/.exec(Buffer.from(files['imsmanifest.xml']).toString()) ?? [];
   /** @type {Record<string, string | Uint8Array>} */
@@ -122,24 +131,28 @@ export async function launch(page, files, runtime, options = {}) {
       <button id="drawer" style="position:fixed;left:0;bottom:100px;width:41px;height:56px"></button>
       <script src="runtime.js"></script>
       <iframe src="${start}" width="${frameWidth}" height="666" style="border:0;margin:295px 0 200px 8px"></iframe>`,
-    'runtime.js': `${RUNTIMES[runtime]}(${JSON.stringify({ record })})`,
+    'runtime.js': `localStorage.clear(); Object.assign(localStorage, ${JSON.stringify(storage)});
+      ${RUNTIMES[runtime]}(${JSON.stringify({ record })})`,
     ...files,
   };
   await page.goto('about:blank');
   await page.unrouteAll();
   /** @type {Outage | null} */
-  let outage = null;
+  let outage = options.outage ?? null;
   const hasLostCommit = () => page.evaluate(() => Reflect.get(window, 'hasLostCommit'));
   await page.route('**', async (route) => {
-    const isForbidden = !allowsRequests && route.request().resourceType() === 'fetch';
+    const isFetch = route.request().resourceType() === 'fetch';
+    const isForbidden = !allowsRequests && isFetch;
     const isDown = outage === 'down' || (outage === 'down at commit' && (await hasLostCommit()));
     if (isForbidden || isDown) return route.abort();
-    const path = route.request().url().replace(`${ORIGIN}/`, '');
+    if (typeof outage === 'number' && isFetch)
+      return route.fulfill({ status: outage, headers: { location: loginPage } });
+    const path = route.request().url().replace(`${origin}/`, '');
     if (!(path in site)) throw new Error(`the package asks for ${path}`);
     const contentType = path.endsWith('.js') ? 'text/javascript' : 'text/html';
     return route.fulfill({ contentType, body: Buffer.from(site[path]) });
   });
-  await page.goto(ORIGIN);
+  await page.goto(origin);
   const launchPage = page.frameLocator('iframe');
   const lesson = launchPage.frameLocator('iframe');
   await lesson.locator('[data-digest]').first().waitFor({ state: 'attached' });
@@ -148,8 +161,12 @@ export async function launch(page, files, runtime, options = {}) {
     /** @param {Outage | null} next null ends the outage */
     async setOutage(next) {
       outage = next;
-      await page.evaluate((flag) => void Object.assign(window, flag), { losesCommits: !!next });
+      const flags = { losesCommits: !!next, ...(typeof next === 'number' && { hasExpired: true }) };
+      await page.evaluate((all) => void Object.assign(window, all), flags);
     },
+    /** Tells the LMS's page that the student has switched to another tab. */
+    hideTab: () =>
+      page.evaluate(() => void Object.defineProperty(document, 'hidden', { value: true })),
     line: launchPage.getByRole('status'),
     /** @returns {Promise<Record<string, string>>} */
     record: () => page.evaluate(() => Reflect.get(window, 'record')),

@@ -19,6 +19,9 @@ homework-status =
     .unsent = Dein Fortschritt wurde möglicherweise nicht an die Lernplattform übertragen. Lass
         diese Seite offen, bis die Warnung verschwindet.
     .copy = Falls die Warnung bleibt, öffne diese Aktivität später noch einmal im selben Browser.
+    .expired = Dein neuester Fortschritt wurde nicht gesendet, vermutlich weil deine Anmeldung
+        abgelaufen ist. Melde dich bei der Lernplattform an und öffne diese Aktivität im selben
+        Browser noch einmal.
     .doubtful = Dein Ergebnis wurde möglicherweise nicht an die Lernplattform übertragen. Um es
         erneut zu senden, verlasse diese Aktivität und öffne sie im selben Browser noch einmal.
     .missing = Offene Schritte:

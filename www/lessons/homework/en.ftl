@@ -18,6 +18,7 @@ homework-status =
     .changed = The lesson has changed, so you are starting again.
     .unsent = Your progress may not have reached the course platform. Keep this page open until this warning disappears.
     .copy = If the warning stays, open this activity again later in the same browser.
+    .expired = Your latest progress has not been sent, probably because your login has expired. Log in to the course platform, and open this activity again in the same browser.
     .doubtful = Your result may not have reached the course platform. To resend it, exit this activity and open it again in the same browser.
     .missing = Remaining steps:
     .complete = You have completed all the tasks.

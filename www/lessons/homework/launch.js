@@ -2,10 +2,10 @@
 // It shows the lesson in an iframe, and forwards the lesson's messages to the learning management
 // system (LMS) through the SCORM 1.2 run-time API.
 //
-// The SCORM API does not reveal whether a value has reached the server. Moodle reports success even
-// if its server is down, and never resends a value unless it has changed. This script therefore
-// holds values back while the server is unreachable, and keeps a copy of the progress in the
-// browser for the next visit.
+// The SCORM API does not reliably reveal whether a value has reached the server. Moodle reports
+// success if its server is down, and in a hidden tab even if the login has expired. It never resends
+// a value unless that has changed. This script therefore asks the server itself, holds values back
+// while it is unreachable, and keeps a copy of the progress in the browser for the next visit.
 
 /**
  * @typedef {object} Api each function answers with a string, which is "true" after a success
@@ -21,6 +21,8 @@ const TOP_BAR_HEIGHT = 64;
 const RETRY_MS = 5000;
 /** A server that takes longer than this to answer counts as unreachable. */
 const ANSWER_MS_MAX = 10_000;
+/** A server answers with these, or with a redirect, if the student is no longer logged in. */
+const REFUSALS = [401, 403, 404];
 const STEP_PATTERN = /^[1-9]\d?$/;
 
 /**
@@ -46,22 +48,48 @@ const parseSteps = (text) =>
     .filter((part) => STEP_PATTERN.test(part))
     .map(Number);
 
-/** Whether the server that hosts this page answers a request without a server error. */
-async function doesServerAnswer() {
+/**
+ * Requests this page again, to learn whether its server is up and still lets the student in.
+ * @returns {Promise<'up' | 'refusing' | 'down'>}
+ */
+async function askServer() {
   try {
-    const signal = AbortSignal.timeout(ANSWER_MS_MAX);
-    const { status } = await fetch(location.href, { method: 'HEAD', cache: 'no-store', signal });
-    return status < 500;
+    const { status, type } = await fetch(location.href, {
+      method: 'HEAD',
+      cache: 'no-store',
+      redirect: 'manual',
+      signal: AbortSignal.timeout(ANSWER_MS_MAX),
+    });
+    if (type === 'opaqueredirect' || REFUSALS.includes(status)) return 'refusing';
+    return status < 500 ? 'up' : 'down';
   } catch {
-    return false;
+    return 'down';
   }
+}
+
+/**
+ * @template T
+ * @param {IDBRequest<T>} request
+ * @returns {Promise<T>}
+ */
+const resultOf = (request) =>
+  new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+
+/** Opens the database for copies. They are not in `localStorage`, which Moodle clears at each login. */
+async function openDatabase() {
+  const request = indexedDB.open('bivouac-homework');
+  request.onupgradeneeded = () => request.result.createObjectStore('attempts');
+  return resultOf(request);
 }
 
 const frame = /** @type {HTMLIFrameElement} */ (document.querySelector('iframe'));
 const statusLine = /** @type {HTMLElement} */ (document.querySelector('p'));
 /** The texts of that line, in the package's language. */
 const texts = statusLine.dataset;
-const { fingerprint, address, work: firstWork = '' } = frame.dataset;
+const { fingerprint, address } = frame.dataset;
 
 const found = findApi(window);
 const api = String(found?.LMSInitialize('')) === 'true' ? found : undefined;
@@ -80,12 +108,16 @@ const countedSteps = new Set(isResumed ? parseSteps(savedSteps) : []);
 let currentStep = (isResumed && parseSteps(read('cmi.core.lesson_location'))[0]) || 1;
 /** @type {number[] | undefined} unknown until the lesson has opened */
 let requiredSteps;
+/** @type {string | undefined} the student's answers and the exercises' seeds, which the LMS does not get */
+let work;
 
-/** @type {'absent' | 'review' | 'sending' | 'sent' | 'unsent' | 'doubtful'} a key of `texts` */
+/** @type {'absent' | 'review' | 'sending' | 'sent' | 'unsent' | 'expired' | 'doubtful'} a key of `texts` */
 let delivery = 'absent';
 if (api) delivery = isReview ? 'review' : 'sent';
 let hasNews = false;
 let isDelivering = false;
+/** @type {Promise<IDBDatabase> | undefined} */
+let database;
 let hasCopy = false;
 /**
  * Whether the first commit with the completion may have been lost. Moodle leaves it out of later ones.
@@ -93,45 +125,37 @@ let hasCopy = false;
  */
 let isCompletionInDoubt;
 
-/** Some hosts allow no requests from a package. There, only the browser's own guess is left. */
-const canAskServer = isRecording && doesServerAnswer();
-const isReachable = async () => ((await canAskServer) ? doesServerAnswer() : navigator.onLine);
+const firstAnswer = isRecording && askServer();
+
+/** Asks the server, and interprets its answer by the one that it gave when this page was new. */
+async function serverState() {
+  // Some hosts allow no requests from a package. There, only the browser's own guess is left.
+  if ((await firstAnswer) === 'down') return navigator.onLine ? 'up' : 'down';
+  const answer = await askServer();
+  // Others refuse such a request even while the student is logged in.
+  return answer === (await firstAnswer) ? 'up' : answer;
+}
+
 /** Scrolls the LMS's page, so that the status line and the whole lesson are visible. */
 const scrollIntoView = () => document.body.scrollIntoView({ block: 'end' });
 const missingSteps = () => requiredSteps?.filter((step) => !countedSteps.has(step));
 const isComplete = () => missingSteps()?.length === 0;
 
-/** Merges the steps that count with the browser's copy of them, and updates that copy. */
-function syncCopy() {
-  const key = `bivouac/homework/${attempt}`;
+/** Merges the progress with the browser's copy of it, and updates that copy. */
+async function syncCopy() {
   try {
-    for (const step of parseSteps(localStorage.getItem(key) ?? '')) countedSteps.add(step);
-    localStorage.setItem(key, [...countedSteps].join());
+    database ??= openDatabase();
+    const store = (await database).transaction('attempts', 'readwrite').objectStore('attempts');
+    const copy = await resultOf(store.get(attempt));
+    // A package from Bivouac 5.4 kept the steps in `localStorage`.
+    const steps = copy?.steps ?? localStorage.getItem(`bivouac/homework/${attempt}`) ?? '';
+    for (const step of parseSteps(steps)) countedSteps.add(step);
+    work ??= copy?.work;
+    await resultOf(store.put({ steps: [...countedSteps].join(), work }, attempt));
     hasCopy = true;
   } catch {
     // The browser blocks storage, or it is full.
     hasCopy = false;
-  }
-}
-
-/** The student's answers and the numbers of the exercises stay in the browser, under this key. */
-const workKey = `bivouac/homework/${attempt}/work`;
-
-function readWork() {
-  try {
-    return localStorage.getItem(workKey) ?? firstWork;
-  } catch {
-    // The browser blocks storage.
-    return firstWork;
-  }
-}
-
-/** @param {string} work */
-function saveWork(work) {
-  try {
-    localStorage.setItem(workKey, work);
-  } catch {
-    // The browser blocks storage, or it is full. The steps that count still reach the LMS.
   }
 }
 
@@ -148,7 +172,6 @@ function sessionTime() {
  * @returns {boolean} whether the LMS has accepted everything
  */
 function send(call) {
-  syncCopy();
   const result = isComplete()
     ? // Without a score, Moodle shows a completed lesson as 0 %.
       { 'cmi.core.lesson_status': 'completed', 'cmi.core.score.raw': '100' }
@@ -167,20 +190,28 @@ function send(call) {
   return answers.every((answer) => String(answer) === 'true');
 }
 
-/** Sends the latest progress, and tries again until the server answers before and after that. */
+/**
+ * Sends the latest progress, and tries again until the server answers before and after that. Once the
+ * login has expired, it stops for good, because Moodle rejects this page's commits even after a new login.
+ */
 async function deliver() {
   hasNews = true;
+  const copying = syncCopy();
   if (isDelivering) return;
   isDelivering = true;
+  await copying;
   while (hasNews) {
+    let server = await serverState();
     let hasArrived = false;
-    if (await isReachable()) {
+    if (server === 'up') {
       hasNews = false;
       const isAccepted = send('LMSCommit');
       const hasSentCompletion = isComplete();
-      hasArrived = isAccepted && (await isReachable());
+      server = await serverState();
+      hasArrived = isAccepted && server === 'up';
       if (hasSentCompletion) isCompletionInDoubt ??= !hasArrived;
     }
+    if (server === 'refusing') return showStatus('expired');
     if (!hasArrived) {
       hasNews = true;
       showStatus('unsent');
@@ -225,16 +256,16 @@ function fitIntoWindow() {
 addEventListener('message', ({ source, data }) => {
   // A lesson that is dropped onto the frame is not the homework.
   if (source !== frame.contentWindow || data?.lesson !== frame.dataset.lesson) return;
-  if (data.type === 'bivouac:work' && isRecording) saveWork(data.work);
+  if (data.type === 'bivouac:work' && isRecording) {
+    work = data.work;
+    syncCopy();
+  }
   if (data.type !== 'bivouac:step') return;
   if (!requiredSteps) scrollIntoView();
   requiredSteps = data.required;
   currentStep = data.step;
   if (data.counts) countedSteps.add(data.step);
-  if (isRecording) {
-    syncCopy();
-    deliver();
-  }
+  if (isRecording) deliver();
   showStatus(delivery === 'sent' ? 'sending' : delivery);
 });
 addEventListener('resize', fitIntoWindow);
@@ -243,7 +274,15 @@ addEventListener('pagehide', () => isRecording && send('LMSFinish'));
 // A session cannot begin again in a page that the browser has kept for its Back button.
 addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 
+async function openLesson() {
+  if (isRecording) {
+    // The server has only just sent this page, and must learn the attempt before it can go down.
+    send('LMSCommit');
+    await syncCopy();
+  }
+  const resume = encodeURIComponent(work ?? frame.dataset.work ?? '');
+  frame.src = `${address}.${currentStep}&counted=${[...countedSteps]}&resume=${resume}`;
+}
+
 fitIntoWindow();
-// The server has only just sent this page, and must learn the attempt before it can go down.
-if (isRecording) send('LMSCommit');
-frame.src = `${address}.${currentStep}&counted=${[...countedSteps]}&resume=${encodeURIComponent(readWork())}`;
+openLesson();

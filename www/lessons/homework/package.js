@@ -12,7 +12,9 @@ import launchScript from './launch.js?raw';
 const TITLE_LENGTH_MAX = 200;
 /** The texts of the launch page's line. */
 const STATUS_TEXTS =
-  'absent review sending sent changed unsent copy doubtful missing complete recorded'.split(' ');
+  'absent review sending sent changed unsent copy expired doubtful missing complete recorded'.split(
+    ' ',
+  );
 
 /**
  * An LMS keeps the students' results when a package is replaced by one with the same identifiers.
