@@ -99,7 +99,10 @@ function pressUntilDone() {
   // Any key also makes the page render its pending changes.
   press('End');
   const { lesson: phase } = document.body.dataset;
+  // Page Down reveals answers only to a presenter.
+  document.documentElement.dataset.inDeck = '';
   if (phase === 'asking' || phase === 'trying') press('PageDown');
+  delete document.documentElement.dataset.inDeck;
   return phase === 'done';
 }
 

@@ -2,6 +2,7 @@
 
 import { lessonNames, lessonOf } from '../page/support/lessons.js';
 import { goToEnd } from './support/panel.js';
+import { present } from './support/present.js';
 import { expect, test } from './support/test.js';
 import { IS_LONG } from '../page/support/level.js';
 
@@ -211,6 +212,7 @@ test('no focused control takes the keys of a presenter @firefox', async ({ page 
     await page.goto('about:blank');
     await page.goto(`./#view=details&${run}`);
     await page.locator('[data-digest]').waitFor();
+    await present(page);
     await page.locator('.node-choice').selectOption('6');
     await page.evaluate(() =>
       addEventListener('input', () => (document.body.dataset.changed = '')),

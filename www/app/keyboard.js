@@ -145,15 +145,40 @@ function isScrollable(target) {
 const KEY_CONSUMER_SELECTOR = `input:not([type=range], [type=checkbox], [type=number]), textarea,
   [contenteditable=true], :is(select:open), dialog[open]`;
 
+/** Whether the page is on a slide, or fills the screen. */
+const isPresenting = () =>
+  ['inDeck', 'slide'].some((key) => key in document.documentElement.dataset) ||
+  document.fullscreenElement !== null ||
+  matchMedia('(display-mode: fullscreen)').matches;
+
 /**
- * Whether the page shows a lesson, is on a slide, or fills the screen.
+ * Whether a shortcut would surprise a user who is not presenting. A student may type B as a value,
+ * and presses Page Down to scroll a lesson, not to have its answer revealed.
+ * @param {Shortcut} shortcut
  * @param {Store} store
  */
-const isPresenting = (store) =>
-  store.state().lesson ||
-  'inDeck' in document.documentElement.dataset ||
-  document.fullscreenElement ||
-  matchMedia('(display-mode: fullscreen)').matches;
+const isForPresentersOnly = (shortcut, store) =>
+  shortcut === 'blank' || (store.state().lesson !== null && ['forward', 'back'].includes(shortcut));
+
+/** These shortcuts work even while a lesson waits for a typed answer. */
+const ANSWER_TIME_SHORTCUTS = ['play', 'fullscreen', 'share', 'help'];
+
+/**
+ * Returns the lesson's answer field if the user begins to type an answer outside it. The field does
+ * not take the focus by itself, because a screen reader would skip the step's text, and a phone's
+ * keyboard would cover the picture.
+ * @param {KeyboardEvent} event
+ * @param {Shortcut | undefined} shortcut
+ * @returns {HTMLElement | null}
+ */
+function fieldToTypeInto(event, shortcut) {
+  const isCharacter = keyChord(event).length === 1 && !event.altKey;
+  const hasOtherUse =
+    ANSWER_TIME_SHORTCUTS.includes(shortcut ?? '') ||
+    document.activeElement?.closest('input, select, textarea, dialog, [popover]');
+  if (!isCharacter || hasOtherUse || isPresenting()) return null;
+  return document.querySelector('#lesson input.field');
+}
 
 /**
  * Whether the focused element, such as a text field, handles the key itself, so that the key must
@@ -175,7 +200,7 @@ function isHandledByFocusedElement(event, shortcut, store) {
     // A focused diagram plays its run, and scrolls only at either end of it.
     const playsRun =
       target.matches('[role=application]') && nextStop(store, shortcut === 'forward' ? 1 : -1);
-    return !playsRun && !target.matches('button') && !isPresenting(store) && isScrollable(target);
+    return !playsRun && !target.matches('button') && !isPresenting() && isScrollable(target);
   }
   const pressesButton = key === ' ' && target.closest('button, a, summary');
   const movesTab = key.startsWith('Arrow') && target.closest('[role=tablist]');
@@ -212,11 +237,16 @@ export function keyChord(event) {
  * @param {Lessons} lessons
  */
 export function installShortcuts(store, commands, lessons) {
+  // Outside full screen, B could not bring the page back.
+  document.addEventListener('fullscreenchange', () => document.body.classList.remove('blank'));
   document.addEventListener('keydown', (event) => {
     const { dataset } = document.documentElement;
     const key = keyChord(event);
     const shortcut = SHORTCUT_NAMES.find((name) => SHORTCUTS[name].includes(key));
+    const field = fieldToTypeInto(event, shortcut);
+    if (field) return field.focus();
     if (!shortcut || ('few' in dataset && FULL_CONTROLS_SHORTCUTS.includes(shortcut))) return;
+    if (isForPresentersOnly(shortcut, store) && !isPresenting()) return;
     if (isHandledByFocusedElement(event, shortcut, store)) return;
     event.preventDefault();
     if (shortcut !== 'blank') document.body.classList.remove('blank');

@@ -8,6 +8,7 @@ import { unpack } from '../platform/packed-text.js';
 import { splitList } from '../trace/scenario.js';
 import { handleClickerPress } from './clicker.js';
 import { createLessonController } from './controller.js';
+import { shieldFromSecondPress } from './double-press.js';
 import { lessonList, LESSONS, loadLesson } from './list.js';
 import * as panel from './panel.js';
 import { PRACTICE } from './practice.js';
@@ -58,6 +59,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
   panel.mount(el, store, control);
   stepView.mount(byId('step-view'), store, control);
   stepView.pictureSwitch(byId('pictures'), store);
+  document.addEventListener('click', shieldFromSecondPress, { capture: true });
 
   /**
    * Opens the default run, with a notice that says why the lesson could not be opened.

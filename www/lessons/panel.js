@@ -192,7 +192,7 @@ const drawingStatus = ({ problem }) =>
 /** @type {Mount<LessonController>} */
 export const mount = defineView(({ el, store, query }, control) => {
   let shownStep = '';
-  const actions = document.createElement('div');
+  const actions = Object.assign(document.createElement('div'), { className: 'lesson-moves' });
   const unmountActions = lessonButtons(actions, store, control.commands);
   const endMark = Object.assign(document.createElement('div'), { className: 'lesson-end' });
   new IntersectionObserver(

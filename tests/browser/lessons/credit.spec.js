@@ -1,6 +1,7 @@
 // A student can see which steps of a lesson count, why a step does not, and how to earn it.
 
 import { lessonNames, lessonOf } from '../../page/support/lessons.js';
+import { present } from '../support/present.js';
 import { expect, test } from '../support/test.js';
 
 /** @import { Page } from '@playwright/test' */
@@ -21,6 +22,7 @@ for (const step of stepsByKind.values())
     await page.goto(`./#lesson=${step}`);
     await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
     const note = page.locator('.lesson-credit');
+    await present(page);
     await page.keyboard.press('PageDown');
     await expect(note).toContainText('does not count yet');
     await expect(filledLinks(page)).toHaveCount(0);

@@ -95,13 +95,16 @@ test('a presenter has the keys M, B, F and Page Up', async ({ page }) => {
   await expect(narration).toContainText('entry reaches only node 1');
   await page.keyboard.press('m');
   await expect(narration).not.toContainText('entry reaches only node 1');
+  await page.keyboard.press('f');
+  await expect(page.locator(':fullscreen')).toHaveCount(1);
   await page.keyboard.press('b');
   await expect(page.locator('body')).toContainClass('blank');
   await page.keyboard.press('PageUp');
   await expect(page).toHaveURL(/#lesson=raft-log\.5$/);
   await expect(page.locator('body')).not.toContainClass('blank');
+  await page.keyboard.press('b');
   await page.keyboard.press('f');
-  await expect(page.locator(':fullscreen')).toHaveCount(1);
+  await expect(page.locator('body')).not.toContainClass('blank');
 });
 
 test('a link to a run shows that run, without a lesson', async ({ page }) => {

@@ -113,27 +113,32 @@ const SCROLL_SAMPLE = [
   'own-rule.3',
 ];
 
-for (const screen of [PHONES[0], { width: 360, height: 560 }]) {
+for (const screen of [PHONES[0], { width: 360, height: 560 }, { width: 844, height: 390 }]) {
   test(`at ${screen.width} x ${screen.height} a step shows that there is more, and all of it can be reached`, async ({
     page,
   }) => {
     test.slow(IS_LONG, 'it opens every step of every lesson');
     await page.setViewportSize(screen);
     const lesson = page.locator('#lesson');
-    const hasArrow = () =>
-      lesson
-        .locator('[data-prompt]')
-        .evaluateAll((all) =>
-          all.some((el) => getComputedStyle(el, '::before').content !== 'none'),
-        );
-    /** Whether the step's text goes on below the task or the footer that stays in view. */
-    const isCut = () =>
-      lesson.evaluate((el) => {
-        const [text, cover] = ['.lesson-text', '[data-prompt]'].map((part) =>
-          /** @type {Element} */ (el.querySelector(part)).getBoundingClientRect(),
-        );
-        return text.bottom > cover.top + 1;
+    /** The task and the footer, where they stay in view while the rest scrolls. */
+    const covers = () =>
+      lesson.locator('[data-prompt]').evaluateAll((all) =>
+        all
+          .filter((el) => getComputedStyle(el).position === 'sticky')
+          .map((el) => ({
+            top: el.getBoundingClientRect().top,
+            hasArrow: getComputedStyle(el, '::before').content !== 'none',
+          })),
+      );
+    const hasArrow = async () => (await covers())[0].hasArrow;
+    /** Whether the step's text or its task goes on below the part that stays in view. */
+    async function isCut() {
+      const bottom = await lesson.locator('.lesson-text, .lesson-bar').evaluateAll((all) => {
+        const scrolling = all.filter((el) => getComputedStyle(el).position !== 'sticky');
+        return Math.max(...scrolling.map((el) => el.getBoundingClientRect().bottom));
       });
+      return bottom > (await covers())[0].top + 2;
+    }
     for (const step of IS_LONG ? namesIn(LESSONS).flatMap(stepsOf) : SCROLL_SAMPLE) {
       await page.goto('about:blank');
       await page.goto(`./?lang=de#lesson=${step}`);
@@ -150,6 +155,7 @@ for (const screen of [PHONES[0], { width: 360, height: 560 }]) {
           }),
         );
       await expect.poll(unreachable, step).toEqual([]);
+      await lesson.evaluate((el) => el.scrollTo(0, el.scrollHeight));
       await page.evaluate(() => scrollTo(0, document.body.offsetHeight));
       await expect.poll(hasArrow, step).toBe(false);
     }

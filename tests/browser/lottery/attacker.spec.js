@@ -1,6 +1,7 @@
 // The user chooses the winners of a lottery and publishes a secret chain, freely and in a lesson.
 
 import { positionOf } from '../support/stage.js';
+import { present } from '../support/present.js';
 import { expect, test } from '../support/test.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -87,6 +88,7 @@ test('each of many quick clicks adds one block, and chance adds none', async ({ 
 test('a clicker shows how to cheat the merchant', async ({ page }) => {
   await page.goto('./#lesson=attacks');
   await expect(button(page, 'Publish')).toBeVisible();
+  await present(page);
   await page.keyboard.press('PageDown');
   await page.locator('[data-action=to-end]').waitFor();
   await page.keyboard.press('PageDown');

@@ -168,13 +168,6 @@ test('only first choices count in the tree, and the picture gets its answers at 
   assert.ok(marks.some(({ text }) => text === '4 : 2'));
 });
 
-test('the second click of a double click does not answer the next blank of the tree', async () => {
-  const page = await openTree();
-  // A key press has the detail 0.
-  for (const detail of [1, 2, 0]) sheet.listenersIn(sheet.panelOf(page), 'click')[0]({ detail });
-  assert.deepEqual(page.control.state().taskState.firstChoices, ['a', 'a']);
-});
-
 test('Page Down reveals one blank of the tree, then asks the next, and gives no score', async () => {
   const page = await openTree();
   assert.equal(press(page, -1), false, 'an untouched worksheet lets the presenter go back');

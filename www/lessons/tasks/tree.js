@@ -156,9 +156,7 @@ function render(task, control) {
     const isRight = isExplained && value === blank.answer;
     const isChosen = value === firstChoices[position];
     const note = isRight ? t('worksheet-go-on') : isChosen && t('worksheet-your-answer');
-    // The second click of a double click would answer the next blank unseen.
-    const choose = (/** @type {MouseEvent} */ { detail }) =>
-      detail > 1 || fillBlank(task, control, value);
+    const choose = () => fillBlank(task, control, value);
     return answerButton(coloredText(label), { value, isChosen, isRight, note }, choose);
   });
   return html`${task.text.length > 0 ? taskText(task) : nothing}${valueList(exercise, position)}
