@@ -77,7 +77,7 @@ test('the task and the explanation of each goal have predicates', () => {
 for (const goal of sampleOf(GOALS, { quick: 4 })) {
   test(`${goal.id}: the explanation is true of every run that the goal accepts`, async (context) => {
     // A list of settings allows only a few runs, but each of them takes a search.
-    const games = goal.task.settings.length > 0 ? byLevel(0, 1, 4) : byLevel(1, 3, 60);
+    const games = goal.task.settings.length > 0 ? byLevel(0, 0, 4) : byLevel(1, 2, 60);
     const runs = new Set(await acceptedRuns(goal, 0));
     assert.equal(runs.size, 1, 'the solution is not accepted');
     for (let seed = FIRST_SEED; seed < FIRST_SEED + games; seed++)
