@@ -95,6 +95,8 @@ fn an_error_gives_the_line_or_the_limit() {
         ("0 1 1 2 2 3", EdgeListError::UnclearColumns(line(1, "0 1 1 2 2 3"))),
         ("from to\n1 1 2\n2 1 3", EdgeListError::Uneven(line(2, "1 1 2"))),
         ("from,to\nx,y\nz,NA", EdgeListError::MissingValue(line(3, "z,NA"))),
+        ("from,to\nx,#N/A", EdgeListError::MissingValue(line(2, "x,#N/A"))),
+        ("1,2\nn/a,2", EdgeListError::MissingValue(line(2, "n/a,2"))),
         ("x knows y\ny likes z", EdgeListError::UnclearColumns(line(1, "x knows y"))),
         ("id,name\n1,x\n2,y\n3,z", EdgeListError::UnclearColumns(line(1, "id,name"))),
         ("time,i,j\n1,1,2\n1,2,3", EdgeListError::UnclearColumns(line(1, "time,i,j"))),

@@ -16,8 +16,9 @@ pub(super) const COMMENT_MARKERS: [char; 2] = ['#', '%'];
 pub(super) const SPACES: char = ' ';
 /// The separators besides white space.
 pub(super) const DELIMITERS: [char; 3] = [',', ';', '|'];
-/// How R, Python and databases write a missing value.
-pub(super) const MISSING_VALUES: [&str; 7] = ["NA", "nan", "NaN", "None", "null", "NULL", "\\N"];
+/// How R, Python, databases and spreadsheets write a missing value.
+pub(super) const MISSING_VALUES: [&str; 11] =
+    ["NA", "nan", "NaN", "None", "null", "NULL", "\\N", "n/a", "N/A", "#N/A", "#NV"];
 
 /// A line with its fields. A comment has none.
 #[derive(Clone, Copy)]
