@@ -162,6 +162,19 @@ for (const screen of [PHONES[0], { width: 360, height: 560 }, { width: 844, heig
   });
 }
 
+test('the prompt to scroll has a row of its own, and does not look like a button', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 560 });
+  await page.goto('./#lesson=attacks.1');
+  const prompt = await page.locator('[data-more] .lesson-bar').evaluate((bar) => {
+    const { width, backgroundColor } = getComputedStyle(bar, '::before');
+    return { roomBeside: bar.clientWidth - Math.round(parseFloat(width)), backgroundColor };
+  });
+  expect(prompt.roomBeside).toBe(0);
+  await expect(page.locator('.lesson-foot')).toHaveCSS('background-color', prompt.backgroundColor);
+});
+
 test('on a phone, the feedback repeats the question and the answer below the playing run', async ({
   page,
 }) => {
