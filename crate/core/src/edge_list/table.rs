@@ -17,8 +17,8 @@ pub(super) const SPACES: char = ' ';
 /// The separators besides white space.
 pub(super) const DELIMITERS: [char; 3] = [',', ';', '|'];
 /// How R, Python, databases and spreadsheets write a missing value.
-pub(super) const MISSING_VALUES: [&str; 11] =
-    ["NA", "nan", "NaN", "None", "null", "NULL", "\\N", "n/a", "N/A", "#N/A", "#NV"];
+pub(super) const MISSING_VALUES: [&str; 10] =
+    ["NA", "nan", "NaN", "None", "null", "NULL", "\\N", "n/a", "#N/A", "#NV"];
 
 /// A line with its fields. A comment has none.
 #[derive(Clone, Copy)]
