@@ -4,7 +4,7 @@
 
 import { group, max } from 'd3-array';
 import { eventsByKind } from '../../trace/events-by-kind.js';
-import { memoizeWeak } from '../../trace/memoize.js';
+import { memoizeLast, memoizeWeak } from '../../trace/memoize.js';
 import { VERSION } from '../gossip/payments.js';
 import { gossipQueries } from '../gossip/queries.js';
 import { chainOf } from './chain.js';
@@ -84,6 +84,14 @@ const buildLedger = memoizeWeak((trace) => {
   return { merchant, requiredConfirmations, sales, entries };
 });
 
+/** The tips of the longest chains that correct miners have at a tick. */
+const longestCorrectHeads = memoizeLast((/** @type {Run} */ run, /** @type {number} */ tick) => {
+  const { head, heightOf } = chainOf(run);
+  const heads = new Set(gossipQueries(run).network.correct.map((node) => head(tick, node)));
+  const height = max(heads, heightOf);
+  return [...heads].filter((tip) => heightOf(tip) === height);
+});
+
 /**
  * Returns the version of a payment in each of the longest chains that correct miners have at a tick,
  * or undefined for a chain without the payment.
@@ -93,12 +101,7 @@ const buildLedger = memoizeWeak((trace) => {
  * @returns {(number | undefined)[]} codes of `VERSION`; none if no miner is correct
  */
 export function versionsInLongestChains(run, tick, payment) {
-  const chain = chainOf(run);
-  const heads = new Set(gossipQueries(run).network.correct.map((node) => chain.head(tick, node)));
-  const height = max(heads, chain.heightOf);
-  return [...heads]
-    .filter((head) => chain.heightOf(head) === height)
-    .map((head) => chain.depthIn(payment, head)?.value);
+  return longestCorrectHeads(run, tick).map((head) => chainOf(run).depthIn(payment, head)?.value);
 }
 
 /**
