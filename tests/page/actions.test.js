@@ -46,7 +46,8 @@ for (const scenario of sampleOf(SCENARIOS, { quick: 3 })) {
     const apart = momentOf(split.text);
     assert.ok(apart.run.index.faults.isCut(start, 1, 2));
     const healed = momentOf(addFault(apart, { kind: 'heal' }).text).run.index.faults;
-    assert.deepEqual([apart.now - 1, apart.now].map(healed.isPartitioned), [true, false]);
+    // A vote is healed one tick before its end.
+    assert.deepEqual([apart.now - 2, apart.now].map(healed.isPartitioned), [true, false]);
 
     const crashed = momentOf(addFault(end, { kind: 'crash', node: 1 }).text);
     const restarted = momentOf(addFault(crashed, { kind: 'restart', node: 1 }).text);

@@ -312,7 +312,6 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     lottery,
     'lottery&n=3&blocks=25&t=1&strategy=selfish&power=0.7&schedule=publish-2-at-96519.975ms',
   ],
-  ['more blocks than pixels', lottery, 'lottery&n=3&t=1&strategy=selfish&power=0.4&blocks=1000'],
   ['a run that begins with a pause', lottery, 'lottery&n=2&blocks=2'],
   [
     'a pool without power whose miner leaves',
@@ -333,6 +332,14 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     assert.deepEqual(checker.takeFailures(), []);
   });
 }
+
+// The oracles take minutes for this run.
+if (IS_LONG)
+  test('the claims about more blocks than pixels are true', () => {
+    const scenario = 'v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.4&blocks=1000';
+    checker.check(scenario, [...lottery.oracles, ...shared.oracles]);
+    assert.deepEqual(checker.takeFailures(), []);
+  });
 
 slowTest(
   'the random scenarios reach the oracles: all of them with --long, and most with --all',
