@@ -1,7 +1,7 @@
 // What the page offers around the stage can be used, and does what it says.
 
 import { addressHas, openAlgorithm } from './support/header.js';
-import { PHONE } from './support/stage.js';
+import { PHONE, positionOf, stageOf } from './support/stage.js';
 import { expect, test } from './support/test.js';
 
 test('each algorithm’s button returns to its last run in this tab', async ({ page, context }) => {
@@ -64,4 +64,16 @@ test('More controls shows every control whole', async ({ page }) => {
     for (const control of await page.locator('.control').all())
       await expect(control, `${width} px`).toBeInViewport({ ratio: 0.99 });
   }
+});
+
+test('“No failure found” does not stay beside a run that fails', async ({ page }) => {
+  await page.goto('./#v=2&alg=om&n=4&t=1&messengers=lockstep&at=9s');
+  const result = page.locator('[data-action=find-failure]');
+  await result.click();
+  await expect(result).toContainText('No failure found');
+  await stageOf(page).click({ position: await positionOf(page, 1) });
+  await page.locator('[data-action=split]').click();
+  await page.locator('[data-action=picked]').click();
+  await expect(page.locator('[data-verdict=violated]').first()).toBeAttached();
+  await expect(result).toHaveCount(0);
 });

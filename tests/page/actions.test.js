@@ -110,3 +110,9 @@ test('painting in mid-run starts from what is shown', () => {
   assert.deepEqual(painted.trace.header.inputs, shown.with(5, 1));
   assert.notDeepEqual(shown, run.trace.header.inputs);
 });
+
+test('a crash from the start counts only the entries that are gone afterwards', () => {
+  const end = momentOf('v=2&alg=om&n=4&t=1&schedule=crash-1-at-0ms,restart-1-at-20ms');
+  const { text, droppedCount } = addFault(end, { kind: 'crash', node: 1 });
+  assert.deepEqual([parseParams(text).schedule, droppedCount], ['crash-1-at-0ms', 1]);
+});

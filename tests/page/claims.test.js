@@ -178,6 +178,30 @@ test('a message that a traitor was made to send is not said to be honest', () =>
   assert.deepEqual(checker.takeFailures(), []);
 });
 
+for (const [name, scenario, tick] of [
+  [
+    'a merchant that has become an attacker',
+    'lottery&n=8&t=1&strategy=private&power=0.4&confirmations=2&blocks=5&schedule=corrupt-0-at-400ms&seed=3',
+  ],
+  [
+    'a message that is changed twice',
+    'om&n=4&t=1&messengers=lockstep&schedule=alter-0-to-1-msg-1-says-r,alter-0-to-1-msg-1-says-a',
+  ],
+  ['a crash and a restart at once', 'om&n=4&t=1&schedule=crash-1-at-0ms,restart-1-at-0ms'],
+  [
+    'a copy of a vote that is in time',
+    'neighbours&n=3&update=sync&schedule=duplicate-0-to-1-msg-1-by-1ms',
+  ],
+  ['nodes that never start', 'neighbours&n=3&schedule=crash-0-at-0ms,crash-2-at-0ms'],
+  ['an order that is never given', 'om&n=3&t=1&messengers=lockstep&schedule=crash-0-at-0ms'],
+  ['a dropped message', 'om&n=3&messengers=lockstep&schedule=drop-0-to-1-msg-1', 0],
+])
+  test(`the claims about ${name} are true`, () => {
+    const { oracles } = ALGORITHMS[scenario.split('&')[0]];
+    checker.check(`v=2&alg=${scenario}`, [...oracles, ...shared.oracles], [tick ?? []].flat());
+    assert.deepEqual(checker.takeFailures(), []);
+  });
+
 const FORKING = 'v=2&alg=lottery&n=4&client=conflicting&confirmations=1&blocks=4&block_time=100ms';
 for (const [name, scenario, words] of [
   [

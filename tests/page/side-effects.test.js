@@ -282,13 +282,14 @@ test('if nothing fails with these faulty nodes, the search says so, and goes on 
     ['sm&n=4&m=1&t=2', /“Commander” was changed to “a traitor/],
   ])) {
     const page = await open(`v=2&alg=${keys}`, 300);
+    const hadTraitors = page.parsed().faulty.length > 0;
     const count = page.parsed().faulty.length || 1;
     await page.check();
     assert.ok(page.run()?.report.violations.length, keys);
     assert.equal(page.parsed().faulty.length, count, keys);
     assert.match(
       page.state().notices[0].message,
-      /^The search found no violation with the traitors you chose/,
+      hadTraitors ? /no violation with the traitors/ : /no violation without traitors/,
     );
     assert.match(page.state().notices[0].message, change);
   }

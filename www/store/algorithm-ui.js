@@ -105,7 +105,7 @@
  *   `main` property first, and a property with the relevance `none` has no badge
  * @property {(run: Run, tick: number, property: string) => 'unjudged' | 'unseen' | null}
  *   [heldCaveat] why a property that holds means less than its name. `unjudged`: there is nothing to
- *   judge yet, so its badge is hollow. `unseen`: the node that it is about has not seen the failure,
+ *   judge, so its badge is hollow. `unseen`: the node that it is about has not seen the failure,
  *   so its badge has the label `verdict-unseen.<property>`
  * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
  *   the page offers no search for a failing run

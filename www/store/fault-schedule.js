@@ -220,16 +220,16 @@ export function addFault(moment, fault) {
   const tick = isContinued ? continuationTick(moment, fault) : effectiveTick(moment, fault);
   const entry = formatEntry({ ...moment, now: tick }, fault);
   const rivals = tick < now ? rivalEntryPrefixes(fault, entry) : [];
-  const keptEntries = survivingEntries({ ...moment, now: Math.max(now, tick) }).filter(
-    (kept) => !rivals.some((prefix) => kept.startsWith(prefix)),
-  );
+  const entries = survivingEntries({ ...moment, now: Math.max(now, tick) });
+  const keptEntries = entries.filter((kept) => !rivals.some((prefix) => kept.startsWith(prefix)));
+  const isAddedAgain = entries.includes(entry) && !keptEntries.includes(entry);
   return {
     text: withParams(scenario, {
       schedule: [...keptEntries, entry],
       ...(isContinued && raisedLimit(moment, tick)),
     }),
     edit: { ...fault, ...senderAndReceiver, tick },
-    droppedCount: (run.report.schedule?.length ?? 0) - keptEntries.length,
+    droppedCount: (run.report.schedule?.length ?? 0) - keptEntries.length - Number(isAddedAgain),
   };
 }
 

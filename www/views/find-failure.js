@@ -36,7 +36,9 @@ export const mount = defineView(({ store, query }, { commands }) => {
       const view = state.programs?.checkView;
       const result = view?.searchResult(state);
       const hasFailed = Boolean(run?.report.violations.length);
-      if (hasFailed && !result && !state.check.isBusy) return nothing;
+      // An earlier “No failure found” would contradict a run that the user has since made fail.
+      const isFoundRun = result && state.check.report?.violation;
+      if (hasFailed && !isFoundRun && !state.check.isBusy) return nothing;
       const label = view?.buttonText(state, 'check-find') ?? t('check-find');
       const popover = html`<div id="search-result" popover><p>${result?.sentences}</p>
         ${hasFailed ? nothing : linkButton('search-again', label, searchAgain)}</div>`;

@@ -35,8 +35,13 @@ control-rule = Regel
     .offer = { $name }({ $m }) mit { $n } Generälen verwenden
 generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit die Zahl der Verräter
     gleich bleibt.
-generals-check-others = Mit den Verrätern, die du gewählt hast, ließ sich keine Verletzung finden.
-    Deshalb hat die Suche andere Generäle zu Verrätern gemacht.
+generals-check-others =
+    { $count ->
+        [0] Ohne Verräter ließ sich keine Verletzung finden. Deshalb hat die Suche Läufe mit einem
+            Verräter ausprobiert.
+       *[other] Mit den Verrätern deines Laufs ließ sich keine Verletzung finden. Deshalb hat die
+            Suche andere Generäle zu Verrätern gemacht.
+    }
 control-messengers = Boten
 
 ## The names of settings.
@@ -473,8 +478,9 @@ story-relay =
     { $round ->
         [2] Runde 2: Die Leutnants geben die erhaltenen Befehle weiter.
         [3] Runde 3: Die Leutnants geben die erhaltenen Berichte weiter.
-       *[other] Runde { $round } beginnt.
+       *[other] { story-relay.plain }
     }
+    .plain = Runde { $round } beginnt.
     .followed =
         { $round ->
             [2] Runde 2: Die Leutnants berichten einander und { INFLECT($node, "dem") }, welchen
@@ -536,7 +542,7 @@ sm-story-order = Der Befehlshaber signierte den Befehl { $value } und schickte i
 sm-story-relay =
     { $round ->
         [2] Runde 2: Wer einen neuen Befehl erhalten hat, signiert ihn und gibt ihn weiter.
-       *[other] Runde { $round } beginnt.
+       *[other] { story-relay.plain }
     }
 story-signed =
     .collusion =

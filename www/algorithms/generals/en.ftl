@@ -34,8 +34,12 @@ control-rule = Rule
         }.
     .offer = Use { $name }({ $m }) with { $n } generals
 generals-control-swapped = Another general has changed sides to keep the number of traitors the same.
-generals-check-others = The search found no violation with the traitors you chose, so it tried other
-    generals as traitors.
+generals-check-others =
+    { $count ->
+        [0] The search found no violation without traitors, so it tried runs with a traitor.
+       *[other] The search found no violation with the traitors of your run, so it tried other
+            generals as traitors.
+    }
 control-messengers = Messengers
 
 ## The names of settings.
@@ -474,8 +478,9 @@ story-relay =
     { $round ->
         [2] Round 2: the lieutenants pass on the orders they received.
         [3] Round 3: the lieutenants pass on the reports they received.
-       *[other] Round { $round } begins.
+       *[other] { story-relay.plain }
     }
+    .plain = Round { $round } begins.
     .followed =
         { $round ->
             [2] Round 2: the lieutenants tell { $node } and each other which order they received.
@@ -533,7 +538,7 @@ sm-story-order = The commander signed the order to { $value } and sent it to { $
 sm-story-relay =
     { $round ->
         [2] Round 2: each lieutenant that received a new order signs it and passes it on.
-       *[other] Round { $round } begins.
+       *[other] { story-relay.plain }
     }
 story-signed =
     .collusion = { CAPITALIZE($node) } accepted the lie { $chain }, because traitors can sign for each other.

@@ -145,10 +145,15 @@ function roundEntries(run, followed) {
     );
   const key = followed === null ? 'story-relay' : 'story-relay.followed';
   const node = nodePhrase(header, followed ?? COMMANDER);
+  const arrivals = eventsByKind(run.trace).events('arrive');
+  const roundsWithArrivals = new Set(arrivals.map((event) => events.round[event]));
   return Array.from(
     group(relays, (event) => events.round[event]),
-    ([round, [first]]) =>
-      eventEntry(run, first, tFor(header, key, { round, previous: round - 1, node })),
+    ([round, [first]]) => {
+      // If nothing has arrived, there is nothing to pass on.
+      const id = roundsWithArrivals.has(round - 1) ? key : 'story-relay.plain';
+      return eventEntry(run, first, tFor(header, id, { round, previous: round - 1, node }));
+    },
   );
 }
 

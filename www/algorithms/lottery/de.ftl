@@ -76,8 +76,13 @@ exam-forks = Welche Blöcke sind verwaist?
         einen früheren Zeitpunkt.
     .open = Diese Aufgabe ist nicht lösbar, weil ein Fork noch offen ist und der Baum nicht zeigt,
         welchem Zweig jeder Miner folgt. Wähle einen anderen Zeitpunkt.
-lottery-check-others = Mit den Angreifern, die du gewählt hast, ließ sich keine Verletzung finden.
-    Deshalb hat die Suche andere Miner zu Angreifern gemacht.
+lottery-check-others =
+    { $count ->
+        [0] Ohne Angreifer ließ sich keine Verletzung finden. Deshalb hat die Suche Läufe mit einem
+            Angreifer ausprobiert.
+       *[other] Mit den Angreifern deines Laufs ließ sich keine Verletzung finden. Deshalb hat die
+            Suche andere Miner zu Angreifern gemacht.
+    }
 blocks-hint =
     .dice = per Würfel Gewinner wählen
     .win = Einen Block gewinnen lassen

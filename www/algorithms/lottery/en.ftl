@@ -74,8 +74,12 @@ exam-forks = Which blocks are stale?
         earlier moment.
     .open = This question cannot be answered, because a fork is still unresolved and the tree does
         not show which branch each miner follows. Choose another moment.
-lottery-check-others = The search found no violation with the attackers you chose, so it tried other
-    miners as attackers.
+lottery-check-others =
+    { $count ->
+        [0] The search found no violation without attackers, so it tried runs with an attacker.
+       *[other] The search found no violation with the attackers of your run, so it tried other miners
+            as attackers.
+    }
 blocks-hint =
     .dice = press dice to pick a winner
     .win = Let it win a block

@@ -134,10 +134,17 @@ const judgedFrom = memoizeWeak(({ trace, index: { faults } }) => {
  */
 export function heldCaveat(run, tick, property) {
   if (tick < (judgedFrom(run)[property] ?? 0)) return 'unjudged';
-  const entries = property === 'no_double_spend' ? ledgerOf(run)?.entries(tick) : [];
-  const isSpentTwice = entries?.some(
-    ({ payment, shipment }) =>
-      shipment && versionsInLongestChains(run, tick, payment.id).includes(VERSION.b),
+  const ledger = property === 'no_double_spend' ? ledgerOf(run) : null;
+  if (!ledger) return null;
+  const chain = chainOf(run);
+  const sold = ledger
+    .entries(tick)
+    .flatMap(({ payment, shipment }) => (shipment ? payment.id : []));
+  // The property says nothing about a merchant that has become an attacker.
+  const head = chain.head(tick, ledger.merchant);
+  if (sold.some((id) => chain.depthIn(id, head)?.value === VERSION.b)) return 'unjudged';
+  const isSpentTwice = sold.some((id) =>
+    versionsInLongestChains(run, tick, id).includes(VERSION.b),
   );
   return isSpentTwice ? 'unseen' : null;
 }

@@ -118,11 +118,6 @@ neighbours-flaw =
             [one] Stimme wurde
            *[other] Stimmen wurden
         } verändert oder gefälscht.
-    .late =
-        { CAPITALIZE($who) }: Die { $count ->
-            [one] Stimme kam
-           *[other] Stimmen kamen
-        } verspätet an.
     .outdated =
         { CAPITALIZE($who) }: Die { $count ->
             [one] Stimme war

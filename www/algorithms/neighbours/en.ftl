@@ -114,11 +114,6 @@ neighbours-flaw =
             [one] vote from { $who } was
            *[other] votes from { $who } were
         } altered or forged.
-    .late =
-        The { $count ->
-            [one] vote
-           *[other] votes
-        } from { $who } arrived late.
     .outdated =
         The { $count ->
             [one] vote from { $who } was

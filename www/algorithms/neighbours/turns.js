@@ -138,21 +138,20 @@ export const countDraws = (asked) => rollup(asked, ({ length }) => length, Numbe
 
 /**
  * Returns the reason why a counted vote may differ from its sender's current value: `lie`,
- * `altered`, `late` or `outdated`. Returns null if there is nothing wrong with the vote.
+ * `altered` or `outdated`. Returns null if there is nothing wrong with the vote.
  * @param {Run} run
  * @param {Turn} turn
  * @param {number} id a message
  */
 export function findFlaw({ trace: { messages }, index }, turn, id) {
   if (index.carriesFalseValue(id)) return index.isLie(id) ? 'lie' : 'altered';
-  if (index.faults.appliedTo(id).some(({ kind }) => kind !== 'alter')) return 'late';
   const currentValue = index.votes.heldValue(turn.tick - 1, messages.from[id]);
   return messages.value[id] === currentValue ? null : 'outdated';
 }
 
 /**
- * Returns notes on a node's turn, such as "Late vote from node 2." They mention the node's own
- * vote, false or late votes, senders that were down, a tie, or too few votes.
+ * Returns notes on a node's turn, such as "Node 2 lied." They mention the node's own
+ * vote, false or outdated votes, senders that were down, a tie, or too few votes.
  * @param {Run} run
  * @param {Turn} turn
  */

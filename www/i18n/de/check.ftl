@@ -1,8 +1,13 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Fehlschlag suchen
-check-others = Mit den fehlerhaften Knoten, die du gewählt hast, schlug kein Lauf fehl. Deshalb hat
-    die Suche andere Knoten fehlerhaft gemacht.
+check-others =
+    { $count ->
+        [0] Ohne fehlerhafte Knoten schlug kein Lauf fehl. Deshalb hat die Suche Läufe mit einem
+            fehlerhaften Knoten ausprobiert.
+       *[other] Mit den fehlerhaften Knoten deines Laufs schlug kein Lauf fehl. Deshalb hat die Suche
+            andere Knoten fehlerhaft gemacht.
+    }
 check-folded = Weitere Schritte, die zum Fehlschlag geführt haben
 check-model-n = Knoten (n)
 check-model-t_max = Fehlerhaft (t)

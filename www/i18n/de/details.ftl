@@ -39,6 +39,7 @@ details-times = Zeitlicher Ablauf
 details-outcome =
     .unsent = Die Nachricht wurde noch nicht gesendet.
     .in-transit = Die Nachricht ist unterwegs { INFLECT($to, "zu") }.
+    .dropped = { CAPITALIZE($to) } wird die Nachricht nicht erhalten.
     .unread = Die Nachricht ist angekommen, aber { $to } hat sie noch nicht gelesen.
     .late = Die Nachricht kam zu spät und wurde nicht gezählt.
     .delivered = Die Nachricht wurde zugestellt.

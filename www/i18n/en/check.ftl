@@ -1,8 +1,12 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Find a run that fails
-check-others = No run failed with the faulty nodes you chose, so the search tried making other
-    nodes faulty.
+check-others =
+    { $count ->
+        [0] No run failed without faulty nodes, so the search tried runs with a faulty node.
+       *[other] No run failed with the faulty nodes of your run, so the search tried making other
+            nodes faulty.
+    }
 check-folded = Other steps that led to the failure
 check-model-n = Nodes (n)
 check-model-t_max = Faulty (t)

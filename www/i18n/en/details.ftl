@@ -42,6 +42,7 @@ details-times = Timing
 details-outcome =
     .unsent = The message has not been sent yet.
     .in-transit = The message is on its way to { $to }.
+    .dropped = The message will not reach { $to }.
     .unread = The message has arrived, but { $to } has not read it yet.
     .late = The message arrived too late to be counted.
     .delivered = The message was delivered.

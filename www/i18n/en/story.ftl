@@ -51,9 +51,9 @@ story-arrival =
        *[other] , which never arrived.
     }
 story-more =
-    The same happens to { $count ->
-        [one] 1 more message
-       *[other] { $count } more messages
+    The same happens { $count ->
+        [one] 1 more time
+       *[other] { $count } more times
     } with the same sender and receiver.
     .omitted =
         The Story omits { $count ->

@@ -285,10 +285,12 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
         linkButton('seek', timeInRun(run, tick), () => store.dispatch({ type: 'seek', now: tick })),
       ),
   );
+  const isDropped = run.index.faults.appliedTo(id).some(({ kind }) => kind === 'drop');
+  const underWay = isDropped ? 'dropped' : 'in-transit';
   /** @type {string} */
   let status = finalOutcome(run.trace, id);
   if (ARRIVED_OUTCOMES.includes(outcome) && now < handled[id]) status = 'unread';
-  if (now < Math.min(arrived[id], ticks)) status = now < departed[id] ? 'unsent' : 'in-transit';
+  if (now < Math.min(arrived[id], ticks)) status = now < departed[id] ? 'unsent' : underWay;
   const to = nodePhrase(header, messages.to[id]);
   const text = tFor(header, `details-outcome.${status}`, { to });
   return section(t('details-times'), facts(times), html`<p class="small">${text}</p>`);

@@ -30,9 +30,11 @@ const CHOSEN_LIES_MAX = 6;
 export function inputsText(run) {
   const { header } = run.trace;
   // Query tick -1, so that faults scheduled at tick 0 do not yet apply.
-  const inputs = runningHonestNodes(run, -1).map((node) =>
-    run.index.votes.valueAfterRound(0, node),
-  );
+  const inputs = runningHonestNodes(run, -1).map((node) => {
+    // A node that crashes before it starts has an input, but does not record it.
+    const unrecorded = run.index.faults.isCrashed(0, node) ? header.inputs[node] : null;
+    return run.index.votes.valueAfterRound(0, node) ?? unrecorded ?? null;
+  });
   return joinSentences(
     inputs.length > 0 && t('story-inputs', { counts: countsText(header, inputs) }),
     byzantineText(header),

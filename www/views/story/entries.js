@@ -17,6 +17,7 @@ import { nodesPhrase } from '../../ui/names.js';
 import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
 
 /** @import { Header, Violation } from '../../pkg/types.js' */
+/** @import { AppliedFault } from '../../trace/faults.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /**
@@ -83,8 +84,8 @@ function completeStory(run, { startText, entries: algorithmEntries, ...ending })
   const faults = reportedFaults(run);
   // Within a tick, report crashes and message faults last: a message is sent before a fault hits
   // it, and a crash ends its node's activity.
-  const comesLastInTick = (/** @type {(typeof faults)[0]} */ { kind, message }) =>
-    kind === 'crash' || message !== null;
+  const comesLastInTick = (/** @type {(typeof faults)[0]} */ fault) =>
+    fault.message !== null || (fault.kind === 'crash' && !isUndoneAtOnce(fault, faults));
   const all = [
     ...faultEntries(
       run,
@@ -113,6 +114,16 @@ function completeStory(run, { startText, entries: algorithmEntries, ...ending })
     { ...lastEntry(run, ending, violations), momentNames },
   ];
 }
+
+/**
+ * Whether the node of a crash restarts in the same tick.
+ * @param {AppliedFault} crash
+ * @param {AppliedFault[]} faults
+ */
+const isUndoneAtOnce = ({ event, tick, node }, faults) =>
+  faults.some(
+    (one) => one.kind === 'restart' && one.node === node && one.tick === tick && one.event > event,
+  );
 
 /**
  * One entry for each tick with violations. It names them all, but explains only the main one.
@@ -250,9 +261,10 @@ function faultEntries(run, faults) {
     ({ kind, message }) => !(kind === 'alter' && message !== null && run.index.deviates(message)),
   );
   // Group faults of the same kind on the same link, and report only the first of each group.
-  const faultGroups = group(others, ({ event, kind, node, peer, message }) =>
-    message === null ? event : `${kind} ${node} ${peer}`,
-  );
+  const faultGroups = group(others, ({ event, kind, node, peer, message }) => {
+    const newValue = kind === 'alter' ? run.trace.events.value[event] : '';
+    return message === null ? event : `${kind} ${node} ${peer} ${newValue}`;
+  });
   return [...group(faultGroups.values(), ([{ kind }]) => kind).values()].flatMap((groupsOfKind) =>
     groupsOfKind.slice(0, REPORTED_FAULTS_MAX).map(([{ event }, ...repeats], i) => {
       const omitted =

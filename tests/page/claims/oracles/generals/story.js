@@ -128,6 +128,11 @@ const beginsRound = (context, round) =>
   isLabelled(context, round) &&
   sendsOf(context.run).find((event) => event.round === round)?.tick === context.tick;
 
+/** Whether a round begins, and something has arrived in the round before it. */
+const passesOn = (context, round) =>
+  beginsRound(context, round) &&
+  context.run.messages.some((one) => one.round === round - 1 && one.outcome === 'arrive');
+
 /**
  * Whether an entry of the Story is at the moment of a message, and names its round.
  * @type {(context: Context, message: Message) => boolean}
@@ -171,13 +176,14 @@ const rounds = [
     (context) => new Set(ordersIn(context).map(({ value }) => value)).size > 1,
   ),
   sentence(
-    'Round {number}[ begins|: the lieutenants pass on the orders they received|: the lieutenants pass on the reports they received].',
-    (context, round) => beginsRound(context, round) && context.followed === null,
+    'Round {number}: the lieutenants pass on the [orders|reports] they received.',
+    (context, round) => passesOn(context, round) && context.followed === null,
   ),
+  sentence('Round {number} begins.', beginsRound),
   sentence(
     'Round {number}: the lieutenants tell {node} and each other [which order they received|what they heard in round {number}].',
     (context, round, node, previous = 1) =>
-      beginsRound(context, round) && node === context.followed && previous === round - 1,
+      passesOn(context, round) && node === context.followed && previous === round - 1,
   ),
   sentence(OVERLAP, (context) => {
     const first = sendsOf(context.run).find(({ round }) => round > 1);

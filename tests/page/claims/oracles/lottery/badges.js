@@ -46,6 +46,14 @@ const isSpentTwice = (run, tick) =>
       .some((found) => found && found.version !== value),
   );
 
+/** Whether the merchant's chain now has the other version of a payment for which it has shipped. */
+const hasSeenSpend = (run, tick) =>
+  run
+    .upTo(tick, 'ship')
+    .some(
+      ({ node, subject }) => placeOf(lotteryOf(run).head(tick, node), subject)?.version === 'b',
+    );
+
 export const oracles = [
   claim(
     'In the end, all correct miners share the confirmed blocks of the longest chain among them, except perhaps its newest block.',
@@ -85,7 +93,11 @@ export const oracles = [
       const hollow = tick < run.end || run.report.limit ? 'open' : 'vacuous';
       for (const [property, label, applies] of /** @type {const} */ ([
         ['finality', 'Finality', hasConfirmed],
-        ['no_double_spend', 'No double spend', run.upTo(tick, 'ship').length > 0],
+        [
+          'no_double_spend',
+          'No double spend',
+          run.upTo(tick, 'ship').length > 0 && !hasSeenSpend(run, tick),
+        ],
       ])) {
         const badge = passages.find(({ view, text }) => view === 'badge' && text.startsWith(label));
         if (badge && verdictAt(run, tick, property) === 'held')
@@ -105,6 +117,7 @@ export const oracles = [
         .upTo(tick, 'ship')
         .some(({ subject }) => longestVersions(run, tick, subject).includes('b'));
       expect(badge.text.startsWith(UNSEEN_DOUBLE_SPEND), isSpent, badge.text);
+      expect(hasSeenSpend(run, tick), false, badge.text);
     },
   ),
   fact('no chain has both versions of a payment', ({ tick }, run, expect) => {

@@ -30,7 +30,6 @@ const NEIGHBOURS = String.raw`\d+ (?:× [a-h?]|liars?|crashed)`;
 const FLAWS = {
   lie: 'lied',
   'altered or forged vote': 'altered or forged',
-  'late vote': 'arrived late',
   'outdated vote': 'out of date',
 };
 

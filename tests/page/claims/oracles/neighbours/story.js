@@ -56,9 +56,7 @@ const isViolated = ({ run, tick }, property) =>
 /** The sentences that Ben-Or has, too. */
 export const ofAllVotes = [
   sentence(`The ${GROUP} had {counts} as their initial values.`, ({ run }, group, counts) => {
-    const started = run.all('hold').filter(({ round }) => round === 0);
-    const nodes = groupAt(run, -1, group);
-    const inputs = started.filter(({ node }) => nodes.includes(node)).map(({ value }) => value);
+    const inputs = groupAt(run, -1, group).map((node) => run.inputs[node]);
     return areCounts(counts, inputs);
   }),
   sentence('and {number} [has|have] decided.', ({ run, tick, group }, count) => {

@@ -322,7 +322,6 @@ export function followsRule(run, turn) {
  */
 export function flawOf(run, turn, vote) {
   if (isFalse(vote)) return vote.isLie ? 'lie' : 'altered or forged vote';
-  if (vote.faults.some((kind) => ['delay', 'duplicate'].includes(kind))) return 'late vote';
   return vote.value === valueAt(run, turn.tick - 1, vote.from) ? undefined : 'outdated vote';
 }
 

@@ -123,7 +123,13 @@ export const oracles = [
   ),
   aboutMessage(
     'The message is on its way to {node}.',
-    ({ departed, ended, to }, { tick }, node) => departed <= tick && tick < ended && node === to,
+    ({ departed, ended, to, faults }, { tick }, node) =>
+      departed <= tick && tick < ended && node === to && !faults.includes('drop'),
+  ),
+  aboutMessage(
+    'The message will not reach {node}.',
+    ({ ended, to, outcome: last }, { tick }, node) =>
+      tick < ended && node === to && ['lose', 'cut'].includes(last),
   ),
   aboutMessage(
     'The message has arrived, but {node} has not read it yet.',

@@ -174,11 +174,12 @@ export const oracles = [
     (context, ...said) => isLieReported(context, said),
   ),
   sentence(
-    'The same happens to {number} more message[s|] with the same sender and receiver.',
+    'The same happens {number} more time[s|] with the same sender and receiver.',
     ({ run, event }, count) => {
       const alike = run
         .all(event.kind)
-        .filter(({ node, peer }) => node === event.node && peer === event.peer);
+        .filter(({ node, peer }) => node === event.node && peer === event.peer)
+        .filter(({ kind, value }) => kind !== 'alter' || value === event.value);
       return alike.filter((one) => one.kind !== 'alter' || !isLie(run, one)).length === count + 1;
     },
   ),
@@ -243,6 +244,19 @@ export const oracles = [
     const ticks = story.map(({ tick }) => tick);
     expect(ticks, [0, ...ticks.slice(1, -1).sort((a, b) => a - b), run.end]);
   }),
+  fact(
+    'the Story has the crashes and restarts of a node in their order',
+    ({ story }, run, expect) => {
+      const told = story.flatMap(({ text }) => {
+        const [, name, verb] = text.match(/^(?:The commander|\w+ (\d+)) (crash|restart)ed\./) ?? [];
+        return verb ? { node: Number(name ?? 0), kind: verb } : [];
+      });
+      const happened = run.all('crash', 'restart');
+      if (told.length !== happened.length) return;
+      const kindsOf = (all, id) => all.filter(({ node }) => node === id).map(({ kind }) => kind);
+      for (const { node } of told) expect(kindsOf(told, node), kindsOf(happened, node), node);
+    },
+  ),
   fact('no entry of the Story repeats the one before it', ({ story }, _, expect) => {
     story.slice(1).forEach(({ text }, i) => expect(text === story[i].text, false, text));
   }),
