@@ -17,6 +17,14 @@ pub(crate) fn install_handler() -> io::Result<()> {
     flag::register(SIGINT, INTERRUPTED.clone()).map(drop)
 }
 
+/// Keeps this thread from handling Ctrl+C. In a pipeline, Ctrl+C also ends the input. The thread that
+/// reads it must have run the handler by then, or it would take a partial result for a complete one.
+#[cfg(unix)]
+pub(crate) fn leave_to_other_threads() {
+    use nix::sys::signal::{SigSet, Signal};
+    SigSet::from(Signal::SIGINT).thread_block().expect("SIGINT can be blocked");
+}
+
 /// The exit code of a subcommand: `code`, unless the user has pressed Ctrl+C.
 pub(crate) fn exit_code_or(code: u8) -> u8 {
     if is_interrupted() { EXIT_INTERRUPTED } else { code }

@@ -150,6 +150,8 @@ fn print_completions(shell: Shell) -> io::Result<u8> {
 fn main() -> ExitCode {
     // Run on a new thread with a large stack, because the main thread has only 1 MB on Windows.
     let thread = std::thread::Builder::new().stack_size(threads::STACK_BYTES).spawn(execute);
+    #[cfg(unix)]
+    interrupt::leave_to_other_threads();
     let result = thread.expect("the system starts a thread").join();
     result.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
 }

@@ -3,7 +3,10 @@
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::os::unix::fs::PermissionsExt;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
+
+use nix::sys::signal::{Signal, kill};
+use nix::unistd::Pid;
 
 use crate::support::command::{bivouac, call};
 use crate::support::folder::Folder;
@@ -29,7 +32,7 @@ fn start(arguments: &[&str]) -> Child {
 fn interrupt(mut child: Child, is_far_enough: impl Fn(&str) -> bool) -> (Option<i32>, String) {
     let mut lines = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
     lines.find(|line| is_far_enough(line)).expect("the command makes progress");
-    Command::new("sh").args(["-c", &format!("kill -INT {}", child.id())]).status().unwrap();
+    kill(Pid::from_raw(child.id().cast_signed()), Signal::SIGINT).unwrap();
     let code = child.wait().unwrap().code();
     (code, lines.collect())
 }
@@ -85,15 +88,19 @@ fn an_interrupted_grade_keeps_the_earlier_file_and_its_finished_rows() {
     assert!(partial.contains("floodset.py,1,1,1,"), "{partial}");
 }
 
-/// The error about the second line shows that the first has been run.
+/// The error about the second line shows that the first has been run. The input ends right after
+/// Ctrl+C, as in a pipeline, and the repetitions vary which of the two the command notices first.
 #[test]
 fn an_interrupted_list_of_runs_keeps_the_earlier_file_and_its_finished_runs() {
-    let partial = partial_result("list", |out| {
-        let mut child = start(&["run", "-", "--out", out]);
-        child.stdin.as_mut().unwrap().write_all(b"alg=om&n=4\nalg=none\n").unwrap();
-        interrupt(child, |line| line.contains("line 2"))
-    });
-    assert_eq!(partial, call(&["run", "alg=om&n=4"], "").out);
+    let first_run = call(&["run", "alg=om&n=4"], "").out;
+    for _ in 0..50 {
+        let partial = partial_result("list", |out| {
+            let mut child = start(&["run", "-", "--out", out]);
+            child.stdin.as_mut().unwrap().write_all(b"alg=om&n=4\nalg=none\n").unwrap();
+            interrupt(child, |line| line.contains("line 2"))
+        });
+        assert_eq!(partial, first_run);
+    }
 }
 
 #[test]
