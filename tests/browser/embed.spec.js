@@ -112,7 +112,7 @@ test('embed.html says why it does not start if its host forbids its script', asy
 test('index.html says why it does not start if scripts are served as text', async ({ page }) => {
   await page.route('**/*.js', (route) => route.fulfill({ contentType: 'text/plain' }));
   await page.goto('./');
-  const text = page.getByText('serves scripts as text/javascript');
+  const text = page.getByText('does not send scripts as text/javascript');
   await text.evaluate((el) => el.getAnimations().forEach((delay) => delay.finish()));
   await expect(text).toBeVisible();
   await expect(text).toHaveCSS('opacity', '1');

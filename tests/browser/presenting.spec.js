@@ -106,6 +106,9 @@ for (const [way, { query, zoom, key }] of Object.entries(WAYS)) {
     test.slow();
     for (const name of IS_LONG ? lessonNames() : ['three-generals']) {
       await open(page, `lesson=${name}`);
+      // Outside a deck, Page Down leads through a lesson only in full screen.
+      if (!key) await page.keyboard.press('f');
+      await page.waitForFunction(() => document.fullscreenElement);
       const headings = lessonOf(name).steps.map(({ heading }) => heading);
       const seen = new Set();
       // Page Down leads through the question, the run and the answer of each step.

@@ -18,7 +18,7 @@ import { noticeAction } from '../store/state.js';
 import { loadSpacetimeRenderer } from '../views/stage/frame.js';
 import { checkAnswers, readLesson } from './check.js';
 import { chooseSeeds, drawExercise, isExercise, withExercise } from './exercise.js';
-import { homeworkFingerprint } from './homework/fingerprint.js';
+import { homeworkFingerprint } from './fingerprint.js';
 import { worldScenario } from './show.js';
 import { startTick, withSettings } from './settings.js';
 import { requestErrorText } from '../i18n/core-texts.js';

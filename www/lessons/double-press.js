@@ -7,7 +7,7 @@ const SHIELD_MS = 400;
 
 const BUTTONS = '#lesson button, .lesson-card';
 /** The buttons in these groups stay in place, and are meant to be pressed several times in a row. */
-const REPEATABLE_GROUPS = '.stepper, .letter-keys, .lesson-moves, .lies';
+const REPEATABLE_GROUPS = '.stepper, .letter-keys, .lesson-moves, .lesson-position, .lies';
 
 /**
  * After a click on a lesson's button, briefly covers that spot with an invisible element. A click's

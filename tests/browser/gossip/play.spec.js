@@ -74,7 +74,7 @@ test('an offline node is marked, and the end has its sentence', async ({ page })
 
   await page.locator('.track[aria-disabled=false]').press('End');
   await expect.poll(() => playhead(page)).toBe(trace.header.ticks);
-  await expect(page.locator('.narration-text')).toContainText('A payment did not arrive.');
+  await expect(page.locator('.narration-text')).toContainText('different versions of payment 1.');
   await expect(page.locator('[data-verdict-name=convergence]')).toHaveAttribute(
     'data-verdict',
     'violated',

@@ -258,7 +258,7 @@ test('Share does not report a file that was saved for another lesson or run', as
 });
 
 test('the manifest and the launch page keep a title, except what XML forbids', async ({ page }) => {
-  const forbidden = '\u0001\u000B\u001F\uFFFE\uFFFF';
+  const forbidden = '\u0001\u0008\u001F\uFFFE\uFFFF';
   const files = await packageOf(page, ownLesson(`${TITLE}${forbidden}🏕`, prose()));
   const title = `${TITLE}${' '.repeat(forbidden.length)}🏕`;
   await launch(page, files, 'none');

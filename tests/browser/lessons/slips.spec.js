@@ -44,7 +44,7 @@ async function pressTwice(page, button, press, expectEffect) {
 
 for (const [name, options] of Object.entries({ tap: PHONE, click: {} }))
   test.describe(`a double ${name}`, () => {
-    test.use({ ...options, contextOptions: { reducedMotion: 'reduce' } });
+    test.use({ ...options, keepsPressShields: true, contextOptions: { reducedMotion: 'reduce' } });
     /** @type {(page: Page) => (x: number, y: number) => Promise<void>} */
     const pressIn = (page) => (x, y) =>
       name === 'tap' ? page.touchscreen.tap(x, y) : page.mouse.click(x, y);

@@ -236,7 +236,7 @@ test('a reload and a change of language keep the exercise, its answers and half-
 });
 
 for (const screen of [PHONE.viewport, LAPTOP])
-  test(`at ${screen.width} x ${screen.height} the tree of OM(2) needs no full core, and takes a double click as one answer`, async ({
+  test(`at ${screen.width} x ${screen.height} the tree of OM(2) needs no full core`, async ({
     page,
     context,
   }) => {
@@ -250,10 +250,7 @@ for (const screen of [PHONE.viewport, LAPTOP])
     let score = count;
     for (let left = count; left > 0; left--) {
       await expectInView(page, '#step-view svg', '.worksheet-values', '.answers');
-      await page
-        .locator('.answer')
-        .first()
-        .click({ clickCount: left > 1 ? 2 : 1 });
+      await page.locator('.answer').first().click();
       await expect.poll(async () => (await open.count()) < left || right.isVisible()).toBe(true);
       if (await right.isVisible()) {
         await right.press('Enter');

@@ -11,8 +11,19 @@ const TRANSLATION_ERROR = /^Translation /;
 // instead of letting the check below match nothing.
 expect(() => t('no-such-key')).toThrow(TRANSLATION_ERROR);
 
+/**
+ * A test presses buttons faster than any user, and so would hit the shield against double presses.
+ * Playwright would then scroll the page to get around it.
+ */
+function removePressShields() {
+  const remove = () => document.querySelector('.press-shield')?.remove();
+  addEventListener('click', () => setTimeout(remove), { capture: true });
+}
+
 export const test = base.extend({
-  context: async ({ context }, use) => {
+  keepsPressShields: [false, { option: true }],
+  context: async ({ context, keepsPressShields }, use) => {
+    if (!keepsPressShields) await context.addInitScript(removePressShields);
     const mistakes = new Set();
     context.on('console', (message) => {
       if (TRANSLATION_ERROR.test(message.text())) mistakes.add(message.text());

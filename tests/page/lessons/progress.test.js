@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { homeworkFingerprint } from '../../../www/lessons/homework/fingerprint.js';
+import { homeworkFingerprint } from '../../../www/lessons/fingerprint.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { fillBlank } from '../../../www/lessons/tasks/tree.js';
 import { parseParams } from '../../../www/trace/scenario.js';

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { lessonToResume } from '../../../www/app/lessons.js';
-import { homeworkFingerprint } from '../../../www/lessons/homework/fingerprint.js';
+import { homeworkFingerprint } from '../../../www/lessons/fingerprint.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { createDrafts } from '../../../www/programs/drafts/storage.js';

@@ -1,9 +1,9 @@
 // Identifies the lesson in a homework package. The course platform stores this fingerprint with each
-// student's progress, and launch.js discards that progress if the teacher replaces the package by one
+// student's progress, and homework/launch.js discards that progress if the teacher replaces the package by one
 // with another fingerprint. So a lesson's fingerprint must be the same in every version of Bivouac.
 
 import { toString } from 'mdast-util-to-string';
-import { fnv1a } from '../../store/share-link.js';
+import { fnv1a } from '../store/share-link.js';
 
 /**
  * The fingerprints that the built-in lessons had in Bivouac 5.4. A newer lesson uses its name.
@@ -52,8 +52,8 @@ function hashedPart(part) {
 /**
  * Returns the fingerprint of a lesson. A built-in lesson always has the same one, because its steps
  * keep their numbers. For a custom lesson, it is a hash of the tasks, their runs and their positions.
- * @param {Pick<import('../../store/lesson-state.js').LessonState, 'name' | 'packed'>} source
- * @param {import('../parse.js').Lesson} lesson
+ * @param {Pick<import('../store/lesson-state.js').LessonState, 'name' | 'packed'>} source
+ * @param {import('./parse.js').Lesson} lesson
  */
 export function homeworkFingerprint({ name, packed }, { steps }) {
   if (!packed) return BUILT_IN[name] ?? name;
