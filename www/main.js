@@ -23,12 +23,13 @@ document.getElementById('not-started')?.remove();
 const engine = startEngine();
 /**
  * A slide deck announces the slide as soon as the frame has loaded, which can be before
- * app/frame.js listens. So the announcement is repeated once the page has started.
+ * app/deck.js listens. So the announcement is repeated once the page has started.
  * @type {MessageEvent | undefined}
  */
 let slideEvent;
 window.addEventListener('message', (event) => {
-  if (['slide:start', 'slide:stop', 'slide:print'].includes(event.data)) slideEvent = event;
+  if (['slide:start', 'slide:stop', 'slide:copy', 'slide:print'].includes(event.data))
+    slideEvent = event;
 });
 withRetry(loadPage)
   .then((start) => {

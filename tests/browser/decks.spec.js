@@ -58,7 +58,7 @@ for (const { title, file, slides } of DECKS)
       sections.slice(1).map((section) => ({
         title: section.querySelector('h2')?.textContent,
         note: section.querySelector('.notes')?.textContent?.trim().replaceAll('\n', ' '),
-        fragment: section.querySelector('iframe')?.dataset.address?.split(/slide=\w+&/)[1],
+        fragment: section.querySelector('iframe')?.dataset.address?.split('#')[1],
       })),
     );
     const plain = (/** @type {string} */ text) => text.replaceAll('*', '');
@@ -70,6 +70,55 @@ for (const { title, file, slides } of DECKS)
     await page.keyboard.press('s');
     await expect((await opening).locator('.speaker-controls-notes')).toContainText(slides[0].note);
   });
+
+/** Opens a deck that a user has written. */
+async function openOwnDeck(page, markdown) {
+  const body = deckPage(markdown);
+  await page.route('**/own.html', (route) => route.fulfill({ body, contentType: 'text/html' }));
+  await page.goto('./decks/own.html');
+  await page.locator('.reveal.ready').waitFor();
+}
+
+test('a frame keeps the view and the language of its link, and leaves room for text', async ({
+  page,
+}) => {
+  const run = 'v=2&alg=om&n=4&t=1';
+  const links = [
+    `?view=diagram&lang=de#${run}`,
+    `#view=diagram&lang=de&${run}`,
+    `?view=diagram&lang=de&s=${encodeURIComponent(run)}`,
+  ];
+  const slides = links.map((link) => `## A run\n\n[A run](https://example.org/${link})\n\nA text`);
+  await openOwnDeck(page, slides.join('\n---\n'));
+  for (const [i, link] of links.entries()) {
+    await page.evaluate(`Reveal.slide(${i})`);
+    const frame = page.frameLocator('section.present iframe');
+    await expect(frame.locator('html'), link).toHaveAttribute('lang', 'de');
+    await expect(frame.locator('.graph'), link).toBeVisible();
+    await expect(page.locator('section.present p'), link).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test('an edited deck keeps its slides and notes apart, and aligns its text', async ({ page }) => {
+  const separators = ['--- ', '---\t', ' ---', '-----'];
+  const blocks = ['* a\n* b', '1. a\n2. b', '| a |\n|---|\n| b |', '```\na\n```'];
+  const slides = blocks.map((block) => `## Title\n\n${block}\n\nNote: secret\n\nNote: secret\n`);
+  await openOwnDeck(
+    page,
+    slides.map((slide, i) => `${slide}\n${separators[i]}\n`).join('') + 'End',
+  );
+  await expect(page.locator('.slides > section')).toHaveCount(5);
+  for (const [i, block] of blocks.entries()) {
+    await page.evaluate(`Reveal.slide(${i})`);
+    const slide = page.locator('section.present');
+    await expect(slide, block).not.toContainText('secret', { useInnerText: true });
+    await expect(slide.locator('.notes')).toContainText(/secret.*secret/s);
+    await expect(slide.locator('li, td, code').first(), block).toHaveCSS('text-align', 'start');
+    const { x, width } = await slide.locator('ul, ol, table, pre').boundingBox();
+    expect(width, block).toBeLessThan(300);
+    expect(x + width / 2, block).toBeCloseTo(560, -1);
+  }
+});
 
 /** In a frame: notes what it shows when it is printed. */
 function notePrintedState() {
@@ -117,7 +166,7 @@ for (const file of IS_LONG ? DECKS.map((deck) => deck.file) : ['decks/sample.htm
     // The frames are held back, as on a slow connection.
     let release = () => {};
     const released = new Promise((resolve) => (release = () => resolve(null)));
-    await page.route('**/embed.html', (route) => released.then(() => route.continue()));
+    await page.route('**/embed.html*', (route) => released.then(() => route.continue()));
     await page.getByRole('link', { name: 'Print the slides' }).click();
     await expect(page.getByText('still being drawn')).toBeInViewport();
     release();

@@ -252,17 +252,6 @@ if (IS_LONG)
 for (const { title, file, slides } of DECKS) {
   test.describe(title, () => {
     test.use(PROJECTOR);
-    test('Page Down alone leads through the deck', async ({ page }) => {
-      test.setTimeout(10 * test.info().timeout);
-      await page.setViewportSize({ width: 1120, height: 630 });
-      await page.goto(`./${file}`);
-      await page.locator('.reveal.ready').waitFor();
-      const press = () =>
-        page.keyboard.press('PageDown').then(() => page.evaluate('Reveal.getIndices().h'));
-      await expect
-        .poll(press, { intervals: [200], timeout: 0 })
-        .toBeGreaterThanOrEqual(IS_LONG ? slides.length : 4);
-    });
     slides.forEach(({ fragment }, i) => {
       if (!fragment || !isVisited(fragment)) return;
       // The tests above show each lesson in full screen.

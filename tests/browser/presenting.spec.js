@@ -217,9 +217,12 @@ test('no focused control takes the keys of a presenter @firefox', async ({ page 
     await page.locator('[data-digest]').waitFor();
     await present(page);
     await page.locator('.node-choice').selectOption('6');
-    await page.evaluate(() =>
-      addEventListener('input', () => (document.body.dataset.changed = '')),
-    );
+    await page.evaluate(() => {
+      const { dataset } = document.body;
+      addEventListener('input', () => (dataset.changed = ''));
+      // The page is its own parent here, so it receives what it sends to the deck.
+      addEventListener('message', ({ data }) => (dataset.sent += data));
+    });
     const end = (await track.getAttribute('aria-valuemax')) ?? '';
     for (const control of await page.locator(':is(input, select, [data-lie=all]):visible').all()) {
       await track.press('End');
@@ -227,7 +230,8 @@ test('no focused control takes the keys of a presenter @firefox', async ({ page 
       // At the end Page Down has nothing to do, and still must not reach the control.
       await control.press('PageDown');
       await control.press('b');
-      await expect(page.locator('body')).toHaveClass('blank');
+      await expect(page.locator('body')).toHaveAttribute('data-sent', /triggerKey.*66/);
+      await page.evaluate(() => delete document.body.dataset.sent);
       const back = () => control.press('PageUp').then(() => track.getAttribute('aria-valuenow'));
       await expect.poll(back, { intervals: [20] }).not.toBe(end);
       await expect(page.locator('body')).not.toHaveAttribute('data-changed');

@@ -1,14 +1,14 @@
 // Implements Bivouac's behaviour inside an iframe: the URL parameters for embedding, autoplay, and
-// cooperation with a slide deck. There is no separate page for embedding; the `controls` parameter
-// only hides parts of the normal page, through style/embed.css.
+// the keyboard focus. There is no separate page for embedding; the `controls` parameter only
+// hides parts of the normal page, through style/embed.css.
 
 import { LANGUAGES } from '../i18n/catalogs.js';
 import { t } from '../i18n/index.js';
 import { supportedLanguage } from '../i18n/preference.js';
-import { isFramed, prefersReducedMotion, sleep } from '../platform/browser.js';
+import { isFramed, prefersReducedMotion } from '../platform/browser.js';
 import { truncate } from '../trace/fields.js';
 import { VIEW_NAMES, VIEWS } from '../views/index.js';
-import { handleClickerKey } from './keyboard.js';
+import { connectToSlideDeck } from './deck.js';
 import { THEMES } from './theme.js';
 
 /** @import { Lessons } from './lessons.js' */
@@ -20,7 +20,7 @@ import { THEMES } from './theme.js';
 const FRAME_PARAMETERS = {
   controls: ['full', 'basic', 'none'],
   autoplay: ['off', 'on'],
-  slide: ['play', 'hold', 'step'],
+  slide: ['play', 'hold', 'step', 'off'],
   exits: ['on', 'off'],
 };
 /**
@@ -112,75 +112,6 @@ export function playWhileVisible(store, createObserver, el) {
   }).observe(el);
 }
 
-/** @type {Map<unknown, 1 | -1>} */
-const DIRECTION_BY_CLICKER_KEY = new Map([
-  ['PageDown', 1],
-  ['PageUp', -1],
-]);
-
-/** How often a frame that is to be printed checks whether its picture is complete. */
-const PRINT_POLL_MS = 200;
-
-/**
- * Prepares a slide for printing: goes to the end of the run, and in a lesson to the answer of the
- * step. Tells the deck once the picture is complete.
- * @param {Store} store
- * @param {Lessons} lessons
- */
-async function drawForPrint(store, lessons) {
-  for (;;) {
-    await sleep(PRINT_POLL_MS);
-    // The document is asked, because it can be behind the store.
-    const hasRun = document.querySelector('[data-fonts] [data-digest]');
-    if (!hasRun || document.querySelector('[data-sweep=running]')) continue;
-    const { lesson, now, ticks } = store.state();
-    const phase = lesson?.phase ?? 'done';
-    if (phase === 'asking' || phase === 'trying') lessons.advance(1);
-    else if (now < ticks) store.dispatch({ type: 'seek', now: Infinity });
-    else if (phase === 'done') break;
-  }
-  requestAnimationFrame(() => window.parent.postMessage('slide:drawn', '*'));
-}
-
-/**
- * Connects the page to a surrounding reveal.js deck, which posts a message when the slide starts
- * and stops. Page Down and Page Up (a presenter's clicker) step through the run, and change the
- * slide once there are no steps left. A deck can also send these key names as messages, as
- * build/deck.html does for the speaker view.
- * @param {Store} store
- * @param {Commands} commands
- * @param {Lessons} lessons
- * @param {boolean} waitsForClicker true to wait for Page Down instead of playing when the slide
- *   starts
- */
-function connectToSlideDeck(store, commands, lessons, waitsForClicker) {
-  /**
-   * True if the slide has started while the run was still being computed, so playback must begin
-   * once the run is ready.
-   */
-  let isPlayPending = false;
-  let isShown = true;
-  store.subscribe(({ phase, playing }) => {
-    // An answer can be ready, and start its run, after the slide was left.
-    if (playing && !isShown) store.dispatch({ type: 'play', on: false });
-    if (!isPlayPending || phase !== 'ready') return;
-    isPlayPending = false;
-    store.dispatch({ type: 'play', on: true });
-  });
-  window.addEventListener('message', ({ source, data }) => {
-    if (source !== window.parent) return;
-    if (data === 'slide:print') return drawForPrint(store, lessons);
-    const direction = DIRECTION_BY_CLICKER_KEY.get(data);
-    if (!direction && data !== 'slide:start' && data !== 'slide:stop') return;
-    document.documentElement.dataset.inDeck = '';
-    if (direction) return handleClickerKey(store, commands, lessons, direction);
-    isShown = data === 'slide:start';
-    isPlayPending = isShown && !waitsForClicker && store.state().phase !== 'ready';
-    if (isShown && waitsForClicker) window.focus();
-    else store.dispatch({ type: 'play', on: isShown });
-  });
-}
-
 /**
  * Returns the focus to the parent page after a mouse click, unless the user needs it here.
  * Otherwise the surrounding slide deck would no longer receive the keys of a presenter's clicker.
@@ -260,7 +191,8 @@ export function applyFrameParameters(store, commands, lessons, query) {
   const slide = query.get('slide');
   const waitsForClicker = slide === 'hold' || slide === 'step';
   if (waitsForClicker) dataset.slide = slide;
+  submitFormsByScript();
+  if (slide === 'off') return;
   connectToSlideDeck(store, commands, lessons, waitsForClicker);
   if (hasFewControls && !waitsForClicker) returnFocusAfterClicks(store);
-  submitFormsByScript();
 }

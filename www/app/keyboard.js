@@ -44,6 +44,25 @@ const FULL_CONTROLS_SHORTCUTS = ['tab', 'undo', 'redo', 'settings', 'share', 'he
 /** The shortcuts of a presenter, which work even while a control has the focus. */
 const PRESENTER_SHORTCUTS = ['forward', 'back', 'skip', 'blank', 'fullscreen'];
 
+/** The shortcuts whose keys belong to the deck when the page is on a slide. */
+const DECK_SHORTCUTS = ['blank', 'fullscreen', 'share'];
+/**
+ * What the arrow keys do on a slide, unless Shift is held.
+ * @type {Record<string, Shortcut>}
+ */
+const SLIDE_ARROWS = { ArrowRight: 'forward', ArrowLeft: 'back' };
+
+/** Whether a reveal.js deck has announced itself (see deck.js). */
+const isInDeck = () => 'inDeck' in document.documentElement.dataset;
+
+/**
+ * Calls a method of the deck.
+ * @param {string} method
+ * @param {unknown[]} args
+ */
+const callDeck = (method, ...args) =>
+  window.parent.postMessage(JSON.stringify({ method, args }), '*');
+
 /**
  * Moves the playhead to the next or previous stop, which is a Story entry or the end of a round.
  * @param {Store} store
@@ -65,12 +84,12 @@ export function goToStop(store, direction) {
  * @param {Lessons} lessons
  * @param {1 | -1} direction
  */
-export function handleClickerKey(store, commands, lessons, direction) {
+function handleClickerKey(store, commands, lessons, direction) {
   function turnSlide() {
-    if (!('inDeck' in document.documentElement.dataset)) return;
+    if (!isInDeck()) return;
     // A hidden frame would keep the focus, and swallow the next keys.
     window.parent.focus();
-    window.parent.postMessage(JSON.stringify({ method: direction === 1 ? 'next' : 'prev' }), '*');
+    callDeck(direction === 1 ? 'next' : 'prev');
   }
   // A chart of many runs has no playhead.
   if (document.documentElement.dataset.view === 'many-runs' && !store.state().lesson)
@@ -129,6 +148,17 @@ function shortcutHandlers(store, commands, lessons) {
 }
 
 /**
+ * Does what a shortcut stands for.
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {Lessons} lessons
+ * @param {Shortcut} shortcut
+ * @param {string} [key] which of the shortcut's keys was pressed
+ */
+export const runShortcut = (store, commands, lessons, shortcut, key = SHORTCUTS[shortcut][0]) =>
+  shortcutHandlers(store, commands, lessons)[shortcut](key);
+
+/**
  * Whether the element or one of its ancestors is scrollable, and so needs Page Down itself.
  * @param {Element} target
  */
@@ -142,8 +172,10 @@ function isScrollable(target) {
 }
 
 /** Text fields, open lists and dialogs. `:is` lets a browser skip `:open` if it lacks that. */
-const KEY_CONSUMER_SELECTOR = `input:not([type=range], [type=checkbox], [type=number]), textarea,
-  [contenteditable=true], :is(select:open), dialog[open]`;
+const KEY_CONSUMER_SELECTOR = `input:not([type=range], [type=checkbox], [type=radio], [type=number]),
+  textarea, [contenteditable=true], :is(select:open), dialog[open]`;
+/** The other elements that keep ← and → even on a slide. */
+const ARROW_CONSUMER_SELECTOR = '[type=number], [type=range], [role=slider], [role=tablist]';
 
 /** Whether the page is on a slide, or fills the screen. */
 const isPresenting = () =>
@@ -231,6 +263,47 @@ export function keyChord(event) {
 }
 
 /**
+ * Whether the deck should get a key that was pressed in the frame on its current slide.
+ * @param {KeyboardEvent} event
+ * @param {Store} store
+ */
+function isForDeck(event, store) {
+  const shortcut = shortcutOf(event);
+  if (event.shiftKey) return false;
+  if (shortcut === 'escape')
+    return !store.state().selection && !document.querySelector(':popover-open');
+  return shortcut ? DECK_SHORTCUTS.includes(shortcut) : /^[a-z.]$/i.test(event.key);
+}
+
+/**
+ * Shares the keys between a frame and its deck. It sees each key before the focused element does,
+ * because a click on the stage or on a diagram must not take the arrow keys from the presenter.
+ * @param {KeyboardEvent} event
+ * @param {Store} store
+ * @param {(shortcut: Shortcut) => void} run
+ */
+function handleKeyOnSlide(event, store, run) {
+  const [target] = event.composedPath();
+  if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof Element)) return;
+  if (target.closest(KEY_CONSUMER_SELECTOR)) return;
+  const isStopped = ['stopped', 'copy'].includes(document.documentElement.dataset.inDeck ?? '');
+  const arrow = event.shiftKey ? shortcutOf(event) : SLIDE_ARROWS[event.key];
+  if (isStopped || isForDeck(event, store)) {
+    // reveal.js identifies keys by `keyCode`.
+    callDeck('triggerKey', event.keyCode);
+    if (event.key.length === 1) event.preventDefault();
+  } else if (arrow && event.key in SLIDE_ARROWS && !target.closest(ARROW_CONSUMER_SELECTOR)) {
+    run(arrow);
+    event.preventDefault();
+  } else return;
+  event.stopPropagation();
+}
+
+/** @param {KeyboardEvent} event */
+const shortcutOf = (event) =>
+  SHORTCUT_NAMES.find((name) => SHORTCUTS[name].includes(keyChord(event)));
+
+/**
  * Installs the global handler for keyboard shortcuts.
  * @param {Store} store
  * @param {Commands} commands
@@ -239,10 +312,15 @@ export function keyChord(event) {
 export function installShortcuts(store, commands, lessons) {
   // Outside full screen, B could not bring the page back.
   document.addEventListener('fullscreenchange', () => document.body.classList.remove('blank'));
+  const run = runShortcut.bind(null, store, commands, lessons);
+  document.addEventListener(
+    'keydown',
+    (event) => isInDeck() && handleKeyOnSlide(event, store, run),
+    { capture: true },
+  );
   document.addEventListener('keydown', (event) => {
     const { dataset } = document.documentElement;
-    const key = keyChord(event);
-    const shortcut = SHORTCUT_NAMES.find((name) => SHORTCUTS[name].includes(key));
+    const shortcut = shortcutOf(event);
     const field = fieldToTypeInto(event, shortcut);
     if (field) return field.focus();
     if (!shortcut || ('few' in dataset && FULL_CONTROLS_SHORTCUTS.includes(shortcut))) return;
@@ -250,7 +328,7 @@ export function installShortcuts(store, commands, lessons) {
     if (isHandledByFocusedElement(event, shortcut, store)) return;
     event.preventDefault();
     if (shortcut !== 'blank') document.body.classList.remove('blank');
-    shortcutHandlers(store, commands, lessons)[shortcut](key);
+    run(shortcut, keyChord(event));
   });
 }
 

@@ -71,6 +71,9 @@ export function createLessons(el, store, services) {
     /** @param {(name: string) => void} openAssignment */
     list: async (openAssignment) => (await load()).list(openAssignment),
     advance: (/** @type {1 | -1} */ by) => lessons?.advance(by) ?? false,
+    position: () => lessons?.position(),
+    /** @param {import('../lessons/clicker.js').LessonPosition} position */
+    follow: (position) => lessons?.follow(position),
     // A frame tells its host which lesson is open, so it must not resume a stored one.
     lessonToResume: () => (isFramed() ? FIRST_LESSON : lessonToResume(services.documents)),
   };

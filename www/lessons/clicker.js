@@ -1,9 +1,11 @@
 // Handles Page Down and Page Up in a lesson. These are the keys that a presenter's clicker sends.
+// Also repeats their effect in the speaker view's copy of the lesson.
 
 import { isLockstep } from '../trace/lockstep.js';
 import { displayedStory } from '../views/story/displayed.js';
 import { stopAction } from '../views/story/step.js';
 
+/** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { LessonController } from './controller.js' */
 
@@ -69,4 +71,40 @@ export function handleClickerPress(store, control, direction, slide) {
   } else if (phase === 'playing' || phase === 'done') playToNextRemark(store);
   else if (phase !== 'checking') control.reveal().then(pause);
   return true;
+}
+
+/**
+ * @typedef {Pick<LessonState, 'step' | 'seeds' | 'revealTicks'> & { isAnswered: boolean }}
+ *   LessonPosition how far a presenter has got in a lesson. It contains none of the user's answers
+ */
+
+/**
+ * @param {LessonController} control
+ * @returns {LessonPosition | undefined} undefined until a lesson is open
+ */
+export function lessonPosition(control) {
+  if (!control.lesson() || !control.state()) return undefined;
+  const { step, seeds, revealTicks, phase } = control.state();
+  return { step, seeds, revealTicks, isAnswered: phase === 'playing' || phase === 'done' };
+}
+
+/**
+ * Brings a copy of a lesson to the position of the original, by repeating the requests to reveal
+ * the answer. If the presenter has answered by hand, the copy shows the lesson's own answer.
+ * @param {Store} store
+ * @param {LessonController} control
+ * @param {LessonPosition} position
+ */
+export async function followLesson(store, control, { step, seeds, revealTicks, isAnswered }) {
+  const own = lessonPosition(control);
+  const isWaiting = () => ['asking', 'trying'].includes(control.state().phase);
+  if (!own || control.state().phase === 'checking') return;
+  const isAhead = !isAnswered && own.revealTicks.length > revealTicks.length;
+  if (own.step !== step || own.seeds[step] !== seeds[step] || isAhead)
+    await control.go(step, { seeds });
+  for (const now of revealTicks.slice(control.state().revealTicks.length)) {
+    store.dispatch({ type: 'seek', now });
+    await control.reveal();
+  }
+  if (isAnswered && isWaiting()) await control.reveal();
 }

@@ -242,6 +242,7 @@ function createLessonOpener(page, tellTask) {
       guess: null,
       answer: null,
       isRevealed: false,
+      revealTicks: [],
       runSets: [],
       // It must be a new object; see `watchForMovingOn`.
       settings: {},
@@ -414,6 +415,7 @@ export function createLessonController(store, services) {
       const isEarned =
         hasUserResponded(store.state()) && step().task?.kind.countsAfterReveal?.(control);
       if (!isEarned) update({ isRevealed: true });
+      update({ revealTicks: [...state().revealTicks, store.state().now] });
       await tellTask('reveal');
     },
     /** Begins the current step again, with newly drawn settings. */

@@ -6,7 +6,7 @@ import { byId, isFramed, prefersReducedMotion } from '../platform/browser.js';
 import { createDocuments } from '../platform/documents.js';
 import { unpack } from '../platform/packed-text.js';
 import { splitList } from '../trace/scenario.js';
-import { handleClickerPress } from './clicker.js';
+import { followLesson, handleClickerPress, lessonPosition } from './clicker.js';
 import { createLessonController } from './controller.js';
 import { shieldFromSecondPress } from './double-press.js';
 import { lessonList, LESSONS, loadLesson } from './list.js';
@@ -92,5 +92,8 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
     /** @param {(name: string) => void} openAssignment */
     list: (openAssignment) => lessonList(progress, open, openAssignment),
     advance: (/** @type {1 | -1} */ by) => handleClickerPress(store, control, by, slide),
+    position: () => lessonPosition(control),
+    /** @param {import('./clicker.js').LessonPosition} position */
+    follow: (position) => followLesson(store, control, position),
   };
 }

@@ -167,6 +167,7 @@ export const rulesFor = ({ view, parts }) => ({
  *   task is finished, or the step has none
  * @property {string | null} guess
  * @property {string | null} answer the correct answer, computed by the core
+ * @property {number[]} revealTicks where the playhead was at each request to reveal the answer
  * @property {boolean} isRevealed true if the answer or a part of it was given away, so that the task
  *   does not count as done
  * @property {readonly import('../pkg/types.js').RunSet[]} runSets the runs behind the answer, if
@@ -197,6 +198,7 @@ const INITIAL_LESSON = Object.freeze({
   guess: null,
   answer: null,
   isRevealed: false,
+  revealTicks: [],
   runSets: [],
   settings: {},
   problem: '',

@@ -1,0 +1,109 @@
+// A deck and its frames share the keys, and the speaker view follows the run. TEST_LEVEL=long gives
+// each of our decks from start to end.
+
+import { deckPage } from '../../www/build/decks.js';
+import { DECKS, deckOfRuns } from '../page/support/decks.js';
+import { IS_LONG } from '../page/support/level.js';
+import { expect, test } from './support/test.js';
+
+const FRAME = 'section.present iframe';
+const SAMPLE = deckPage(
+  deckOfRuns(['v=2&alg=om&n=4&t=1&messengers=lockstep', 'lesson=oral-messages.5']),
+);
+
+test.use({ viewport: { width: 1120, height: 630 } });
+test.beforeEach(({ context }) =>
+  context.route('**/sample.html*', (route) =>
+    route.fulfill({ body: SAMPLE, contentType: 'text/html' }),
+  ),
+);
+
+const slideNumber = (page) => page.evaluate('Reveal.getIndices().h');
+const isFullScreen = (page) => page.evaluate(() => document.fullscreenElement?.tagName === 'HTML');
+const hasStarted = (frame) =>
+  frame.locator('[data-in-deck] [data-digest]').waitFor({ state: 'attached' });
+
+/** Presses S, and returns the speaker view and its copy of the current slide's frame. */
+async function openSpeakerView(page) {
+  const opening = page.waitForEvent('popup', { timeout: 20_000 });
+  await page.keyboard.press('s');
+  const speaker = await opening;
+  await speaker.locator('#current-slide iframe').waitFor();
+  return { speaker, copy: speaker.frameLocator('#current-slide iframe').frameLocator(FRAME) };
+}
+
+test('after a click on a run, the arrows, B and F work for the whole deck @firefox', async ({
+  page,
+}) => {
+  await page.goto('./decks/sample.html#/1');
+  const frame = page.frameLocator(FRAME);
+  const track = frame.locator('.track');
+  await hasStarted(frame);
+  await frame.locator('.stage-canvas').click({ position: { x: 60, y: 5 } });
+  // The first round ends at 12.5 ms, and its messages arrive before that.
+  await page.keyboard.press('ArrowRight');
+  await expect(track).toHaveAttribute('aria-valuenow', '12499');
+  await page.keyboard.press('Shift+ArrowRight');
+  await expect(track).toHaveAttribute('aria-valuenow', '12500');
+
+  await page.keyboard.press('b');
+  await expect(page.locator('.reveal')).toHaveClass(/paused/);
+  await page.keyboard.press('b');
+  await expect(page.locator('.reveal')).not.toHaveClass(/paused/);
+  await expect(frame.locator('html')).toHaveAttribute('data-in-deck', 'shown');
+  await page.keyboard.press('f');
+  await expect.poll(() => isFullScreen(page)).toBe(true);
+
+  const back = () => page.keyboard.press('ArrowLeft').then(() => slideNumber(page));
+  await expect.poll(back, { intervals: [100] }).toBe(0);
+});
+
+test('S opens the speaker view from a run, and the view follows a run and a lesson', async ({
+  page,
+}) => {
+  await page.goto('./decks/sample.html#/1');
+  const frame = page.frameLocator(FRAME);
+  await hasStarted(frame);
+  await frame.locator('.track').press('m');
+  const { speaker, copy } = await openSpeakerView(page);
+  await expect(copy.locator('.track')).toHaveAttribute('aria-valuenow', '12499');
+  await speaker.keyboard.press('ArrowRight');
+  await expect(copy.locator('.track')).toHaveAttribute('aria-valuenow', '25000');
+
+  await page.evaluate('Reveal.slide(2)');
+  await frame.locator('[data-in-deck] [data-lesson=asking]').waitFor();
+  const text = (one) => one.locator('#lesson').textContent();
+  for (const key of ['PageDown', 'PageDown', 'PageUp']) {
+    const before = await text(frame);
+    await speaker.keyboard.press(key);
+    await expect.poll(() => text(frame)).not.toBe(before);
+    await expect.poll(async () => (await text(copy)) === (await text(frame))).toBe(true);
+  }
+});
+
+for (const { file, slides } of IS_LONG ? DECKS : [])
+  for (const key of ['ArrowRight', 'PageDown'])
+    test(`${key} alone gives ${file} in full screen, with the speaker view`, async ({ page }) => {
+      test.setTimeout(900_000);
+      await page.goto(`./${file}`);
+      await page.locator('.reveal.ready').waitFor();
+      const { speaker } = await openSpeakerView(page);
+      await page.bringToFront();
+      await page.keyboard.press('f');
+      await expect.poll(() => isFullScreen(page)).toBe(true);
+      // The presenter changes between the two windows.
+      for (const [i, { fragment, title }] of [{}, ...slides.slice(0, -1)].entries()) {
+        if (fragment) await hasStarted(page.frameLocator(FRAME));
+        const { keyboard } = i % 3 === 2 ? speaker : page;
+        const press = async () => {
+          const number = await slideNumber(page);
+          if (number === i) await keyboard.press(key);
+          return number;
+        };
+        await expect.poll(press, { message: title, intervals: [400], timeout: 0 }).not.toBe(i);
+        expect(await slideNumber(page), title).toBe(i + 1);
+      }
+      const current = speaker.frameLocator('#current-slide iframe').locator('section.present h2');
+      await expect(current).toHaveText(slides.at(-1).title);
+      expect(await isFullScreen(page)).toBe(true);
+    });
