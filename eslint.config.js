@@ -116,7 +116,10 @@ export default defineConfig(
     },
   },
   { ignores: ['www/**', '!www/build/**'], languageOptions: { globals: globals.node } },
-  { files: ['crate/book/theme/*.js'], languageOptions: { globals: { path_to_root: 'readonly' } } },
+  {
+    files: ['crate/book/theme/*.js'],
+    languageOptions: { globals: { path_to_root: 'readonly', elasticlunr: 'readonly' } },
+  },
   {
     files: ['www/**/*.js'],
     ignores: ['www/build/**'],

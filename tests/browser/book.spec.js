@@ -73,6 +73,8 @@ for (const [word, guide] of [
   ['Moodle', 'Set homework in Moodle'],
   ['seed', 'Run a sweep'],
   ['quorum', 'Programs'],
+  ['wake_in', 'Programs'],
+  ['neighbor', 'The three algorithms'],
 ]) {
   test(`a search for “${word}” finds “${guide}”`, async ({ page }) => {
     await page.goto('./docs/scenarios/settings.html');
@@ -80,6 +82,37 @@ for (const [word, guide] of [
     await expect(page.locator('main h1')).toHaveText(guide);
   });
 }
+
+test('after a click in a live run, the arrow keys stay in the run', async ({ page }) => {
+  await page.goto('./docs/scenarios.html');
+  await page.locator('.run iframe').scrollIntoViewIfNeeded();
+  const frame = page.frameLocator('.run iframe');
+  await frame.locator('[data-digest]').first().waitFor({ state: 'attached' });
+  await frame.locator('.track').click();
+  const before = await frame.locator('.track').getAttribute('aria-valuenow');
+  await page.keyboard.press('ArrowRight');
+  await expect(frame.locator('.track')).not.toHaveAttribute('aria-valuenow', before);
+  await expect(page).toHaveURL(/scenarios\.html/);
+});
+
+test('a printed guide has no sidebar, and nothing is cut off', async ({ page }) => {
+  // This is the width of A4 within its margins.
+  await page.setViewportSize({ width: 718, height: 1000 });
+  await page.emulateMedia({ media: 'print' });
+  for (const guide of IS_LONG ? GUIDES : ['./docs/embedding.html', './docs/programs.html']) {
+    await page.goto(guide);
+    await page.locator('#mdbook-sidebar-toggle-anchor').evaluate((box) => (box.checked = true));
+    await expect(page.locator('#mdbook-sidebar')).toBeHidden();
+    const cutOff = await page
+      .locator('main :is(p, pre > code, .table-wrapper)')
+      .evaluateAll((all) =>
+        all
+          .filter((el) => el.getBoundingClientRect().left + el.scrollWidth > innerWidth)
+          .map((el) => el.textContent),
+      );
+    expect(cutOff, guide).toEqual([]);
+  }
+});
 
 for (const guide of IS_LONG ? GUIDES : ['./docs/tutorial.html'])
   test(`${guide} is accessible`, async ({ page }) => {
