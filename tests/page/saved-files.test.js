@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseFirstLine } from '../../www/programs/checker/fault-model.js';
+import { parseFirstLine } from '../../www/programs/first-line.js';
 import { refusalText } from '../../www/ui/cost.js';
 import { readFile } from '../../www/ui/open-file.js';
 import { parse } from './support/core.js';

@@ -8,6 +8,7 @@ import {
   sizeControls,
   integerStrings,
 } from '../store/controls.js';
+import { statedStrategy } from './settings.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 
@@ -31,6 +32,23 @@ const toleranceControl = (parsed) =>
     choices: integerStrings(0, Math.min(parsed.n - 1, FAULTY_MAX)),
   });
 
+/**
+ * The steppers for the numbers of nodes and of faulty nodes. The first faulty node fails in the way
+ * that the program states.
+ * @param {ParsedScenario} parsed
+ * @returns {import('../store/controls.js').Control[]}
+ */
+function nodeControls(parsed) {
+  const [nodes, faulty] = sizeControls(parsed, { nodesMax: NODES_MAX, faultyMax: FAULTY_MAX });
+  const strategy = statedStrategy(parsed);
+  const setsStrategy = parsed.faulty.length === 0 && strategy !== parsed.values.strategy;
+  const changesFor = (/** @type {string} */ count) => ({
+    ...faulty.changesFor(count),
+    ...(setsStrategy && { strategy }),
+  });
+  return [nodes, { ...faulty, changesFor }];
+}
+
 /** @param {ParsedScenario} parsed */
 const clientsControl = (parsed) =>
   settingControl(parsed, 'clients', {
@@ -44,7 +62,7 @@ const clientsControl = (parsed) =>
  * @param {ParsedScenario} parsed
  */
 export const controls = (parsed) => [
-  ...sizeControls(parsed, { nodesMax: NODES_MAX, faultyMax: FAULTY_MAX }),
+  ...nodeControls(parsed),
   ...(parsed.reads_f ? [toleranceControl(parsed)] : []),
   ...(parsed.clients > 0 ? [clientsControl(parsed)] : []),
   lossControl(parsed),

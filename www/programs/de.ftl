@@ -2,6 +2,12 @@
 
 runs-question-programs = Wie viele Knoten braucht man, um eine bestimmte Zahl fehlerhafter Knoten zu
     tolerieren?
+runs-program =
+    .error = Das Programm im Editor enthält einen Fehler und kann deshalb nicht laufen. Der Tab
+        „Code“ zeigt den Fehler.
+    .other = Dieses Diagramm beruht auf dem angezeigten Lauf, der von deinem Programm oder deinen
+        Einstellungen abweicht.
+    .run = Mein Programm und meine Einstellungen verwenden
 
 programs-view-diagram = Logs
 
@@ -178,6 +184,8 @@ editor-phrase =
 drafts-restored = Das ist dein Entwurf, der noch nicht ausgeführt wurde. Der angezeigte Lauf und
     seine Ergebnisse stammen noch vom Programm ohne deine Änderungen.
     .original = Das Programm dieses Laufs zeigen
+drafts-new = Neues Programm
+    .comment = Mein Algorithmus
 drafts-save-file = Als Datei speichern
 drafts-remove = Löschen
 drafts-intro = Deine Programme werden beim Tippen in diesem Browser gespeichert. Der Browser kann
@@ -212,6 +220,30 @@ check-start = Prüfen
 check-stop = Anhalten
 check-hint = „Ausführen“ spielt einen Lauf ab. „Prüfen“ sucht einen, der scheitert.
 check-searched = Was durchsucht wurde
+    .scope = Gesucht wurde { $scope }.
+check-scope =
+    mit { $n } Knoten und { $count } { $faults ->
+        [byzantine]
+            { $count ->
+                [one] Lügner
+               *[other] Lügnern
+            }
+       *[other]
+            { $count ->
+                [one] Absturz
+               *[other] Abstürzen
+            }
+    }
+generals-check-scope =
+    mit { $n } Generälen und { $count } { $count ->
+        [one] Verräter
+       *[other] Verrätern
+    }
+lottery-check-scope =
+    mit { $n } Minern und { $count } { $count ->
+        [one] Angreifer
+       *[other] Angreifern
+    }
 check-summary =
     .found = Fehlschlag gefunden
     .none = Nichts gefunden

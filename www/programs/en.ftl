@@ -1,6 +1,12 @@
 ## Many runs.
 
 runs-question-programs = How many nodes does it take to tolerate a given number of faulty nodes?
+runs-program =
+    .error = The program in the editor has an error, so it cannot be run. The “Code” tab shows the
+        error.
+    .other = This chart is based on the displayed run, which differs from your program or your
+        settings.
+    .run = Use my program and settings
 
 programs-view-diagram = Logs
 
@@ -172,6 +178,8 @@ editor-phrase =
 drafts-restored = This is your draft, which has not been run yet. The run and results shown are from
     the program as it was before your changes.
     .original = Show the program used for this run
+drafts-new = New program
+    .comment = My algorithm
 drafts-save-file = Save as a file
 drafts-remove = Delete
 drafts-intro = Your programs are saved in this browser as you type. The browser may delete them, for
@@ -205,6 +213,33 @@ check-start = Check
 check-stop = Stop
 check-hint = “Run” plays a single run. “Check” searches for one that fails.
 check-searched = What was searched
+    .scope = The search ran { $scope }.
+check-scope =
+    with { $n } { $n ->
+        [one] node
+       *[other] nodes
+    } and { $count } { $faults ->
+        [byzantine]
+            { $count ->
+                [one] liar
+               *[other] liars
+            }
+       *[other]
+            { $count ->
+                [one] crash
+               *[other] crashes
+            }
+    }
+generals-check-scope =
+    with { $n } generals and { $count } { $count ->
+        [one] traitor
+       *[other] traitors
+    }
+lottery-check-scope =
+    with { $n } miners and { $count } { $count ->
+        [one] attacker
+       *[other] attackers
+    }
 check-summary =
     .found = Failure found
     .none = No failure found

@@ -15,9 +15,6 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  */
 
-/** The scenario to use when a program is opened without a scenario. */
-export const DEFAULT_SCENARIO = 'v=2&alg=program&n=4';
-
 /** All algorithms of the library, as the build collected them. */
 export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */ (folders));
 

@@ -3,6 +3,7 @@
 
 import { t } from '../i18n/index.js';
 import { settingAxis, lossAxis } from '../store/controls.js';
+import { statedStrategy } from './settings.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { ManyRuns } from '../store/algorithm-ui.js' */
@@ -20,9 +21,10 @@ const HARDER_STRATEGIES = { crash: 'silent', random: 'equivocate' };
  * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */
-export function manyRuns({ properties, values, given }) {
-  const strategy =
-    (!given.includes('strategy') && HARDER_STRATEGIES[values.strategy]) || values.strategy;
+export function manyRuns(parsed) {
+  const { properties, values, given } = parsed;
+  const stated = statedStrategy(parsed);
+  const strategy = (!given.includes('strategy') && HARDER_STRATEGIES[stated]) || stated;
   const hasProperties = properties.length > 0;
   return {
     question: hasProperties ? t('runs-question-programs') : '',

@@ -22,10 +22,11 @@ import { createEditorCommands, editedScenario } from './editor/commands.js';
 export function createProgramServices({ store, client, pool, queue }, storage) {
   const { drafts } = storage;
   const editorCommands = createEditorCommands(store, client, queue, drafts);
+  const { openProgramDraft, startNewProgram, runProgram } = editorCommands;
   return {
     ...editorCommands,
     ...createAssignmentCommands(store, { client, openRun: queue.openRun, drafts, editorCommands }),
-    ...createCheckerCommands(store, pool, queue, editorCommands.runProgram),
+    ...createCheckerCommands(store, pool, queue, runProgram),
     checkView,
     /**
      * @param {() => void} onOpened is called when the chosen draft is in the editor
@@ -35,7 +36,7 @@ export function createProgramServices({ store, client, pool, queue }, storage) {
       draftList(
         store,
         storage,
-        (draft) => editorCommands.openProgramDraft(draft).then(onOpened),
+        (draft) => (draft ? openProgramDraft(draft) : startNewProgram()).then(onOpened),
         redraw,
       ),
     editedScenario,

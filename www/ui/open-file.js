@@ -47,7 +47,7 @@ const decode = (bytes, options) =>
  * the line takes effect and all code keeps its line numbers. The CLI does the same with a file.
  * @param {string} program
  */
-function withSettingsLineFirst(program) {
+export function withSettingsLineFirst(program) {
   const lines = program.split('\n');
   const at = lines.findIndex((line) => /^\s*(#[ \t]*bivouac:|[^#\s])/.test(line));
   if (!lines[at]?.trimStart().startsWith('#')) return program;

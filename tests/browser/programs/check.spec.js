@@ -75,8 +75,8 @@ test('a check that is stopped does not solve the exercise', async ({ page }) => 
 
 test('a wrong Paxos is checked, and stepped through with its variables', async ({ page }) => {
   const { button, result, steps } = partsOf(page);
-  // The first line wins over the settings of the run.
-  await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 4, inputs: 'a,a,a,a', py })}`);
+  // The search keeps the number of nodes, but chooses the inputs.
+  await page.goto(`./?view=code#${scenarioWith({ alg: 'program', n: 3, inputs: 'a,a,a', py })}`);
   await button.press('Enter');
   await result.getByText('What was searched').click();
   await expect(result).toContainText('up to 1 of 3 nodes may crash and restart');

@@ -113,6 +113,7 @@ test('a program and a line of a lesson outlast every way to leave them', async (
   };
   await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, PROGRAM);
+  await expect(page).toHaveURL(/py=/);
   await page.reload();
   await openView(page, 'code');
   await expectProgram(page, PROGRAM);
@@ -131,6 +132,27 @@ test('a deleted draft can be brought back', async ({ page }) => {
   await expect(titles(page)).toHaveCount(0);
   await page.keyboard.press('Enter');
   await expect(titles(page)).toHaveText(['Mine']);
+});
+
+test('replacing the whole text starts a draft, and Undo returns to the old one', async ({
+  page,
+}) => {
+  const nodes = page.locator('#stage [role=option]');
+  await page.goto(`./?view=code#${RUN}`);
+  await press(page, 'new-program');
+  await expect(nodes).toHaveCount(3);
+  await openView(page, 'story');
+  await page.locator('[data-control=n] [data-step=more]').click();
+  await openView(page, 'code');
+  await expect(page.locator('.cm-line').first()).toContainText('n=4 f=1');
+  await page.locator('.cm-content').press('ControlOrMeta+a');
+  await page.keyboard.insertText('# bivouac: n=6\n# Pasted\n');
+  await expect(nodes).toHaveCount(6);
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(nodes).toHaveCount(4);
+  await press(page, 'show-drafts');
+  await expect(titles(page)).toHaveCount(2);
+  await expect(titles(page).filter({ hasText: /^(Pasted|My algorithm)$/ })).toHaveCount(2);
 });
 
 test('the focus stays on its draft when another tab adds one', async ({ page, context }) => {
@@ -154,7 +176,8 @@ test('two tabs that change one program each keep their text @firefox', async ({
   await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, PROGRAM);
   const second = await context.newPage();
-  await second.goto(`./?view=code#${RUN}`);
+  await second.goto('./#v=2&alg=om&n=4');
+  await press(second, 'own-program');
   await expectProgram(second, PROGRAM);
   await typeProgram(second, '# Second');
   await page.bringToFront();
@@ -164,7 +187,7 @@ test('two tabs that change one program each keep their text @firefox', async ({
   await openView(second, 'code');
   await expectProgram(second, '# Second');
   await press(second, 'show-drafts');
-  await expect(titles(second)).toHaveText(['First', 'Second']);
+  await expect(titles(second)).toHaveText(['First', 'Second', 'Mine']);
 });
 
 test('without storage the page offers a file, which opens again @firefox', async ({

@@ -30,8 +30,8 @@ function brokenTexts(elements, pattern) {
 
 for (const lang of ['en', 'de'])
   for (const [scenario, summary] of /** @type {const} */ ([
-    ['om&n=3&t=1&strategy=honest', /^(Failure found|Fehlschlag gefunden)$/],
-    ['om&n=4&t=1', /^\s*(No failure found|Nichts gefunden)$/],
+    ['om&n=3&t=1&strategy=honest', /^(Failure found with 3 generals|Fehlschlag gefunden mit 3)/],
+    ['om&n=4&t=1', /No failure found with 4 generals and 1 traitor$|Nichts gefunden mit 4/],
   ]))
     test(`the result of a search fits into the bar: ${scenario}, ${lang}`, async ({ page }) => {
       const bar = page.locator('.bar');
@@ -51,7 +51,9 @@ for (const lang of ['en', 'de'])
       await button.press('Enter');
       await expect(button).toHaveText(summary);
       await expect(button).toBeFocused();
-      await expect.poll(heights).toEqual(before);
+      // On a phone, the result may take a row of its own, because it names what was searched.
+      await expect.poll(async () => (await heights())[1]).toBe(before[1]);
+      await expect.poll(async () => (await heights())[0]).toBeLessThanOrEqual(before[0] + 24);
       await expect
         .poll(() => bar.locator('button').evaluateAll(brokenTexts, '\\S.*\\S'))
         .toEqual([]);

@@ -74,7 +74,7 @@ test('a program is written, corrected, run, watched, broken and shared @main', a
     await page.locator(`[name=check-${key}]`).selectOption({ label });
   }
   await expect(page.locator('.cm-line').first()).toHaveText(
-    '# bivouac: f=1 faults=crash timing=sync problem=broadcast',
+    '# bivouac: n=4 f=1 faults=crash timing=sync problem=broadcast',
   );
   await page.locator('[data-action=check]').click();
   await expect(page.locator('.check-heading')).toContainText('Termination is violated');
@@ -130,8 +130,10 @@ test('a program of the library is explained, and an edit makes it your own', asy
   await expect(page.locator('.cm-content')).toContainText('# Raft');
   await page.locator('.task summary', { hasText: 'How it works' }).click();
   await expect(page.locator('.task .sources')).toContainText('Ongaro');
-  await write(page, TRUSTING);
-  await expect(page).toHaveURL(/alg=program&n=5.*strategy=crash.*py=def/);
+  await page.locator('.cm-content').press('ControlOrMeta+End');
+  await page.keyboard.insertText('# Mine');
+  await page.keyboard.press('Control+Enter');
+  await expect(page).toHaveURL(/alg=program&n=5.*strategy=crash.*py=.*Mine/);
 });
 
 test('a text that is written while a program runs stays', async ({ page }) => {

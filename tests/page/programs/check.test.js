@@ -15,7 +15,7 @@ import {
   isCheckResultCurrent,
 } from '../../../www/programs/checker/fault-model.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
-import { isSameRunScenario, withParams } from '../../../www/trace/scenario.js';
+import { withParams } from '../../../www/trace/scenario.js';
 import { buttonText, result, searchResult } from '../../../www/programs/checker/view.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
 import { runCheck } from '../../../www/programs/checker/job.js';
@@ -65,7 +65,9 @@ test('tasks find the same run as one search, and its link is checked in the same
   const { runs, scenario } = await reportOf(text, 500);
   const found = searched(text, 500).finding;
   assert.equal(runs - 1, found?.forks.at(-1)?.run ?? found?.first);
-  assert.ok(isSameRunScenario(textOf('paxos-own-value', scenario ?? ''), text));
+  const page = await visit(scenario ?? '');
+  const again = await reportOf(scenarioToCheck(page.state()), 500);
+  assert.deepEqual([again.runs, again.scenario], [runs, scenario]);
 });
 
 test('a program can be checked from each algorithm of the library, in its graph', () => {

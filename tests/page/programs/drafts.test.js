@@ -63,7 +63,7 @@ test('a program that is opened is a new document, also if it is the one on the p
   const storage = createStorage();
   const page = await visit(tabWith(storage));
   for (const typed of ['# 1', '# 2']) {
-    await page.openProgramText(OTHER);
+    await page.openFile({ kind: 'python', text: OTHER });
     assert.equal(page.text(), OTHER);
     page.typeProgram(typed);
   }
@@ -139,7 +139,7 @@ test('a new problem in the first line replaces that of the run', async () => {
     return page.state().preview?.parsed?.values.problem;
   };
   assert.equal(await problemAfter(`# bivouac: problem=broadcast\n${ONE}`), 'broadcast');
-  await page.openRun(`${page.state().scenario}&problem=election`);
+  await page.openRun(withParams(page.state().scenario, { problem: 'election' }));
   assert.equal(await problemAfter(`# bivouac: problem=broadcast\n${OTHER}`), 'election');
 });
 
@@ -162,7 +162,7 @@ test('a line typed into a friend’s program does not make it the reader’s dra
   assert.equal(page.text(), ONE);
 
   const later = await visit(tabWith(storage), 'v=2&alg=om&n=4');
-  await later.openEditorWithDefaultProgram();
+  await later.openAssignment('floodset');
   assert.equal(later.text(), ONE);
   assert.deepEqual(textsIn(storage), [ONE, `${OTHER}# Why?`]);
 });

@@ -206,7 +206,8 @@ export function createSettingsDialog(store, { commands }, redraw) {
       const state = store.state();
       const isSame = isSameRunScenario(submitted, currentStepScenario(state));
       const next = isSame ? submitted : withoutStaleDigestAndTitle(state.history, submitted);
-      return open(next.trim(), { from: 'settings', confirmed: wasCostShown });
+      const edited = state.programs?.withSettingsInProgram(state.scenario, next.trim());
+      return open(edited ?? next.trim(), { from: 'settings', confirmed: wasCostShown });
     });
   }
 

@@ -4,7 +4,6 @@
 import ASSIGNMENT_TITLES from '../../pkg/assignments.json' with { type: 'json' };
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { parseParams } from '../../trace/scenario.js';
 import {
   currentAssignmentAddress,
   encodeAssignmentAddress,
@@ -91,7 +90,7 @@ export function createAssignmentCommands(store, { client, openRun, drafts, edito
     });
     if (!assignment) return;
     select({ ...assignment, isFromFile });
-    const draft = drafts.findOwn(({ base }) => parseParams(base).assignment === address);
+    const draft = drafts.findOwn(address);
     await (draft
       ? editorCommands.openProgramDraft(draft, from)
       : restartAssignment(assignment, from));

@@ -1,10 +1,8 @@
-// Builds the scenario for the checker, including the fault model, which says what faults and timing
-// the checker may try. A Python program states its fault model in its first line, for example
-// `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus`. All other settings, such as the
-// network graph, come from the displayed run. For a built-in algorithm, so does the fault model.
+// Builds the scenario for the checker from the displayed one. It includes the fault model, which
+// says what faults and timing the checker may try, and leaves out what the checker chooses itself.
 
 import { sort, union } from 'd3-array';
-import { libraryAlgorithm } from '../library.js';
+import { asPlainProgram, editorScenario, faultModel } from '../settings.js';
 import {
   paramKeysWithRole,
   parseParams,
@@ -20,80 +18,18 @@ import { programSource } from '../../store/state.js';
 /** @import { State } from '../../store/state.js' */
 
 /**
- * Matches a program's first line if it is a `# bivouac:` comment, which tells the checker which
- * faults to try. The line is parsed in JavaScript, so that the menus above the editor update as the
- * user types, without waiting for the core.
- */
-export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
-
-/** Matches one setting of that line. Only a value in brackets may contain spaces. */
-const SETTING = /[^\s=]+=(?:\[[^=]*?\]|\{[^=]*?\})(?!\S)|\S+/g;
-
-/**
- * Parses the comment in a program's first line that tells the checker which faults to try.
- * @param {string} program
- * @returns {Record<string, string> | null} the settings in the program's `# bivouac:` line; null if
- *   it has none
- */
-export function parseFirstLine(program) {
-  const line = FIRST_LINE.exec(program)?.[1];
-  return line === undefined ? null : parseParams(line.match(SETTING)?.join('&') ?? '');
-}
-
-/**
+ * Returns the fault model of a built-in algorithm: what its scenario states, and the defaults.
  * @param {State} state
- * @returns {Record<string, string>} the explicit fault model: from the program's first line, or
- *   else from the scenario
+ * @returns {Record<string, string>}
  */
-function explicitModel(state) {
-  const firstLineSettings = programSource(state) && parseFirstLine(state.program.text);
-  if (firstLineSettings) return firstLineSettings;
-  // Omit the deadline and the requests, which the checker chooses itself.
-  const params = Object.entries(parseParams(scenarioBeforeCheck(state)));
-  return Object.fromEntries(
-    params.filter(
-      ([key]) =>
-        paramKeysWithRole('model').includes(key) && !['deadline', 'requests'].includes(key),
-    ),
-  );
-}
-
-/**
- * Returns the settings that say which faults, timing and channels the checker will try.
- * @param {State} state
- * @returns {Record<string, string>} the fault model, with defaults filled in
- */
-export function faultModel(state) {
+function builtInModel(state) {
   const { values = {}, faulty = [] } = state.preview?.parsed ?? {};
-  const {
-    n = '',
-    f = '',
-    m = '0',
-    faults,
-    timing,
-    t_max = String(faulty.length || f || m),
-  } = values;
-  /** @type {Record<string, string>} */
-  const defaults = programSource(state) ? { n, f, signatures: 'off' } : { faults, timing, t_max };
-  return { ...defaults, channels: 'reliable', ...explicitModel(state) };
-}
-
-/**
- * Returns the CodeMirror change that updates the settings in the program's `# bivouac:` line.
- * Changing `f`, the number of tolerated faults, also removes any explicit number of faulty nodes
- * (`t` and `t_max`).
- * @param {State} state
- * @param {Record<string, string>} changes
- */
-export function firstLineEdit(state, changes) {
-  const pairs = Object.entries({
-    ...explicitModel(state),
-    ...(changes.f && { t: '', t_max: '' }),
-    ...changes,
-  });
-  const words = pairs.filter(([, value]) => value).map((pair) => pair.join('='));
-  const to = FIRST_LINE.exec(state.program.text)?.[0].length ?? 0;
-  return { from: 0, to, insert: `# bivouac: ${words.join(' ')}\n` };
+  const { f = '', m = '0', faults, timing, t_max = String(faulty.length || f || m) } = values;
+  // Omit the requests, which the checker chooses itself.
+  const stated = Object.entries(parseParams(scenarioBeforeCheck(state))).filter(
+    ([key]) => paramKeysWithRole('model').includes(key) && key !== 'requests',
+  );
+  return { faults, timing, t_max, channels: 'reliable', ...Object.fromEntries(stated) };
 }
 
 /**
@@ -105,11 +41,10 @@ export function firstLineEdit(state, changes) {
 export function scenarioToCheck(state) {
   // An assignment's test cases say which faults to try, so only the program is taken from the page.
   if (currentAssignmentAddress(state)) return scenarioWith({ py: state.program.text });
-  const params = parseParams(scenarioBeforeCheck(state));
-  const program = programSource(state) ? { alg: 'program', py: state.program.text } : {};
-  const base = scenarioWith({ ...libraryAlgorithm(params.alg)?.defaults, ...params, ...program });
+  const isProgram = programSource(state) !== '';
+  const base = isProgram ? asPlainProgram(editorScenario(state)) : scenarioBeforeCheck(state);
   const { inputs = '', values = '', power = '' } = parseParams(base);
-  const { t, ...model } = faultModel(state);
+  const model = isProgram ? faultModel(base) : builtInModel(state);
   // Let the checker choose the inputs, unless they are the only place that says which numbers or
   // strings the program works with.
   const hasList = !/^\d*$/.test(values);
@@ -122,7 +57,7 @@ export function scenarioToCheck(state) {
   if (!power.includes(',')) checkerChosenKeys.push('power');
   const singleRunKeys = paramKeysWithRole('faulty', 'fault', 'seed', 'label', 'model');
   const settings = withoutParams(base, [...singleRunKeys, ...checkerChosenKeys]);
-  return withParams(settings, { t_max: t, ...model, ...keptSettings(state) });
+  return withParams(settings, { ...model, ...keptSettings(state) });
 }
 
 /**

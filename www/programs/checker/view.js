@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { toTranslationArguments, propertyTitle } from '../../i18n/core-texts.js';
-import { t } from '../../i18n/index.js';
+import { t, tFor } from '../../i18n/index.js';
 import { isCheckResultCurrent, keepsExperiment, nextSearchRunNumber } from './fault-model.js';
 import { showsCounterexample } from '../../store/counterexample.js';
 import { joinSentences } from '../../ui/events.js';
@@ -93,6 +93,14 @@ const warningsText = ({ result, model, unjudged }, addsFaulty = false) =>
     unjudged > 0 && t('core-check.unjudged', { unjudged }),
   );
 
+/**
+ * Names the nodes and faults that were searched, as in "with 4 nodes and 1 traitor".
+ * @param {ModelReport} model
+ * @param {{ family: string } | null} [subject] the algorithm, which may have its own words
+ */
+const scopeText = ({ n, t: count, faults }, subject) =>
+  tFor(subject ?? { family: '' }, 'check-scope', { n, count, faults: faults ?? '' });
+
 /** @param {CheckReport} report */
 const searchedText = ({ early_end, model }) =>
   joinSentences(early_end && t(`core-check.${early_end}`), modelText(model));
@@ -104,8 +112,9 @@ const searchedText = ({ early_end, model }) =>
 export function result({ report, message }) {
   if (!report) return message;
   const isGood = !report.violation && report.unjudged < report.runs;
+  const scope = t('check-searched.scope', { scope: scopeText(report.model) });
   return html`<details><summary>${resultLine(isGood, headline(report))}
-    <span class="small">${warningsText(report)}</span>
+    <span class="small">${joinSentences(scope, warningsText(report))}</span>
     <span class="link small">${t('check-searched')}</span></summary>
     <p class="small">${searchedText(report)}</p></details>`;
 }
@@ -132,16 +141,21 @@ export function searchResult(state) {
     isOwnRun && report?.violation ? showsCounterexample(state) : isCheckResultCurrent(state);
   if (isBusy || !isCurrent) return null;
   if (!report) return { summary: t('check-summary.stopped'), sentences: message };
+  const scope = scopeText(report.model, state.preview?.parsed);
+  const withScope = (/** @type {unknown} */ summary) =>
+    html`${summary} <span class="check-scope">${scope}</span>`;
   if (report.violation) {
     const sentences = joinSentences(headline(report), searchedText(report));
-    return { summary: t('check-summary.found'), sentences };
+    return { summary: withScope(t('check-summary.found')), sentences };
   }
   const conditions = state.preview?.parsed?.conditions;
   const bound = conditions?.find(({ name, holds }) => !holds && name in BOUNDS);
   const warnings = joinSentences(bound && t(BOUNDS[bound.name]), warningsText(report, isOwnRun));
   return {
     // A tick looks like a guarantee, so a result with a warning gets none.
-    summary: warnings ? t('check-summary.none') : resultLine(true, t('check-summary.none')),
+    summary: withScope(
+      warnings ? t('check-summary.none') : resultLine(true, t('check-summary.none')),
+    ),
     sentences: joinSentences(headline(report), warnings, searchedText(report)),
   };
 }

@@ -2,6 +2,7 @@
 // program is called a draft.
 
 import { tryOrNull } from '../../platform/browser.js';
+import { isSameRunScenario, parseParams } from '../../trace/scenario.js';
 
 /** @import { Documents } from '../../platform/documents.js' */
 
@@ -66,11 +67,17 @@ export function createDrafts(scope, documents) {
   let persistence;
 
   /**
+   * Saves the next version of the draft that this browser tab is editing, or else a new draft,
+   * unless there already is an equal one. An empty text leaves the draft as it was.
    * @param {string} text
    * @param {string} base
    */
   function save(text, base) {
-    if (!text.trim()) return documents.remove(kind, id);
+    if (!text.trim()) return select(null);
+    const equal = id
+      ? null
+      : find((draft) => draft.text === text && isSameRunScenario(draft.base, base));
+    if (equal) return select(equal);
     persistence ??= scope?.navigator.storage?.persist().catch(() => false);
     const [random] = crypto.getRandomValues(new BigUint64Array(1));
     const draft = { id: random.toString(36), text, base, isFromLink, time: Date.now() };
@@ -93,6 +100,9 @@ export function createDrafts(scope, documents) {
      * the page closes.
      */
     unsaved: () => readDrafts(documents, documents.unsavedIds(kind)),
+    current,
+    /** Whether the editor's text is the user's own, and not just the program of a link. */
+    isEditing: () => id !== '',
     select,
     save,
     find,
@@ -108,9 +118,13 @@ export function createDrafts(scope, documents) {
     /**
      * Finds a saved program like `find`, but prefers those that did not start from a link, which
      * may hold somebody else's code.
-     * @param {(draft: Draft) => boolean} [matches]
+     * @param {string} [assignment] the address of the assignment that the program is for. By
+     *   default, the programs for assignments are left out
      */
-    findOwn: (matches = () => true) =>
-      find((draft) => !draft.isFromLink && matches(draft)) ?? find(matches),
+    findOwn(assignment) {
+      const matches = (/** @type {Draft} */ { base }) =>
+        parseParams(base).assignment === assignment;
+      return find((draft) => !draft.isFromLink && matches(draft)) ?? find(matches);
+    },
   };
 }

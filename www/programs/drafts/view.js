@@ -5,8 +5,9 @@ import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { toFileName, download, isFramed } from '../../platform/browser.js';
 import { language, t } from '../../i18n/index.js';
-import { FIRST_LINE } from '../checker/fault-model.js';
+import { programBody } from '../first-line.js';
 import { parseParams } from '../../trace/scenario.js';
+import { button } from '../../ui/buttons.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Documents } from '../../platform/documents.js' */
@@ -25,7 +26,7 @@ const TITLE_LENGTH_MAX = 80;
  */
 function draftTitle({ text, base }) {
   const { assignment, title } = parseParams(base);
-  const line = /[^#\s].*/.exec(text.replace(FIRST_LINE, ''))?.[0];
+  const line = /[^#\s].*/.exec(programBody(text))?.[0];
   return ((assignment && title) || line || t('drafts-untitled')).slice(0, TITLE_LENGTH_MAX);
 }
 
@@ -44,7 +45,7 @@ const saveFile = (draft) => download(draftFileName(draft), new Blob([draft.text]
  * delete them.
  * @param {Store} store
  * @param {DraftServices} services
- * @param {(draft: Draft) => void} openDraft
+ * @param {(draft: Draft | null) => void} openDraft null starts a new program
  * @param {() => void} redraw
  * @returns {() => unknown} a function that renders the body of the dialog
  */
@@ -64,7 +65,7 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
     const draft = /** @type {Draft} */ (removedDrafts.shift());
     documents.write('python', draft.id, draft);
   }
-  /** @param {Draft} draft */
+  /** @param {Draft | null} draft */
   function open(draft) {
     store.dispatch({ type: 'dialog', dialog: null });
     openDraft(draft);
@@ -90,6 +91,7 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
     const rows = repeat(all, ({ id }) => id, row);
     return html`<p class="quiet">${t('drafts-intro')}</p>
       ${all.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
+      <p>${button('new-draft', t('drafts-new'), () => open(null))}</p>
       <p role="status">${
         removedDrafts.length === 0
           ? nothing
@@ -110,7 +112,7 @@ export function mountUnsavedWarning(el, { documents, drafts }) {
   let unsavedDrafts = [];
   const downloadedTexts = new Set();
   /** @param {Draft} draft */
-  const button = (draft) =>
+  const saveButton = (draft) =>
     html`<button @click=${() => {
       saveFile(draft);
       downloadedTexts.add(draft.text);
@@ -122,7 +124,7 @@ export function mountUnsavedWarning(el, { documents, drafts }) {
       unsavedDrafts.length === 0
         ? nothing
         : html`<p class="notice">
-      <span role="alert">${t('drafts-unsaved')}</span>${unsavedDrafts.map(button)}</p>`,
+      <span role="alert">${t('drafts-unsaved')}</span>${unsavedDrafts.map(saveButton)}</p>`,
       el,
     );
   });

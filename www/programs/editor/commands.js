@@ -1,17 +1,23 @@
-// The commands for the program editor. The editor normally shows the program of the displayed run.
-// The user's edits are saved in the browser as a draft, and restored the next time that program is
-// opened.
+// The commands that open, edit and run the program in the editor.
 
-import { unpack } from '../../platform/packed-text.js';
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
-import { parseFirstLine } from '../checker/fault-model.js';
 import { currentStepScenario } from '../../store/history.js';
 import { stepShowsPart } from '../../store/lesson-state.js';
-import { LINK_LENGTH_MAX } from '../../store/address.js';
-import { programError, programSource } from '../../store/state.js';
-import { parseParams, withoutSizeDependentParams, withParams } from '../../trace/scenario.js';
-import { EXAMPLES } from '../../store/examples.js';
-import { DEFAULT_SCENARIO, programIn } from '../library.js';
+import { isScenarioError, programSource } from '../../store/state.js';
+import { parseParams, withParams } from '../../trace/scenario.js';
+import { withSettingsLineFirst } from '../../ui/open-file.js';
+import { t } from '../../i18n/index.js';
+import { parseFirstLine, withFirstLine } from '../first-line.js';
+import { programIn } from '../library.js';
+import {
+  editorScenario,
+  faultModel,
+  programWithSettings,
+  scenarioOfFile,
+  withChangeInFirstLine,
+  withEditedProgram,
+} from '../settings.js';
+import { IDLE_SCENARIO, syncEditorWithRuns } from './sync.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { EditedProgram, Opened, State } from '../../store/state.js' */
@@ -26,6 +32,17 @@ import { DEFAULT_SCENARIO, programIn } from '../library.js';
  */
 export const INTRO_EXERCISE_SCENARIO = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
 
+/** The text with which "New program" starts. Its comment is the title in the list of drafts. */
+const newProgramText = () => `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus
+# ${t('drafts-new.comment')}
+
+def start(me):
+    me.broadcast(me.input)
+
+def receive(me, message):
+    pass
+`;
+
 /**
  * Whether a program is the introductory exercise, recognized by its first comment.
  * @param {string} program
@@ -34,127 +51,14 @@ export const isIntroExercise = (program) =>
   program.includes(programIn(INTRO_EXERCISE_SCENARIO).split('\n')[1]);
 
 /**
- * Returns the scenario with `py` as its program. If the program changed, the title of a built-in
- * example is removed. If the program's `# bivouac:` line names a different `problem` than before,
- * the scenario's own `problem` is removed, unless an assignment sets it.
- * @param {string} scenario
- * @param {string} py
- */
-function withProgramText(scenario, py) {
-  const { title, problem, assignment } = parseParams(scenario);
-  const before = programIn(scenario);
-  const losesTitle =
-    py !== before && EXAMPLES.some(({ text }) => parseParams(text).title === title);
-  const keepsProblem =
-    assignment || parseFirstLine(py)?.problem === parseFirstLine(before)?.problem;
-  return withParams(scenario, {
-    py,
-    title: losesTitle ? null : title,
-    problem: keepsProblem ? problem : null,
-  });
-}
-
-/**
- * The current scenario with the editor's text as its program, even if that text cannot run.
+ * Returns the scenario that "Run" would open, if the user has changed the run's program.
  * @param {State} state
- * @returns {string | null} null if the user has not changed the run's program
+ * @returns {string | null}
  */
 export function editedScenario(state) {
   const { text } = state.program;
   if (!text || !programSource(state) || text === programSource(state)) return null;
-  return withParams(withProgramText(state.scenario, text), { d: null });
-}
-
-/**
- * Applies `n` and `f` from the program's first line to the scenario, if the user has changed them
- * there.
- * @param {string} scenario
- * @param {string} text the program
- */
-function withSizeFromFirstLine(scenario, text) {
-  const [after, before] = [text, programIn(scenario)].map(
-    (program) => parseFirstLine(program) ?? {},
-  );
-  const resizes = after.n && after.n !== before.n && after.n !== parseParams(scenario).n;
-  const resizedScenario = resizes
-    ? withParams(withoutSizeDependentParams(scenario), { n: after.n, schedule: null })
-    : scenario;
-  return after.f && (resizes || after.f !== before.f)
-    ? withParams(resizedScenario, { f: after.f })
-    : resizedScenario;
-}
-
-/**
- * Subscribes to the store so that the editor shows the program of the displayed run. When that
- * program changes, the user's saved edits of it (a draft) are restored, if there are any.
- * @param {Store} store
- * @param {Drafts} drafts
- */
-function syncEditorWithRuns(store, drafts) {
-  /** The scenario and the program of the most recent run that had a program. */
-  let scenario = '';
-  let program = '';
-  /** @type {Opened | null} */
-  let openedByEditor = null;
-
-  /**
-   * Replaces the editor's text with one of the user's saved programs. If `draft` is null, shows
-   * `text`, which by default is the displayed run's program.
-   * @param {Draft | null} draft
-   */
-  function show(draft, text = draft?.text ?? program, isFromLink = false) {
-    drafts.select(draft, isFromLink);
-    const change = { text, isRestored: draft !== null, error: null };
-    store.dispatch({ type: 'editProgram', change });
-  }
-
-  function syncToDisplayedRun() {
-    const state = store.state();
-    if (scenarioBeforeCheck(state) === scenario || !programSource(state)) return;
-    const wasTypedBeforeFirstRun = !program && state.program.text !== '';
-    const keepsText =
-      wasTypedBeforeFirstRun || programSource(state) === program || state.opened === openedByEditor;
-    [scenario, program] = [scenarioBeforeCheck(state), programSource(state)];
-    if (keepsText) return drafts.rebase(scenario);
-    const draft = drafts.find(({ base }) => programIn(base) === programIn(scenario));
-    return show(draft, draft?.text, state.opened?.from === 'link' && 'py' in parseParams(scenario));
-  }
-
-  /**
-   * Shows the broken program of a link in the editor. The core drops such a program, but the link's
-   * sender may be asking for help with it.
-   * @param {State} state
-   */
-  async function showBrokenProgram({ opened, preview }) {
-    const error = programError(preview);
-    if (!error || opened?.from !== 'link') return;
-    const { z } = parseParams(opened.text);
-    const { py } = parseParams(z ? ((await unpack(z, LINK_LENGTH_MAX)) ?? '') : opened.text);
-    if (!py || store.state().opened !== opened) return;
-    show(null, py, true);
-    store.dispatch({ type: 'editProgram', change: { error } });
-    store.dispatch({ type: 'view', view: 'code' });
-  }
-
-  store.subscribe((state, before) => {
-    syncToDisplayedRun();
-    if (state.preview !== before.preview) showBrokenProgram(state);
-  });
-
-  return {
-    show,
-    scenario: () => scenario || DEFAULT_SCENARIO,
-    /**
-     * Opens a run without replacing the editor's text.
-     * @param {() => Promise<boolean>} openRun
-     */
-    async open(openRun) {
-      syncToDisplayedRun();
-      const opening = openRun();
-      openedByEditor = store.state().opened;
-      return opening.finally(syncToDisplayedRun);
-    },
-  };
+  return editorScenario(state);
 }
 
 /**
@@ -164,18 +68,27 @@ function syncEditorWithRuns(store, drafts) {
  * @param {EditQueue} queue
  * @param {Drafts} drafts
  */
-export function createEditorCommands(store, client, { openRun, afterEdits }, drafts) {
+export function createEditorCommands(store, client, { openRun, afterEdits, afterRun }, drafts) {
   const editorSync = syncEditorWithRuns(store, drafts);
+  /**
+   * The draft and the scenario of each text that was replaced as a whole, for Undo in the editor.
+   * @type {Map<string, { draft: Draft | null, scenario: string }>}
+   */
+  const replacedTexts = new Map();
   /** @param {Partial<EditedProgram>} change */
   const update = (change) => store.dispatch({ type: 'editProgram', change });
+
   /**
    * @param {string} scenario
-   * @returns {Promise<InputError | null>} the error in the scenario's program, if any
+   * @returns {Promise<InputError | null>} the error in the scenario's program or in a setting of
+   *   its first line, if any
    */
   async function findProgramError(scenario) {
     // Ignore a broken worker here: opening the run will report the failure.
     const preview = await client.parse(scenario, true).catch(() => null);
-    return programError(preview) ?? null;
+    const line = parseFirstLine(programIn(scenario));
+    const errors = preview?.errors.filter(isScenarioError) ?? [];
+    return errors.find(({ key }) => key === 'py') ?? errors.find(({ key }) => key in line) ?? null;
   }
 
   function showEditor() {
@@ -188,29 +101,119 @@ export function createEditorCommands(store, client, { openRun, afterEdits }, dra
    * @param {Opened['from']} [from]
    */
   async function openProgramDraft(draft, from = 'example') {
+    editorSync.sync();
     editorSync.show(draft);
     await editorSync.open(() => openRun(draft.base, { from }));
     showEditor();
   }
 
   /**
-   * Puts a program into the editor, as a new entry among the user's saved programs, and runs it
-   * unless it has an error.
+   * Puts a program into the editor, and runs it in a given scenario unless it has an error. It
+   * becomes a draft once the user edits it.
    * @param {string} text
-   * @param {string} [scenario]
+   * @param {string} scenario
    * @param {Opened['from']} [from]
    */
-  async function openProgramText(text, scenario = editorSync.scenario(), from = 'example') {
-    const withProgram = withProgramText(scenario, text);
+  async function openProgramText(text, scenario, from = 'example') {
+    const withProgram = withParams(scenario, { py: text });
     const error = await findProgramError(withProgram);
+    editorSync.sync();
     editorSync.show(null, text);
     update({ error });
     await editorSync.open(() => openRun(withProgram, { from }));
   }
 
+  /**
+   * Starts a new draft with a program, and runs it as `bivouac run FILE` would.
+   * @param {string} text
+   */
+  async function openNewProgram(text) {
+    const scenario = scenarioOfFile(text);
+    const error = await findProgramError(scenario);
+    const base = error ? IDLE_SCENARIO : scenario;
+    editorSync.sync();
+    editorSync.show(null, text);
+    drafts.save(text, base);
+    update({ error });
+    await editorSync.open(() => openRun(base));
+    showEditor();
+  }
+
+  /** @param {string} text what the editor holds now */
+  function typeProgram(text) {
+    const before = store.state().program;
+    if (text === before.text) return;
+    drafts.save(text, editorSync.scenario());
+    update({ text, isRestored: before.isRestored && before.text !== programSource(store.state()) });
+  }
+
+  /**
+   * Handles an edit that leaves nothing of the editor's text, such as pasting over all of it. The
+   * old text stays in its draft, and the new text gets its own. It inherits no settings, except in
+   * an assignment.
+   * @param {string} newText
+   * @param {boolean} [isUndo] true if the edit brings back an earlier text, which then gets its
+   *   draft and settings back
+   */
+  async function replaceProgram(newText, isUndo = false) {
+    editorSync.sync();
+    const oldText = store.state().program.text;
+    if (newText === oldText) return;
+    const oldScenario = editorSync.scenario();
+    const earlier = isUndo ? replacedTexts.get(newText) : undefined;
+    replacedTexts.set(oldText, { draft: drafts.current(), scenario: oldScenario });
+    const text = earlier ? newText : withSettingsLineFirst(newText);
+    editorSync.show(earlier?.draft ?? null, text);
+    const isAssignment = 'assignment' in parseParams(oldScenario);
+    if (!earlier) drafts.save(text, isAssignment ? oldScenario : IDLE_SCENARIO);
+    if (isAssignment) return;
+    await afterEdits(async (open) => {
+      const { opened } = store.state();
+      const fresh = scenarioOfFile(text);
+      const canRun = text.trim() && !(await findProgramError(fresh));
+      const scenario = earlier?.scenario ?? (canRun ? fresh : IDLE_SCENARIO);
+      if (store.state().opened === opened)
+        await editorSync.open(() => open(scenario, { from: 'settings' }));
+    });
+  }
+
+  /** Runs the editor's text, unless it has an error. */
+  async function runProgram() {
+    // A control may be about to edit the first line.
+    const { isOpening, opened } = store.state();
+    if (isOpening && opened?.from === 'controls') await afterRun(() => {});
+    editorSync.sync();
+    const { text } = store.state().program;
+    await afterEdits(async (open) => {
+      const state = store.state();
+      const base = scenarioBeforeCheck(state, currentStepScenario(state));
+      const scenario = withEditedProgram(base, text);
+      const error = await findProgramError(scenario);
+      update({ error, isRestored: false });
+      if (!error) await editorSync.open(() => open(scenario, { from: 'settings' }));
+    });
+  }
+
+  /**
+   * Whether "Run" would show another run, because of an edit or because this is a counterexample.
+   */
+  const hasOtherRun = () => {
+    const state = store.state();
+    return !state.lesson && !!programSource(state) && editorScenario(state) !== state.scenario;
+  };
+
+  // When the user switches to "Many runs", it must chart the editor's text with the user's
+  // settings.
+  store.subscribe((state, before) => {
+    const isSwitch = state.view !== before.view && state.opened === before.opened;
+    if (isSwitch && state.view === 'many-runs' && !state.isOpening && hasOtherRun()) runProgram();
+  });
+
   return {
     openProgramDraft,
     openProgramText,
+    openNewProgram,
+    startNewProgram: () => openNewProgram(newProgramText()),
     /**
      * Opens a scenario with the user's most recently saved program in place of the scenario's own,
      * if there is such a program, and shows the editor.
@@ -224,7 +227,7 @@ export function createEditorCommands(store, client, { openRun, afterEdits }, dra
     },
     /**
      * Opens the editor with the program that the current lesson shows, or else with the user's most
-     * recently saved program, or else with the introductory exercise.
+     * recently saved program that is not for an assignment, or else with the introductory exercise.
      */
     async openEditorWithDefaultProgram() {
       const state = store.state();
@@ -240,46 +243,48 @@ export function createEditorCommands(store, client, { openRun, afterEdits }, dra
      * edits remain stored.
      */
     closeProgramDraft: () => editorSync.show(null),
-    /** @param {string} text what the editor holds now */
-    typeProgram(text) {
-      const before = store.state().program;
-      if (text === before.text) return;
-      drafts.save(text, editorSync.scenario());
-      update({
-        text,
-        isRestored: before.isRestored && before.text !== programSource(store.state()),
-      });
-    },
+    typeProgram,
+    replaceProgram,
+    runProgram,
+    hasOtherRun,
     /**
      * Checks the editor's text for errors without running it.
      * @returns {Promise<InputError | null>}
      */
     async lintProgram() {
-      const state = store.state();
-      const { text } = state.program;
-      const needsNoCheck = text === '' || text === programSource(state);
-      const error = needsNoCheck
-        ? null
-        : await findProgramError(withProgramText(editorSync.scenario(), text));
+      const { text } = store.state().program;
+      const scenario = editedScenario(store.state());
+      const error = scenario ? await findProgramError(scenario) : null;
       if (store.state().program.text === text) update({ error });
       return error;
     },
     /**
-     * Runs the editor's text. If the `n` and `f` in its `# bivouac:` line would make the scenario
-     * invalid, the current numbers are kept.
+     * Writes a choice from the menus above the editor into the first line, and runs the program.
+     * Choosing `f` also resets the number of faulty nodes, and `f` always stays below `n`.
+     * @param {Record<string, string>} changes
      */
-    runProgram() {
-      const { text } = store.state().program;
-      return afterEdits(async (open) => {
-        const state = store.state();
-        const base = scenarioBeforeCheck(state, currentStepScenario(state));
-        const resizedScenario = withProgramText(withSizeFromFirstLine(base, text), text);
-        const isSizeValid = (await client.parse(resizedScenario, true).catch(() => null))?.ok;
-        const withProgram = isSizeValid ? resizedScenario : withProgramText(base, text);
-        const error = isSizeValid ? null : await findProgramError(withProgram);
-        update({ error, isRestored: false });
-        if (!error) await editorSync.open(() => open(withProgram, { from: 'settings' }));
+    changeFaultModel(changes) {
+      const scenario = withParams(editorScenario(store.state()), {
+        py: store.state().program.text,
       });
+      const { n, f, t: faulty } = { ...faultModel(scenario), ...changes };
+      const resetsFaulty = 'f' in changes || Number(faulty) >= Number(n);
+      typeProgram(
+        withFirstLine(programWithSettings(scenario), {
+          ...changes,
+          ...(Number(f) >= Number(n) && { f: String(Number(n) - 1) }),
+          ...(resetsFaulty && { t: undefined, t_max: undefined }),
+        }),
+      );
+      return runProgram();
     },
+    /**
+     * Returns the scenario to open after the user has changed settings. If its program is the
+     * user's own, the change is also written into the first line.
+     * @param {string} before
+     * @param {string} after
+     */
+    withSettingsInProgram: (before, after) =>
+      drafts.isEditing() ? withChangeInFirstLine(before, after) : after,
   };
 }

@@ -26,6 +26,7 @@ import { tags } from '@lezer/highlight';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
+import { programBody } from '../first-line.js';
 import { completionSource } from './completion.js';
 
 /** @import { Diagnostic } from '@codemirror/lint' */
@@ -33,6 +34,9 @@ import { completionSource } from './completion.js';
 /**
  * @typedef {{ ran: number[], failed: number | null }} Marks the line numbers to highlight, counted
  *   from 1: those that ran, and the one that failed
+ */
+/**
+ * @typedef {{ replacesAll: boolean, isUndo: boolean }} EditKind `isUndo` is also true for Redo
  */
 /** @typedef {ReturnType<typeof createEditor>} Editor */
 
@@ -150,12 +154,23 @@ const markedLines = StateField.define({
 });
 
 /**
+ * Whether an edit leaves nothing of the program, apart from white space and its `# bivouac:` line.
+ * @param {import('@codemirror/view').ViewUpdate} update
+ */
+function replacesAll({ startState: { doc }, changes }) {
+  let keptText = '';
+  changes.iterGaps((from, _, length) => (keptText += doc.sliceString(from, from + length)));
+  const hadCode = programBody(doc.toString()).trim() !== '';
+  return (hadCode ? programBody(keptText) : keptText).trim() === '';
+}
+
+/**
  * Creates the editor in an element.
  * @param {HTMLElement} el
  * @param {object} options
  * @param {string} options.label
  * @param {() => Promise<void>} options.run
- * @param {(text: string) => void} options.typed
+ * @param {(text: string, kind: EditKind) => void} options.typed
  * @param {() => Promise<InputError | null>} options.lint returns the error that prevents the text
  *   from running, if any
  */
@@ -184,8 +199,12 @@ export function createEditor(el, { label, run, typed, lint }) {
     EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     // Ignore dropped files: the page opens them, and CodeMirror would also insert their text.
     EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),
-    EditorView.updateListener.of(({ docChanged, state }) => {
-      if (docChanged) typed(state.doc.toString());
+    EditorView.updateListener.of((update) => {
+      if (!update.docChanged) return;
+      const isUndo = update.transactions.some(
+        (one) => one.isUserEvent('undo') || one.isUserEvent('redo'),
+      );
+      typed(update.state.doc.toString(), { replacesAll: replacesAll(update), isUndo });
     }),
     keymap.of([
       // On a Mac, `Mod` is Command, but the hint below the editor names Ctrl.
@@ -217,16 +236,17 @@ export function createEditor(el, { label, run, typed, lint }) {
       view.focus();
     },
     /**
-     * Applies an edit that the user can undo.
-     * @param {{ from: number, to: number, insert: string }} changes
-     */
-    change: (changes) => view.dispatch({ changes }),
-    /**
-     * Replaces the whole document and resets the undo history, so that Undo cannot bring back the
-     * previous one.
+     * Shows another text. If only the first line differs, this is an edit that the user can undo.
+     * Otherwise the undo history is reset, so that Undo cannot bring back another document.
      * @param {string} doc
      */
-    replace: (doc) => view.setState(EditorState.create({ doc, extensions })),
+    replace(doc) {
+      const body = programBody(doc);
+      if (!body.trim() || body !== programBody(view.state.doc.toString()))
+        return view.setState(EditorState.create({ doc, extensions }));
+      const insert = doc.slice(0, -body.length);
+      view.dispatch({ changes: { from: 0, to: view.state.doc.length - body.length, insert } });
+    },
     /** @param {Marks} marks */
     mark: (marks) => view.dispatch({ effects: setMarks.of(marks) }),
     destroy: () => view.destroy(),

@@ -1,11 +1,11 @@
-// A row of menus above the editor for choosing which faults the checker tries. The menus display
-// and edit the `# bivouac:` comment in the program's first line.
+// A row of menus above the editor for choosing which faults the checker tries. The menus show
+// the fault model of the scenario, and edit the `# bivouac:` comment in the program's first line.
 
 import { range, union } from 'd3-array';
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { translationKeySuffixes, t } from '../../i18n/index.js';
-import { faultModel } from '../checker/fault-model.js';
+import { editorScenario, faultModel } from '../settings.js';
 import { parseParams } from '../../trace/scenario.js';
 import { withInputValue } from '../../ui/view.js';
 
@@ -37,8 +37,7 @@ const modelValues = (key) => translationKeySuffixes(`check-model-${key}.`);
  * @param {(changes: Record<string, string>) => void} change
  */
 export function modelRow(state, change) {
-  const model = faultModel(state);
-  const faulty = model.t ?? model.f;
+  const model = faultModel(editorScenario(state));
   /**
    * @param {string} key
    * @param {string} current the model's current settings for this menu, such as `n=3`
@@ -70,13 +69,13 @@ export function modelRow(state, change) {
   ]);
   /** @type {Choice[]} */
   const faults = modelValues('faults').flatMap((faults) =>
-    rangeIncluding(0, Math.min(Number(model.n) - 1, NODES_MAX), faulty).map(
+    rangeIncluding(0, Math.min(Number(model.n) - 1, NODES_MAX), model.t).map(
       (f) =>
         /** @type {Choice} */ ([`f=${f}&faults=${faults}`, t(`check-choice.${faults}`, { f })]),
     ),
   );
   return html`<div class="buttons workbench-row" role="group" aria-label=${t('check-model')}>
     ${menu('n', `n=${model.n}`, sizes)}
-    ${menu('faults', `f=${faulty}&faults=${model.faults}`, faults)}
+    ${menu('faults', `f=${model.t}&faults=${model.faults}`, faults)}
     ${['timing', 'channels', 'problem'].map(list)}</div>`;
 }

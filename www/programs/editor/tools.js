@@ -8,8 +8,9 @@ import ASSIGNMENT_TITLES from '../../pkg/assignments.json' with { type: 'json' }
 import { button } from '../../ui/buttons.js';
 import { currentAssignment, inUserLanguage } from '../assignments/address.js';
 import { INTRO_EXERCISE_SCENARIO, isIntroExercise } from './commands.js';
-import { firstLineEdit, isCheckResultCurrent } from '../checker/fault-model.js';
-import { libraryAlgorithm, programIn } from '../library.js';
+import { isCheckResultCurrent } from '../checker/fault-model.js';
+import { libraryAlgorithm } from '../library.js';
+import { editorScenario, faultModel } from '../settings.js';
 import { programSource } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { algorithmPage } from '../../views/how-it-works/view.js';
@@ -21,7 +22,6 @@ import { modelRow } from './model.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { ViewServices } from '../../views/index.js' */
-/** @import { Editor } from './editor.js' */
 
 /**
  * Renders the "How it works" section for a Python program. For a library program, the section cites
@@ -55,7 +55,7 @@ function task(store, services, programs) {
 
 /**
  * Returns true if the program has passed all test cases of its assignment, or a whole check of the
- * introductory exercise with the original `# bivouac:` line, which says which faults are checked.
+ * introductory exercise in its original fault model.
  * @param {State} state
  */
 function isSolved(state) {
@@ -63,10 +63,11 @@ function isSolved(state) {
   if (isBusy || !isCheckResultCurrent(state)) return false;
   if (currentAssignment(state))
     return grades.length > 0 && grades.every((grade) => grade?.result === 'passed');
-  const [model] = programIn(INTRO_EXERCISE_SCENARIO).split('\n');
-  const { text } = state.program;
+  const model = faultModel(editorScenario(state));
+  const original = Object.entries(faultModel(INTRO_EXERCISE_SCENARIO));
+  const isOriginal = !model.trusted && original.every(([key, value]) => model[key] === value);
   const hasPassed = report?.result === 'not_found' && !report.early_end;
-  return isIntroExercise(text) && text.startsWith(`${model}\n`) && hasPassed;
+  return isIntroExercise(state.program.text) && isOriginal && hasPassed;
 }
 
 /**
@@ -112,17 +113,11 @@ function status(state) {
  * @param {Store} store
  * @param {ViewServices} services
  * @param {Programs} programs
- * @param {Editor | null} editor
  * @param {() => void} run
  */
-export function tools(store, services, programs, editor, run) {
+export function tools(store, services, programs, run) {
   const state = store.state();
   const { isBusy } = state.check;
-  /** @param {Record<string, string>} changes */
-  function changeModel(changes) {
-    editor?.change(firstLineEdit(store.state(), changes));
-    programs.runProgram();
-  }
   /**
    * Starts or stops the check. One button does both, so that it keeps the keyboard focus.
    * @param {Event} event
@@ -134,7 +129,7 @@ export function tools(store, services, programs, editor, run) {
     else if (form?.reportValidity()) programs.check();
   }
   return html`${task(store, services, programs)}<form>
-    ${currentAssignment(state) ? nothing : modelRow(state, changeModel)}
+    ${currentAssignment(state) ? nothing : modelRow(state, programs.changeFaultModel)}
     <div class="buttons workbench-row">
       <button type="button" data-action="run-program"
         @click=${run}>${icons.play}${t('editor-run')}</button>

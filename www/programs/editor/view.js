@@ -80,10 +80,14 @@ export const mount = defineView(({ store, update, signal }, services) => {
     update();
   }
 
-  /** @param {string} text */
-  function typed(text) {
+  /**
+   * @param {string} text
+   * @param {import('./editor.js').EditKind} kind
+   */
+  function typed(text, { replacesAll, isUndo }) {
     editorText = text;
-    programs.typeProgram(text);
+    if (replacesAll) programs.replaceProgram(text, isUndo);
+    else programs.typeProgram(text);
   }
 
   async function loadEditor() {
@@ -154,12 +158,14 @@ export const mount = defineView(({ store, update, signal }, services) => {
         [editorText, marksKey] = [text, ''];
         editor.replace(text);
       }
-      return html`<div class="workbench">${tools(store, services, programs, editor, run)}${container}
+      return html`<div class="workbench">${tools(store, services, programs, run)}${container}
         ${errorBoxes(store, programs, editor)}</div>
         <div class="workbench-more">
           ${assignment && assignmentCases(assignment, store, programs)}
           ${shownRun && [printedOutput(state, shownRun), call && variableList(call, shownRun)]}${reference}
-          <p>${linkButton('show-drafts', t('drafts-title'), showDrafts)}</p>
+          <p class="buttons workbench-row">
+            ${linkButton('new-program', t('drafts-new'), programs.startNewProgram)}
+            ${linkButton('show-drafts', t('drafts-title'), showDrafts)}</p>
         </div>`;
     },
     updated(state) {

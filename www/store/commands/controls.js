@@ -108,7 +108,7 @@ export function createChangeControl(store, client, { afterEdits }, loadUi) {
    * @returns the new scenario and the notice about its side effects; null if nothing changes
    */
   async function apply(base, computeChanges) {
-    const { scenario, preview, history } = store.state();
+    const { scenario, preview, history, programs } = store.state();
     const before = preview && base === scenario ? preview : await client.parse(base, true);
     const { parsed } = before;
     const requested = parsed && computeChanges(parsed);
@@ -124,7 +124,10 @@ export function createChangeControl(store, client, { afterEdits }, loadUi) {
     const edited = withoutStaleDigestAndTitle(history, changed);
     const { text, after } = await withoutConflicts(client, edited, before);
     const change = { before: (series.before ??= parsed), touched: series.touched, history };
-    return { text, notice: after && sideEffectNotice(ui, { ...change, after }) };
+    return {
+      text: programs?.withSettingsInProgram(parsed.scenario, text) ?? text,
+      notice: after && sideEffectNotice(ui, { ...change, after }),
+    };
   }
 
   /**

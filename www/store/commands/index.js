@@ -68,8 +68,8 @@ export function createCommands(dependencies) {
         const list = await client.request({ edge_list: { text } });
         return queue.afterEdits((open) => openEdgeList(list, store, client, open));
       }
-      const { openAssignmentFile, openProgramText, showEditor } = await programs();
-      return kind === 'python' ? openProgramText(text).then(showEditor) : openAssignmentFile(text);
+      const { openAssignmentFile, openNewProgram } = await programs();
+      return kind === 'python' ? openNewProgram(text) : openAssignmentFile(text);
     },
     stopRun: runCommands.stopRun,
     loadDescription: createDescribe(store, client),

@@ -149,6 +149,17 @@ function startSweep(plan, commands, update) {
 }
 
 /**
+ * Says so if the chart is not about the program in the editor with the user's settings. That
+ * happens when a link opens this tab and restores a draft, or when a search opens a counterexample.
+ * @param {State} state
+ */
+const otherRunNote = ({ programs }) =>
+  programs?.hasOtherRun()
+    ? html`<p class="notice">${t('runs-program.other')}
+        ${button('run-program', t('runs-program.run'), programs.runProgram)}</p>`
+    : nothing;
+
+/**
  * The setting on the axis of a lesson's chart, if its step lets the user change one.
  * @typedef {{ key?: string, change?: (changes: Record<string, string>) => unknown }} LessonAxis
  */
@@ -212,11 +223,13 @@ export const mount = defineView(({ update, persistentState }, { commands, lesson
   }
 
   return {
-    reads: ['scenario', 'preview', usableSettings, 'ui', 'phase'],
+    reads: ['scenario', 'preview', usableSettings, 'ui', 'phase', 'program'],
     render(state) {
       const parsed = usableSettings(state);
       const offer = parsed && state.ui?.manyRuns(parsed);
       if (!parsed || !offer) return noRunNote(state);
+      if (state.program.error && state.programs?.hasOtherRun())
+        return html`<p class="notice">${t('runs-program.error')}</p>`;
       if (tabState.algorithm !== parsed.algorithm)
         Object.assign(tabState, { algorithm: parsed.algorithm, choice: null });
       const requestedChoice = lessonAxis
@@ -236,7 +249,7 @@ export const mount = defineView(({ update, persistentState }, { commands, lesson
       if (lessonAxis)
         return html`${lessonChart(lessonAxis(), plan, work)}
           ${work.phase === 'done' ? nothing : status(plan, work, toggle)}`;
-      return html`<div class="many-runs">${chartSelectors(offer, parsed, choice, choose)}
+      return html`<div class="many-runs">${otherRunNote(state)}${chartSelectors(offer, parsed, choice, choose)}
         ${status(plan, work, toggle)}${results(state, plan, work)}</div>`;
     },
     figure: () =>
