@@ -4,19 +4,20 @@
 
 import { startEngine } from './worker/index.js';
 import { pageAddress } from './platform/browser.js';
+import { readLink } from './platform/link.js';
 import { showStartFailure, withRetry } from './platform/loading.js';
 
 /** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
 async function loadPage() {
   const { preferredLanguage, translateMarkup } = await import('./i18n/preference.js');
   const { setLanguage } = await import('./i18n/index.js');
-  const { searchParams } = new URL(pageAddress());
-  const language = preferredLanguage(window, searchParams);
+  const { options } = readLink(pageAddress());
+  const language = preferredLanguage(window, options);
   await setLanguage(language);
   document.documentElement.lang = language;
   translateMarkup(document);
   const { startSite } = await import('./app/site.js');
-  return () => startSite(engine, searchParams);
+  return () => startSite(engine, options);
 }
 
 document.getElementById('not-started')?.remove();

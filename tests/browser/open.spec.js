@@ -34,6 +34,28 @@ for (const words of [
   });
 }
 
+test('the command opens a link as the browser would', async () => {
+  const run = 'v=2&alg=raft&n=3&schedule=request-2-at-5ms%28%27x%27%29';
+  for (const [link, fragment] of [
+    [
+      `?view=diagram#${run}&node=1&at=first-decision`,
+      `${run}&at=first-decision&node=1&view=diagram`,
+    ],
+    ['?utm_source=mail#v=2&alg=om&n=4&compare=v%3D2', 'v=2&alg=om&n=4&compare=v%3D2'],
+    ['?lang=de#lesson=paxos.3', 'lesson=paxos.3&lang=de'],
+    ['#assignment=floodset', 'assignment=floodset'],
+  ]) {
+    const words = ['open', `https://example.org/${link}`, '--no-browser', '--port', '0'];
+    const server = spawn(built('debug/bivouac'), words);
+    try {
+      const address = String(await once(server.stdout, 'data')).trim();
+      expect(new URL(address).hash).toBe(`#${fragment}`);
+    } finally {
+      server.kill();
+    }
+  }
+});
+
 if (process.platform === 'linux')
   test('another user cannot get the scenario from the server or the list of processes', async ({
     request,

@@ -3,13 +3,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { normalizeAddress } from '../../www/platform/browser.js';
+import { PAGE_PARAMETERS, readLink } from '../../www/platform/link.js';
 import {
   isLocalLink,
   LINK_LENGTH_MAX,
   linkFragment,
   linkTo,
-  readLink,
+  ownAddress,
+  readLook,
 } from '../../www/store/address.js';
 import {
   encodeValue,
@@ -19,7 +20,10 @@ import {
   withParams,
 } from '../../www/trace/scenario.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
+import { parseTime } from '../../www/trace/time.js';
 import { readFile } from '../../www/ui/open-file.js';
+import { parse } from './support/core.js';
+import { pageWith } from './support/commands.js';
 
 const TEXT = 'v=2&alg=om&n=7&faulty=5,6&title=Six%20%26%20one';
 const PAGE = 'https://host.example/a/path/?theme=dark';
@@ -54,8 +58,8 @@ test('each parameter of the page works wherever it stands in a link', () => {
   const guide = readFileSync(new URL('../../docs/embedding.md', import.meta.url), 'utf8');
   const table = guide.split('| parameter | values |')[1].split('\n\n')[0];
   const documented = Array.from(table.matchAll(/^\| `(\w+)`/gm), ([, key]) => key);
-  assert.ok(documented.includes('node'));
-  for (const key of [...documented, 'layout', 'follow']) {
+  assert.deepEqual(documented.toSorted(), PAGE_PARAMETERS.toSorted());
+  for (const key of documented) {
     for (const [link, text] of [
       [`#${key}=2&${TEXT}`, TEXT],
       [`#${TEXT.replace('&n=', `&${key}=2&n=`)}`, TEXT],
@@ -65,33 +69,102 @@ test('each parameter of the page works wherever it stands in a link', () => {
       [`?s=${TEXT}#${key}=2`, TEXT],
       [`#lesson=three-generals.2&${key}=2`, 'lesson=three-generals.2'],
     ]) {
-      const address = normalizeAddress(`https://host.example/${link}`);
-      assert.equal(readLink(address).text, text, link);
-      assert.equal(new URL(address).searchParams.get(key), '2', link);
+      const read = readLink(`https://host.example/${link}`);
+      assert.deepEqual(
+        [read.page, read.text, read.options.get(key)],
+        ['https://host.example/', text, '2'],
+        link,
+      );
     }
   }
 });
 
 test('a key or an anchor that only resembles a parameter of the page stays in the fragment', () => {
   for (const text of [`${TEXT}&nodes=2`, `${TEXT}&x_node=2`, 'title=a%26node=2', 'controls'])
-    assert.equal(normalizeAddress(`${PAGE}#${text}`), `${PAGE}#${text}`);
+    assert.equal(readLink(`${PAGE}#${text}`).text, text);
 });
 
-test('a file with a scenario may have parameters of the page', async () => {
-  const file = new File([`#view=events&${TEXT}&node=2`], 'run.bivouac');
-  assert.deepEqual(await readFile(file), { kind: 'scenario', text: TEXT });
+test('a file may hold a link, or a scenario with parameters of the page', async () => {
+  for (const link of [
+    `#view=events&${TEXT}&node=2`,
+    `${TEXT}&node=2&view=events).`,
+    `${PAGE}&view=events#${TEXT}&node=2?utm_source=mail`,
+    `${PAGE}&node=2&s=${encodeURIComponent(TEXT)}&view=events`,
+  ]) {
+    const page = await pageWith('v=2&alg=lottery&n=3');
+    await page.openFile(await readFile(new File([`${link}\r\n`], 'link.txt')));
+    const { view, selection, preview, notices } = page.store.state();
+    assert.deepEqual(
+      [view, selection?.id, preview.parsed.title, notices],
+      ['events', 2, 'Six & one', []],
+      link,
+    );
+  }
 });
 
-test('a link longer than the limit is refused, one as long as it is read', () => {
-  const fits = 'x'.repeat(LINK_LENGTH_MAX);
-  assert.deepEqual(readLink(`${PAGE}#${fits}`), { text: fits, tooLong: false });
-  assert.deepEqual(readLink(`${PAGE}#${fits}x`), { text: '', tooLong: true });
+test('a link says how the run is shown, and invalid values are ignored', () => {
+  const stage = { layout: 'network', follow: '3', around: '2b', branch: '0-6' };
+  for (const kind of ['node', 'message']) {
+    const look = { view: 'details', stage, selection: { kind, id: 0 }, entry: 2 };
+    const link = linkTo(`${PAGE}&node=3&view=events`, { ...READY, ...look });
+    assert.deepEqual(readLook(readLink(link).options), { ...look, isCounterexample: false });
+  }
+  assert.deepEqual(
+    readLook(new URLSearchParams('view=__proto__&layout=<b>&follow=&node=x&entry=-1')),
+    readLook(new URLSearchParams()),
+  );
+});
+
+test('a link to a diagram keeps the start of the run, although diagrams open at the end', () => {
+  assert.equal(linkFragment({ ...READY, view: 'diagram' }), `${TEXT}&at=0ms&view=diagram`);
+});
+
+test('only the page’s own address keeps the parameters of a frame', () => {
+  const href = 'file:///a/embed.html?controls=none&lang=de#slide=hold&v=1';
+  const state = { ...READY, view: 'details' };
+  assert.equal(linkTo(href, state), `file:///a/embed.html#${TEXT}&view=details&lang=de`);
+  assert.equal(
+    ownAddress(href, state).href,
+    `file:///a/embed.html#${TEXT}&controls=none&slide=hold&lang=de`,
+  );
+});
+
+test('a link has no brackets or quotes, and means the same without them', () => {
+  const scenario = `v=2&alg=raft&n=3&schedule=request-1-at-5ms('a,)'),request-2-at-6ms((1,2))`;
+  const link = linkTo(PAGE, { ...READY, scenario });
+  assert.doesNotMatch(link, /[()'"]/);
+  assert.deepEqual(parse(scenario).errors, []);
+  assert.equal(parse(readLink(link).text).parsed.scenario, parse(scenario).parsed.scenario);
+});
+
+test('the page reads a time as the core does', () => {
+  for (const number of [
+    '5',
+    '.5',
+    '5.',
+    '0.25',
+    '007',
+    '.',
+    '',
+    '-1',
+    '+1',
+    '1e3',
+    '1,5',
+    '.0000005',
+  ])
+    for (const unit of ['us', 'ms', 's', ' s', 'min', 'h', 'S', '']) {
+      const { parsed } = parse(withParams('v=2&alg=om&n=4', { at: number + unit || 'x' }));
+      assert.equal(parseTime(number + unit), parsed.at, number + unit);
+    }
 });
 
 test('the address has the run and its moment, but no moment at the start', () => {
   assert.equal(linkFragment({ ...READY, now: 17 }), `${TEXT}&at=0.017ms`);
   assert.equal(linkFragment(READY), TEXT);
-  assert.equal(linkTo(`${PAGE}&s=old#x`, { ...READY, now: 17 }), `${PAGE}#${TEXT}&at=0.017ms`);
+  assert.equal(
+    linkTo(`${PAGE}&s=old#x`, { ...READY, now: 17 }),
+    `https://host.example/a/path/#${TEXT}&at=0.017ms&theme=auto`,
+  );
   assert.equal(linkTo(PAGE, { ...READY, scenario: 'y'.repeat(LINK_LENGTH_MAX + 1) }), null);
 });
 

@@ -12,7 +12,7 @@ import { createStore } from '../../www/store/store.js';
 /** @import { Opened } from '../../www/store/state.js' */
 
 const TEXT = 'v=2&alg=om&n=7&faulty=5,6&title=Six%20%26%20one';
-const PAGE = 'https://host.example/a/path/?theme=dark';
+const PAGE = 'https://host.example/a/path/?course=7';
 const READY = {
   ...INITIAL_STATE,
   phase: /** @type {const} */ ('ready'),
@@ -110,11 +110,25 @@ test('successive changes share one entry, and Back adds none', () => {
   open(store, 'v=2&n=4', 'settings');
   open(store, 'v=2&n=5', 'settings');
   open(store, 'v=2&n=6', 'faults');
+  store.dispatch({ type: 'ready', n: 6, ticks: 9, at: 0 });
   ring();
   assert.deepEqual(written, [`${PAGE}#${TEXT}`, `new ${PAGE}#v=2&n=4`, `${PAGE}#v=2&n=6`]);
   open(store, TEXT, 'link');
   open(store, 'v=2&n=7', 'settings');
   assert.equal(written.at(-1), `new ${PAGE}#v=2&n=7`);
+});
+
+test('an edit, a tab and a selection are written at once, and add no entry', () => {
+  const { store, written } = watched();
+  open(store, 'v=2&n=4', 'settings');
+  open(store, 'v=2&n=5', 'settings');
+  store.dispatch({ type: 'ready', n: 5, ticks: 9, at: 0 });
+  store.dispatch({ type: 'view', view: 'events' });
+  store.dispatch({ type: 'select', target: { kind: 'node', id: 1 } });
+  assert.deepEqual(
+    written.slice(2),
+    ['', '&view=events', '&view=events&node=1'].map((look) => `${PAGE}#v=2&n=5${look}`),
+  );
 });
 
 test('while another scenario is read its address is not overwritten', () => {
@@ -129,7 +143,7 @@ test('a scenario that is too long for an address is stored in the history entry'
   const { store, browser, written } = watched();
   const text = `v=2&n=4&names=${'x'.repeat(LINK_LENGTH_MAX)}`;
   open(store, text, 'file');
-  assert.deepEqual([browser.text, written.at(-1)], [text, `new ${PAGE}`]);
+  assert.deepEqual([browser.text, written.at(-1)], [text, `new ${PAGE}#`]);
 });
 
 test('a lesson gets an entry, and its steps share it', () => {

@@ -5,7 +5,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { setInputs, toggleCrashed, toggleFaulty } from '../../www/store/fault-schedule.js';
-import { linkFragment, withComparison } from '../../www/store/address.js';
+import { linkFragment } from '../../www/store/address.js';
+import { withParams } from '../../www/trace/scenario.js';
 import { sideBySideRuns } from '../../www/store/state.js';
 import { comparisonCaption } from '../../www/views/comparison.js';
 import { storyList } from '../../www/views/story/list.js';
@@ -106,11 +107,11 @@ test('if the first run of a link cannot be shown, the second is, and a notice sa
     ['v=2&c=0000&alg=om&n=4', /cannot be compared.*cut off/],
     ['v=2&alg=lottery&n=4', /same algorithm/],
   ])) {
-    const page = await pageWith(withComparison(FOUR, first));
+    const page = await pageWith(withParams(FOUR, { compare: first }));
     assert.match(noticesOf(page), reason);
     assert.deepEqual([page.store.state().comparison, page.store.state().phase], [null, 'ready']);
   }
-  const changed = await pageWith(withComparison(FOUR, `${SHALLOW}&d=00000000`));
+  const changed = await pageWith(withParams(FOUR, { compare: `${SHALLOW}&d=00000000` }));
   assert.match(noticesOf(changed), /differs from the run that the sender of this link saw/);
 });
 
@@ -122,7 +123,7 @@ test('Compare says why if the run on the page is too large', async () => {
 });
 
 test('a link asks before it computes a large first run', async () => {
-  const page = await pageWith(withComparison(FOUR, 'v=2&alg=om&n=16&t=4'));
+  const page = await pageWith(withParams(FOUR, { compare: 'v=2&alg=om&n=16&t=4' }));
   assert.equal(page.store.state().phase, 'asking');
 });
 

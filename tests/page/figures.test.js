@@ -3,7 +3,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { buildLink, readViewOptions, toViewOptions } from '../../www/store/address.js';
 import { examObstacle, availableFigures } from '../../www/views/figures.js';
 import { marksOf } from './claims/observe.js';
 import * as generals from './claims/oracles/generals/index.js';
@@ -164,12 +163,4 @@ test('the block tree has the blocks of the stage, and no miners', async () => {
     marks.flatMap(({ data, style, text }) => ('kind' in data ? [style, text] : []));
   assert.deepEqual(blocksIn(tree), blocksIn(stage));
   assert.doesNotMatch(String(textsOf(tree)), /Miner|dice|winner/);
-});
-
-test('a link keeps the selected node', () => {
-  const selection = { kind: /** @type {const} */ ('node'), id: 0 };
-  const state = storeAt('v=2&alg=om&n=4', 1, { selection }).state();
-  const link = buildLink('https://example.org/?node=3', state.scenario, toViewOptions(state));
-  assert.deepEqual(readViewOptions(String(link)).selection, selection);
-  assert.equal(readViewOptions('https://example.org/?node=x').selection, null);
 });

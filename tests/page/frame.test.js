@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parameterNotices, playWhileVisible, withoutFrameParameters } from '../../www/app/frame.js';
+import { parameterNotices, playWhileVisible } from '../../www/app/frame.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
@@ -75,13 +75,4 @@ test('a wrong value of a parameter is named, with the values that are allowed', 
   );
   assert.match(wrong[0].message, /“big”\. It accepts full, basic, none\./);
   assert.ok(wrong[2].message.length < 200);
-});
-
-test('a link out of a frame opens the page with all controls', () => {
-  assert.equal(
-    withoutFrameParameters(
-      'file:///a/embed.html?controls=none&counted=1&lang=de&slide=hold&autoplay=on#v=1',
-    ),
-    'file:///a/embed.html?lang=de#v=1',
-  );
 });

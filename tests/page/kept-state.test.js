@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isolateName } from '../../www/i18n/custom-name.js';
 import { plainText } from '../../www/ui/values.js';
-import { buildLink, toViewOptions, readViewOptions } from '../../www/store/address.js';
 import { bugReportText } from '../../www/views/notices.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
@@ -39,35 +38,6 @@ test('an error report says what failed and how to repeat it, and nothing about t
     bugReportText(state, notice, 'A browser'),
     `Bivouac, major version 1\nCRASH: unreachable\n${LINK}\nA browser`,
   );
-});
-
-test('a link can say how the run is shown, and invalid values are ignored', () => {
-  const state = {
-    ...INITIAL_STATE,
-    view: 'diagram',
-    stage: { layout: 'network', follow: '3', around: '2b', branch: '0-6' },
-  };
-  const link = buildLink(
-    'https://host.example/?theme=dark&s=x&view=events',
-    LINK,
-    toViewOptions(state),
-  );
-  assert.equal(
-    link,
-    `https://host.example/?theme=dark&view=diagram&layout=network&follow=3&around=2b&branch=0-6#${LINK}`,
-  );
-  assert.deepEqual(readViewOptions(link ?? ''), {
-    view: state.view,
-    stage: state.stage,
-    selection: null,
-  });
-  assert.equal(buildLink(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
-  assert.deepEqual(readViewOptions('https://host.example/?view=__proto__&layout=<b>&follow='), {
-    view: INITIAL_STATE.view,
-    stage: { layout: undefined, follow: undefined, around: undefined, branch: undefined },
-    selection: null,
-  });
-  assert.deepEqual(toViewOptions(INITIAL_STATE), {});
 });
 
 test('a name written from the right does not turn its sentence, and its braces are text', () => {

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { loadUi } from '../../www/app/algorithms.js';
 import { createRunCommands } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
-import { scenarioToShare, shareFragment, withDigest } from '../../www/store/share-link.js';
+import { scenarioToShare, sealScenario, withDigest } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { withParams } from '../../www/trace/scenario.js';
@@ -68,7 +68,7 @@ test('a link from Share has the digest of its run, and opens without a notice', 
   const { store, openRun } = page();
   await openRun('v=2&alg=lottery&n=4', { from: 'example' });
   const scenario = scenarioToShare(store.state(), store.run()?.report.digest);
-  const text = shareFragment({ scenario, now: 0 });
+  const text = sealScenario(scenario);
   assert.match(text, /&d=[0-9a-f]{8}\b/);
   assert.deepEqual((await opened({ text })).codes, []);
 });
@@ -90,7 +90,7 @@ test('links of earlier versions open with their digests', async () => {
   assert.equal(links.length, 317);
   for (const { digest, scenario, codes } of links) {
     const { store, openRun } = page();
-    await openRun(shareFragment({ scenario, now: 0 }), { from: 'link' });
+    await openRun(sealScenario(scenario), { from: 'link' });
     const shownCodes = store.state().notices.map(({ code }) => code);
     assert.deepEqual([store.run()?.report.digest, shownCodes], [digest, codes], scenario);
   }
@@ -98,7 +98,7 @@ test('links of earlier versions open with their digests', async () => {
 
 test('a link with the digest of an earlier version says so if its run has changed', async () => {
   for (const { digest, scenario } of earlierLinks('changed')) {
-    const text = shareFragment({ scenario: withDigest(scenario, digest), now: 0 });
+    const text = sealScenario(withDigest(scenario, digest));
     assert.ok((await opened({ text })).codes.includes('E_DIGEST'), text);
   }
 });
@@ -122,7 +122,7 @@ test('a link or a file of version 1 gets one error, whatever else it contains', 
 
 const SHARED_SETTINGS = 'v=2&alg=om&n=7&t=2&strategy=random&loss=0.25&seed=42';
 const WITH_DIGEST = withDigest(SHARED_SETTINGS, run(SHARED_SETTINGS).report.digest);
-const SHARED_LINK = shareFragment({ scenario: WITH_DIGEST, now: 0 });
+const SHARED_LINK = sealScenario(WITH_DIGEST);
 
 test('editing a shared link gives one notice, also after the URL has lost its checksum', async () => {
   for (const [edit, code, codeWithoutChecksum = code] of [

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { range } from 'd3-array';
 import { selectedBranch } from '../../www/algorithms/generals/branch.js';
 import { drawVoteTable } from '../../www/algorithms/generals/worlds/vote-table.js';
-import { buildLink, readViewOptions, toViewOptions } from '../../www/store/address.js';
+import { linkFragment } from '../../www/store/address.js';
 import { selectAction } from '../../www/store/state.js';
 import { availableFigures } from '../../www/views/figures.js';
 import { drawFrame } from '../../www/views/stage/frame.js';
@@ -74,8 +74,7 @@ test('a selected branch highlights its column, and changes nothing else on the s
 
 test('a branch is part of a link, survives a flipped lie, and ends with the selection', async () => {
   const page = await pageAt(SEVEN, '0-6');
-  const link = buildLink('https://example.org/', '', toViewOptions(page.state()));
-  assert.equal(readViewOptions(String(link)).stage.branch, '0-6');
+  assert.match(linkFragment(page.state()), /&branch=0-6&/);
   await page.click('lie-6-about-6');
   assert.deepEqual(selectedBranch(page.currentFrame())?.path, [0, 6]);
   page.dispatch({ type: 'select', target: null });

@@ -10,6 +10,7 @@ import { deflateRawSync } from 'node:zlib';
 import { LINK_LENGTH_MAX } from '../../www/store/address.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { shareFragment } from '../../www/store/share-link.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { parse, run } from './support/core.js';
 import { REFUSED } from './support/scenarios.js';
 import { slowTest } from './support/slow-test.js';
@@ -59,15 +60,19 @@ function shown(link, tick) {
   const preview = parse(link);
   return {
     preview,
+    phase: 'ready',
     now: tick,
     scenario: withParams(preview.parsed.scenario, { at: null }),
   };
 }
 
+const share = (state) =>
+  shareFragment({ state: () => ({ ...INITIAL_STATE, ...state }), run: () => null });
+
 test('Share adds a checksum that the core accepts', () => {
   for (const [link = ''] of rows) {
     for (const tick of [0, 17]) {
-      const signed = shareFragment(shown(link, tick));
+      const signed = share(shown(link, tick));
       assert.match(signed, /&c=[0-9a-f]{4}/);
       const { notices, parsed } = parse(signed);
       assert.ok(notices.every(isHarmless), signed);
@@ -78,7 +83,7 @@ test('Share adds a checksum that the core accepts', () => {
 });
 
 test('an edited link opens with a warning', () => {
-  const signed = shareFragment(shown('v=2&alg=om&n=7&t=2', 0));
+  const signed = share(shown('v=2&alg=om&n=7&t=2', 0));
   const { errors, notices, parsed } = parse(signed.replace('n=7', 'n=8'));
   assert.deepEqual([errors, parsed.n], [[], 8]);
   assert.equal(notices[0].code, 'E_CUT');
@@ -89,7 +94,7 @@ const LONG = `v=2&alg=om&n=4&t=1&title=${'Ding%20'.repeat(10)}&names=One,Two,Thr
 )}`;
 
 test('a long link is packed, and opens as the same run', () => {
-  const packed = shareFragment(shown(LONG, 0));
+  const packed = share(shown(LONG, 0));
   assert.ok(packed.length <= 0.8 * LONG.length, `${packed.length} of ${LONG.length}`);
   const { errors, parsed, notices } = parse(packed);
   assert.deepEqual([errors, notices], [[], []]);
@@ -102,19 +107,19 @@ slowTest('every shared link is valid, and ends with nothing that a chat tool wou
     title: 'Your own algorithm: Phase King',
   });
   for (let seed = 1; seed <= 1000; seed += 1) {
-    const link = shareFragment(shown(withParams(text, { seed: String(seed) }), 0));
+    const link = share(shown(withParams(text, { seed: String(seed) }), 0));
     const { errors, notices } = parse(link);
     assert.deepEqual([errors, notices], [[], []], link);
     assert.match(link, /[a-z\d]$/i);
   }
-  assert.match(shareFragment(shown('v=2&alg=om&n=4&title=The%20end.', 0)), /title=The%20end%2E$/);
+  assert.match(share(shown('v=2&alg=om&n=4&title=The%20end.', 0)), /title=The%20end%2E$/);
 });
 
 test('a link stays unpacked if packing does not help', () => {
   const short = shown('v=2&alg=om&n=7&t=2', 0);
-  assert.match(shareFragment(short), /&alg=om&n=7&t=2$/);
+  assert.match(share(short), /&alg=om&n=7&t=2$/);
   const noise = createHash('shake256', { outputLength: 400 }).digest('base64url');
-  assert.match(shareFragment(shown(`v=2&alg=om&n=4&x_a=${noise}`, 0)), /&x_a=/);
+  assert.match(share(shown(`v=2&alg=om&n=4&x_a=${noise}`, 0)), /&x_a=/);
 });
 
 test('a link that unpacks to a huge text is refused, and so is one packed twice', () => {

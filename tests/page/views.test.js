@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { defaultStartTick, readViewOptions, toViewOptions } from '../../www/store/address.js';
+import { defaultStartTick, linkFragment, readLook } from '../../www/store/address.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { activeView, algorithmDiagram, TABS, VIEWS, viewTitle } from '../../www/views/index.js';
 import { describe } from './support/core.js';
@@ -11,7 +11,8 @@ import { storeAt, uiOf } from './support/store.js';
 /** @param {string} query */
 const stateOf = (query) => ({
   ...INITIAL_STATE,
-  ...readViewOptions(`https://host.example/?${query}`),
+  scenario: 'v=2',
+  ...readLook(new URLSearchParams(query)),
 });
 
 test('there are five tabs, of which Story has two views and Diagram three', () => {
@@ -36,7 +37,7 @@ test('Diagram has the algorithm’s picture where there is something to show', (
 test('a link opens the view that it names, and Share writes the same name', () => {
   for (const name of ['diagram', 'blocks', 'spacetime', 'events', 'many-runs', 'code']) {
     const state = stateOf(`view=${name}`);
-    assert.deepEqual([activeView(state), toViewOptions(state)], [name, { view: name }]);
+    assert.deepEqual([activeView(state), linkFragment(state)], [name, `v=2&view=${name}`]);
   }
 });
 

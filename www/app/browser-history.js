@@ -1,7 +1,8 @@
-// Keeps the browser's URL and history in sync with the state, so that a reload shows the same run
-// and Back returns to the previous scenario.
+// Keeps the browser's URL and history in sync with the state, so that a reload shows the same
+// picture and Back returns to the previous scenario.
 
-import { parseLessonAddress, buildLink, linkFragment, readLink } from '../store/address.js';
+import { readLink } from '../platform/link.js';
+import { ownAddress, parseLessonAddress } from '../store/address.js';
 import { SOURCES } from '../store/scenario-sources.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -20,13 +21,29 @@ import { SOURCES } from '../store/scenario-sources.js';
  * @property {(task: () => void, ms: number) => unknown} setTimer
  */
 
-/** The delay before the URL is updated. Browsers limit how often a page may do that. */
+/**
+ * The delay before the playhead is written to the URL. Browsers limit how often a page may update it,
+ * so any other change is written at once, and again after this delay in case that was refused.
+ */
 const WRITE_DELAY_MS = 500;
 /**
  * Updating the URL costs more than drawing a frame, so it is postponed while the playhead moves,
  * but at most this many times (three seconds in all).
  */
 const POSTPONEMENTS_MAX = 5;
+
+const LINKED_FIELDS = /** @type {const} */ ([
+  'preview',
+  'phase',
+  'isOpening',
+  'playing',
+  'lesson',
+  'view',
+  'stage',
+  'selection',
+  'entry',
+  'theme',
+]);
 
 /**
  * Returns the key by which a browser history entry is matched to a lesson: the lesson's name, or
@@ -57,11 +74,22 @@ const hasUserChangedLesson = ({ lesson, opened }, before) =>
   (lesson?.name !== before.lesson?.name || lesson?.step !== before.lesson?.step);
 
 /**
- * Whether a link's run is still being computed. The playhead is not yet at the link's moment then,
- * so the URL must not be overwritten.
+ * Whether the playhead has yet to be put where the new run starts. The URL must not be overwritten
+ * then, or a link would lose its moment.
  * @param {State} state
  */
-const isOpeningLink = ({ phase, opened }) => phase === 'running' && opened?.from === 'link';
+const isPlayheadPending = ({ isOpening, phase, opened }) =>
+  isOpening &&
+  (phase === 'starting' || phase === 'ready' || (phase === 'running' && opened?.from === 'link'));
+
+/**
+ * Whether a link to the state may differ in more than the playhead, or the playhead has come to rest.
+ * @param {State} state
+ * @param {State} before
+ */
+const hasLinkChanged = (state, before) =>
+  LINKED_FIELDS.some((field) => state[field] !== before[field]) ||
+  state.check.report !== before.check.report;
 
 /**
  * Subscribes to the store, and keeps the URL and the browser's history up to date.
@@ -87,11 +115,10 @@ export function syncHistory(store, { href, write, setTimer }) {
    */
   function writeEntry(state, isNew = false) {
     writtenScenario = state.scenario;
-    const text = linkFragment(state);
-    const link = buildLink(href(), text);
-    if (link === href() && !isNew) return;
+    const address = ownAddress(href(), state);
+    if (address.href === href() && address.text === null && !isNew) return;
     try {
-      write({ href: link ?? href().split('#', 1)[0], text: link ? null : text, isNew });
+      write({ ...address, isNew });
     } catch {
       // A sandbox or the browser's rate limit may refuse the update. The next change tries again.
     }
@@ -100,7 +127,7 @@ export function syncHistory(store, { href, write, setTimer }) {
   /** Updates the URL, unless another scenario is being opened. */
   function updateUrl() {
     const state = store.state();
-    if (state.scenario && state.opened === opened && !isOpeningLink(state)) writeEntry(state);
+    if (state.scenario && state.opened === opened && !isPlayheadPending(state)) writeEntry(state);
   }
 
   /**
@@ -152,12 +179,8 @@ export function syncHistory(store, { href, write, setTimer }) {
     if (hasUserChangedLesson(state, before)) onLessonChange(state, before);
     if (state.scenario !== before.scenario) onScenarioParsed(state, before);
     else if (state.preview !== before.preview) ({ opened } = state);
-    else if (
-      state.now === before.now &&
-      state.phase === before.phase &&
-      state.lesson === before.lesson
-    )
-      return;
+    if (hasLinkChanged(state, before)) updateUrl();
+    else if (state.now === before.now) return;
     if (!isUpdateScheduled && state.scenario) scheduleUpdate(state.now, POSTPONEMENTS_MAX);
   });
   return updateUrl;

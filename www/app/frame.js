@@ -74,19 +74,6 @@ function showParameterNotices(store, query) {
 }
 
 /**
- * Removes the embedding parameters from a URL, so that the link opens the full page with all
- * controls.
- * @param {string} href
- * @returns {string}
- */
-export function withoutFrameParameters(href) {
-  const address = new URL(href);
-  for (const key of [...Object.keys(FRAME_PARAMETERS), 'counted', 'resume'])
-    address.searchParams.delete(key);
-  return address.href;
-}
-
-/**
  * Implements autoplay: plays while at least half of an element is visible, and pauses otherwise.
  * Playback does not resume if the user paused it or the run has ended.
  * @param {Store} store

@@ -7,7 +7,7 @@ import { algorithmTitle } from '../i18n/core-texts.js';
 import { language, t } from '../i18n/index.js';
 import { hasAddress, isFramed } from '../platform/browser.js';
 import { EXAMPLES } from '../store/examples.js';
-import { linkTo } from '../store/address.js';
+import { linkFragment, linkTo } from '../store/address.js';
 import { baseAlgorithm } from '../trace/scenario.js';
 import { button } from '../ui/buttons.js';
 import { dropDown, selectOptions } from '../ui/setting-fields.js';
@@ -171,16 +171,15 @@ function headerTools(state, store, { commands, chooseLanguage, href }) {
 }
 
 /**
- * Returns the playhead if the page is in an iframe, and otherwise false. The header's link to the
- * full page contains the playhead, so the header must be re-rendered when it moves.
+ * Returns what the link to the full page contains. Only a frame has that link.
  * @param {State} state
  */
-const tickInFullPageLink = (state) => isFramed() && state.now;
+const fullPageFragment = (state) => isFramed() && linkFragment(state);
 
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({
   responsive: true,
-  reads: ['preview', runTitle, 'theme', 'lesson', tickInFullPageLink],
+  reads: ['preview', runTitle, 'theme', 'lesson', fullPageFragment],
   render(state) {
     const { algorithm = '', title = null } = (!state.lesson && state.preview?.parsed) || {};
     // Whether the title adds anything to what the header and the controls already show.
@@ -199,7 +198,7 @@ export const mount = defineView(({ store }, services) => ({
  * @type {Mount<Services>}
  */
 export const frameLink = defineView((_, { href }) => ({
-  reads: ['preview', 'lesson', tickInFullPageLink],
+  reads: ['preview', 'lesson', fullPageFragment],
   render: (state) =>
     fullPageLink(
       state,

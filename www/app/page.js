@@ -54,7 +54,7 @@ import * as timeline from '../views/timeline.js';
  * @typedef {object} PageOptions
  * @property {Engine} engine
  * @property {Partial<State>} initialState overrides of `INITIAL_STATE`
- * @property {() => string} href returns the base URL for links
+ * @property {() => string} href returns the page's URL
  * @property {(tag: string) => void} chooseLanguage reloads the page in another language
  */
 
@@ -145,6 +145,7 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
     loadUi,
     prefersReducedMotion,
     openLesson: (text) => lessons.openFile(text),
+    openLessonStep: (address) => lessons.openAddress(address),
   });
   startPlayer(store, scheduler, prefersReducedMotion);
   syncWindowTitle(store);

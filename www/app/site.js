@@ -3,27 +3,24 @@
 
 import { changeLanguage } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';
+import { readLink } from '../platform/link.js';
 import {
-  buildLink,
-  defaultStartTick,
-  parseAssignmentAddress,
+  frameOptions,
   LINK_LENGTH_MAX,
-  linkFragment,
-  readLink,
-  parseLessonAddress,
-  toViewOptions,
-  readViewOptions,
+  ownAddress,
+  parseAssignmentAddress,
+  readLook,
 } from '../store/address.js';
 import { loadFonts } from './fonts.js';
-import { applyFrameParameters, withoutFrameParameters } from './frame.js';
+import { applyFrameParameters } from './frame.js';
 import { checkBrowserSupport, createPage } from './page.js';
 import { scrollToPanel } from './panel.js';
 import {
   afterNextFrame,
+  byId,
   pageAddress as href,
   isFramed,
   setTimer,
-  tryOrNull,
 } from '../platform/browser.js';
 import { DEFAULT_SCENARIO } from './header.js';
 import { initialTheme } from './theme.js';
@@ -50,46 +47,37 @@ const scrollToAssignment = () => void setTimer(scrollToPanel, 0);
  * @param {Commands} commands
  * @param {Lessons} lessons
  */
-async function openCurrentAddress({ openRun, programs }, lessons) {
-  const { text, tooLong } = readLink(href());
-  const fragment =
-    typeof history.state === 'string' ? history.state : isElementId(text) ? '' : text;
-  const lesson = parseLessonAddress(fragment);
-  if (lesson) return lessons.openAddress(lesson);
-  const assignment = parseAssignmentAddress(fragment);
-  if (assignment)
-    return (await programs()).openAssignment(assignment, 'link').then(scrollToAssignment);
-  const lessonName = fragment || tooLong ? null : lessons.lessonToResume();
+async function openCurrentAddress({ openLink }, lessons) {
+  const link = readLink(typeof history.state === 'string' ? history.state : href());
+  const isTooLong = link.text.length > LINK_LENGTH_MAX && !history.state;
+  const text = isTooLong || isElementId(link.text) ? '' : link.text;
+  const lessonName = text || isTooLong ? null : lessons.lessonToResume();
   if (lessonName)
     return lessons.openAddress({ name: lessonName, step: isFramed() ? 0 : undefined });
-  const notice = tooLong
+  const notice = isTooLong
     ? { code: 'E_LONG', message: t('notice-link-too-long', { max: LINK_LENGTH_MAX }) }
     : null;
-  const defaultTick = defaultStartTick(readViewOptions(href()).view);
-  return openRun(fragment || DEFAULT_SCENARIO, { from: 'link', notice, defaultTick });
+  await openLink({ ...link, text: text || DEFAULT_SCENARIO }, 'link', notice);
+  if (parseAssignmentAddress(text)) scrollToAssignment();
 }
+
+/** The parameters of the page's URL that take effect only when the page starts, as one text. */
+const startOptions = () =>
+  JSON.stringify([frameOptions(href()), readLink(href()).options.get('lang')]);
 
 /**
  * Starts the page, if the browser supports it.
  * @param {Engine} engine
- * @param {URLSearchParams} query the query parameters of the page's URL
+ * @param {URLSearchParams} query the page's parameters in its URL
  */
 export function startSite(engine, query) {
   if (!checkBrowserSupport()) return;
-  /**
-   * Returns the URL of what the page shows now, including the open tab and the selected node.
-   * @returns {string}
-   */
-  function currentAddress() {
-    const state = store.state();
-    const fragment = linkFragment(state, state.view);
-    return (state.scenario && buildLink(href(), fragment, toViewOptions(state))) || href();
-  }
   const { store, commands, lessons, mount } = createPage({
     engine,
-    initialState: { theme: initialTheme(query), ...readViewOptions(href()) },
-    href: () => withoutFrameParameters(href()),
-    chooseLanguage: (tag) => changeLanguage(tag, currentAddress()),
+    initialState: { theme: initialTheme(query), view: readLook(query).view },
+    href,
+    chooseLanguage: (tag) =>
+      changeLanguage(tag, store.state().scenario ? ownAddress(href(), store.state()).href : href()),
   });
   applyFrameParameters(store, commands, lessons, query);
   // Do not write history entries in an iframe: they would end up in the parent page's history.
@@ -101,8 +89,6 @@ export function startSite(engine, query) {
         write: ({ href: next, text, isNew }) =>
           isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next),
       });
-  // Normalize the first history entry too, or going back to it would reload the page (see below).
-  if (writeAddress) tryOrNull(() => history.replaceState(history.state, '', href()));
   const firstRun = openCurrentAddress(commands, lessons);
   const loadAutomation = () =>
     firstRun
@@ -112,13 +98,20 @@ export function startSite(engine, query) {
   Object.assign(window, { automate: loadAutomation });
   // Load the fonts after the first frame, so that they do not delay it.
   Promise.allSettled([firstRun, mount(firstRun)]).then(() => afterNextFrame(loadFonts));
+  // Following this anchor would replace the fragment, which holds the page's parameters.
+  document.querySelector('.skip')?.addEventListener('click', (event) => {
+    event.preventDefault();
+    byId('timeline').querySelector('button')?.focus();
+  });
+  const optionsAtStart = startOptions();
   window.addEventListener('popstate', () => {
-    // The page reads its parameters only at the start, so it reloads if the fragment has new ones.
-    if (writeAddress && new URL(href()).search !== location.search) return location.replace(href());
-    const { text } = readLink(href());
+    const { text, options } = readLink(href());
     store.dispatch({ type: 'dialog', dialog: null });
     // A fragment that is an element id is an ordinary anchor, so restore the scenario's URL.
-    if (isElementId(text)) writeAddress?.();
-    else if (!text || text !== linkFragment(store.state())) openCurrentAddress(commands, lessons);
+    if (isElementId(text)) return writeAddress?.();
+    if (startOptions() !== optionsAtStart) return location.reload();
+    if (options.has('theme')) store.dispatch({ type: 'theme', theme: initialTheme(options) });
+    if (!text || href() !== ownAddress(href(), store.state()).href)
+      openCurrentAddress(commands, lessons);
   });
 }

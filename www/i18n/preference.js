@@ -4,6 +4,7 @@
 import { LANGUAGES } from './catalogs.js';
 import { t } from './index.js';
 import { tryOrNull } from '../platform/browser.js';
+import { readLink, writeLink } from '../platform/link.js';
 
 const STORAGE_KEY = 'bivouac-language';
 
@@ -52,11 +53,11 @@ export function translateMarkup(document) {
  * @param {string} href the URL of what the page currently shows
  */
 export function changeLanguage(language, href) {
-  const address = new URL(href);
+  const { page, text, options } = readLink(href);
   const isStored = tryOrNull(() => localStorage.setItem(STORAGE_KEY, language)) !== null;
-  if (!isStored || address.searchParams.has('lang')) address.searchParams.set('lang', language);
-  if (address.search !== location.search) return location.replace(address.href);
-  // A sandbox may refuse this. The reloaded page then opens the old URL.
-  tryOrNull(() => history.replaceState(history.state, '', address.href));
-  return location.reload();
+  if (!isStored || options.has('lang')) options.set('lang', language);
+  const link = writeLink(page, [text, String(options)].filter(Boolean).join('&'));
+  const isSamePage = new URL(link).search === location.search;
+  if (link !== location.href) location.replace(link);
+  if (isSamePage) location.reload();
 }

@@ -47,39 +47,8 @@ export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(
 /** Whether the page has a URL that links can point to. A `srcdoc` iframe has none. */
 export const hasAddress = () => location.protocol !== 'about:';
 
-/** The keys of a link that configure the page. They are not part of a scenario. */
-export const PAGE_PARAMETERS =
-  'controls autoplay slide exits counted resume view layout follow around branch node theme lang'.split(
-    ' ',
-  );
-const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);
-/** Matches the tracking parameters that mail and chat tools append to links. */
-const TRACKING_PARAMETERS = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
-
-/**
- * Removes tracking parameters from a URL, and moves page options such as `theme` from the fragment
- * to the query. Embedding code puts the options in the fragment, so that iframes with different
- * options can share one cached download.
- * @param {string} href
- */
-export function normalizeAddress(href) {
-  const [start] = href.split(/#|(?=[?&]s=)/, 1);
-  const withoutTracking = start + href.slice(start.length).replace(TRACKING_PARAMETERS, '');
-  const [page] = withoutTracking.split('#', 1);
-  const pairs = withoutTracking.slice(page.length + 1).split('&');
-  const parameters = pairs.filter((pair) => PAGE_PARAMETER.test(pair)).join('&');
-  if (!parameters) return withoutTracking;
-  const text = pairs.filter((pair) => !PAGE_PARAMETER.test(pair)).join('&');
-  // The moved parameters come first, so they take precedence over those already in the query.
-  return `${page.replace(/\?|$/, (mark) => `?${parameters}${mark && '&'}`)}#${text}`;
-}
-
-/**
- * The normalized URL of the page. A `srcdoc` iframe has no URL, so its `name` holds the query and
- * the fragment.
- */
-export const pageAddress = () =>
-  normalizeAddress(hasAddress() ? location.href : `about:srcdoc${window.name}`);
+/** The URL of the page. A `srcdoc` iframe has none, so its `name` holds the query and the fragment. */
+export const pageAddress = () => (hasAddress() ? location.href : `about:srcdoc${window.name}`);
 
 /** Whether this is embed.html, the single-file build that contains the core. */
 export const isSingleFileBuild = () => document.querySelector('script.core') !== null;

@@ -1,62 +1,19 @@
-// Parses and builds the page's URLs. The fragment of a URL holds one of:
+// Turns the state into a link, and a link into a state. The fragment of a link holds one of:
 // - a scenario: `#v=2&alg=om`
 // - a comparison of two scenarios: `#v=2&alg=om&compare=v%3D2%26alg%3Dom…`
 // - a step of a built-in lesson: `#lesson=three-generals.2`, or `#lesson=practice.2&seed=7`
 // - the compressed text of a custom lesson, and its step: `#lesson-text=7Vdt….2`
+// The page's parameters follow, such as `&view=diagram&node=2`.
 
-import { PAGE_PARAMETERS } from '../platform/browser.js';
-import {
-  withStartTick,
-  decodeValue,
-  parseParams,
-  withoutParams,
-  withParams,
-} from '../trace/scenario.js';
+import { readLink, writeLink } from '../platform/link.js';
+import { withStartTick, parseParams, withoutParams, withParams } from '../trace/scenario.js';
+import { shownCounterexample } from './counterexample.js';
 import { INITIAL_STATE } from './state.js';
 
 /** @import { State } from './state.js' */
 
 /** The maximum length of a link's fragment, in characters. The core rejects anything longer. */
 export const LINK_LENGTH_MAX = 1024 * 1024;
-
-/** @typedef {{ text: string, tooLong: boolean }} LinkText */
-
-/**
- * Extracts the scenario text from a URL's fragment, or from its query parameter `s`.
- * @param {string} href
- * @returns {LinkText} `text` is empty if the URL has none, or if it is too long
- */
-export function readLink(href) {
-  const [address] = href.split('#', 1);
-  const text = href.slice(address.length + 1) || scenarioInQuery(address);
-  return text.length <= LINK_LENGTH_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
-}
-
-/**
- * Query parameters that say how the page displays a run: the open tab, the stage's layout, the
- * payment or lieutenant that it follows, and the selected block, branch and node. They do not affect the run
- * itself.
- */
-const VIEW_OPTIONS = /** @type {const} */ ([
-  'view',
-  'layout',
-  'follow',
-  'around',
-  'branch',
-  'node',
-]);
-
-/**
- * Some tools remove the fragment of a link, so `?s=` can contain a scenario too: escaped as one
- * value, or unescaped with its other pairs after it.
- * @param {string} address
- */
-function scenarioInQuery(address) {
-  const rest = /[?&]s=(.*)/s.exec(address)?.[1] ?? '';
-  const [value] = rest.split('&', 1);
-  const text = withoutParams(rest, PAGE_PARAMETERS);
-  return /%26/i.test(value) || text === value ? decodeValue(value) : text;
-}
 
 /** The views of the "Diagram" tab. */
 export const DIAGRAM_VIEWS = ['blocks', 'diagram', 'spacetime'];
@@ -69,62 +26,122 @@ export const DIAGRAM_VIEWS = ['blocks', 'diagram', 'spacetime'];
 export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? Infinity : 0);
 
 /**
- * Returns the URL fragment (without #) that reproduces the current run and playhead. In a lesson,
- * the fragment names the current step instead.
- * @param {State} state
- * @param {string} [view] the view that the link will name
- * @returns {string}
+ * How the user looks at a run, apart from the playhead.
+ * @typedef {Pick<State, 'view' | 'stage' | 'selection' | 'entry'> & { isCounterexample: boolean }} Look
  */
-export function linkFragment(state, view) {
-  const { phase, scenario, preview, lesson } = state;
-  if (lesson) return lessonAddress(lesson);
-  if (!scenario) return '';
-  const defaultTick = defaultStartTick(view);
-  const tick = phase === 'ready' ? state.now : (preview?.parsed?.at ?? defaultTick);
-  return withComparison(withStartTick(scenario, tick, defaultTick), state.comparison?.scenario);
+
+/**
+ * Returns the parameters that say how the user looks at the run. Defaults are omitted.
+ * @param {State} state
+ * @returns {import('../trace/scenario.js').Changes}
+ */
+function lookOptions(state) {
+  const { view, selection, entry, stage, preview } = state;
+  const { layout, follow, around, branch } = stage;
+  return {
+    view: [INITIAL_STATE.view, 'stage'].includes(view) ? null : view,
+    layout,
+    follow,
+    around,
+    branch,
+    ...(selection && { [selection.kind]: selection.id }),
+    entry,
+    // The counterexample of a built-in algorithm looks like any other run.
+    counterexample: preview?.parsed?.has_program && shownCounterexample(state) ? 'on' : null,
+  };
 }
 
 /**
- * Adds the `compare` parameter to a scenario, so that the page shows two runs side by side.
- * @param {string} text a scenario
- * @param {string} [compare] the scenario of the earlier run; undefined removes the parameter
+ * The inverse of `lookOptions`. A malformed value counts as the default.
+ * @param {URLSearchParams} options
+ * @returns {Look}
  */
-export const withComparison = (text, compare) => withParams(text, { compare });
+export function readLook(options) {
+  const word = (/** @type {string} */ key) => /^[a-z\d-]{1,40}$/.exec(options.get(key) ?? '')?.[0];
+  const number = (/** @type {string} */ key) =>
+    /^\d+$/.test(word(key) ?? '') ? Number(word(key)) : null;
+  const kind = number('node') === null ? 'message' : 'node';
+  const id = number(kind);
+  const [layout, follow, around, branch] = ['layout', 'follow', 'around', 'branch'].map(word);
+  return {
+    view: word('view') ?? INITIAL_STATE.view,
+    stage: { layout, follow, around, branch },
+    selection: id === null ? null : { kind, id },
+    entry: number('entry'),
+    isCounterexample: word('counterexample') === 'on',
+  };
+}
 
 /**
- * Splits the `compare` parameter off a scenario. This is the inverse of `withComparison`. A text
- * without that parameter is returned unchanged.
+ * Returns the fragment (without #) that reproduces what the user sees. In a lesson, it names the
+ * current step.
+ * @param {State} state
+ * @param {(scenario: string) => string} [seal] prepares each scenario for its journey, for example
+ *   by adding a checksum
+ * @returns {string}
+ */
+export function linkFragment(state, seal = (scenario) => scenario) {
+  const { phase, scenario, preview, lesson, comparison } = state;
+  if (lesson) return lessonAddress(lesson);
+  if (!scenario) return '';
+  const defaultTick = defaultStartTick(state.view);
+  const tick = phase === 'ready' ? state.now : (preview?.parsed?.at ?? defaultTick);
+  return withParams(seal(withStartTick(scenario, tick, defaultTick)), {
+    compare: comparison && seal(comparison.scenario),
+    ...lookOptions(state),
+  });
+}
+
+/**
+ * Returns the link that opens `fragment` on the full page. It has a language or a theme only if the
+ * page's own URL has one.
+ * @param {string} href the page's own URL
+ * @param {State} state
+ * @returns {string | null} null if the fragment is too long for a link
+ */
+export function linkTo(href, state, fragment = linkFragment(state)) {
+  if (fragment.length > LINK_LENGTH_MAX) return null;
+  const { page, options } = readLink(href);
+  const theme = options.has('theme') ? state.theme : null;
+  return writeLink(page, withParams(fragment, { lang: options.get('lang'), theme }));
+}
+
+/**
+ * Returns the parameters that make the page an embedded one. Without its tabs, the page keeps the
+ * view that it was opened with.
+ * @param {string} href
+ * @returns {Record<string, string | null>}
+ */
+export function frameOptions(href) {
+  const { options } = readLink(href);
+  const keys = ['controls', 'autoplay', 'slide', 'exits', 'counted', 'resume'];
+  if (['basic', 'none'].includes(options.get('controls') ?? '')) keys.push('view');
+  return Object.fromEntries(keys.map((key) => [key, options.get(key)]));
+}
+
+/**
+ * Returns the URL that shows the state again after a reload: its link, with the page's frame options.
+ * @param {string} href the page's own URL
+ * @param {State} state
+ * @returns {{ href: string, text: string | null }} `text` is the fragment, if the URL cannot hold it
+ */
+export function ownAddress(href, state) {
+  const frame = frameOptions(href);
+  const shown = 'view' in frame ? { ...state, view: frame.view ?? 'stage' } : state;
+  const text = withParams(linkFragment(shown), frame);
+  const link = linkTo(href, state, text);
+  if (link) return { href: link, text: null };
+  return { href: String(linkTo(href, state, withParams('', frame))), text };
+}
+
+/**
+ * Splits the `compare` parameter off a scenario. A text without it is returned unchanged.
  * @param {string} text
  * @returns {{ text: string, compare?: string }}
  */
 export function splitComparison(text) {
   const { compare } = parseParams(text);
   return compare ? { text: withoutParams(text, ['compare']), compare } : { text };
-}
-
-/**
- * The URL that reproduces the current run and playhead, or the current step of a lesson.
- * @param {string} href
- * @param {State} state
- * @returns {string | null} null if the scenario is too long for a link
- */
-export function linkTo(href, state) {
-  return buildLink(href, linkFragment(state));
-}
-
-/**
- * Builds a link to the page with `text` as its fragment.
- * @param {string} href the page's own URL
- * @param {string} text
- * @param {ViewOptions} [options] view options, if the link should contain them
- * @returns {string | null} null if `text` is longer than `LINK_LENGTH_MAX`
- */
-export function buildLink(href, text, options = {}) {
-  const address = new URL(href);
-  for (const key of ['s', ...VIEW_OPTIONS]) address.searchParams.delete(key);
-  for (const [key, value] of Object.entries(options)) address.searchParams.set(key, value);
-  address.hash = '';
-  return text.length <= LINK_LENGTH_MAX ? `${address.href.replace(/#$/, '')}#${text}` : null;
 }
 
 /**
@@ -181,39 +198,3 @@ export function parseLessonAddress(text) {
  * @returns {string | undefined} the name of a built-in assignment, or a compressed assignment file
  */
 export const parseAssignmentAddress = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
-
-/** @typedef {Partial<Record<(typeof VIEW_OPTIONS)[number], string>>} ViewOptions */
-
-/**
- * Returns the URL query parameters that describe how the run is displayed: the open tab, the
- * stage's options and the selected node. Defaults are omitted.
- * @param {State} state
- * @returns {ViewOptions}
- */
-export function toViewOptions({ view, selection, stage: { layout, follow, around, branch } }) {
-  return {
-    ...(view !== INITIAL_STATE.view && { view }),
-    ...(layout && { layout }),
-    ...(follow && { follow }),
-    ...(around && { around }),
-    ...(branch && { branch }),
-    ...(selection?.kind === 'node' && { node: String(selection.id) }),
-  };
-}
-
-/**
- * Reads the open tab, the stage's options and the selected node from a URL.
- * @param {string} href
- * @returns {Pick<State, 'view' | 'stage' | 'selection'>}
- */
-export function readViewOptions(href) {
-  const query = new URL(href).searchParams;
-  const [view = INITIAL_STATE.view, layout, follow, around, branch, node = ''] = VIEW_OPTIONS.map(
-    (key) => /^[a-z\d-]{1,40}$/.exec(query.get(key) ?? '')?.[0],
-  );
-  return {
-    view,
-    stage: { layout, follow, around, branch },
-    selection: /^\d+$/.test(node) ? { kind: 'node', id: Number(node) } : null,
-  };
-}

@@ -3,6 +3,9 @@
 import { isSameRunScenario } from '../trace/scenario.js';
 
 /** @import { State } from './state.js' */
+/** @import { CheckReport, Counterexample } from '../pkg/types.js' */
+
+/** @typedef {CheckReport | Counterexample} Explanation */
 
 /**
  * Returns the scenario that the user set up. While a counterexample is displayed, this is the
@@ -17,9 +20,20 @@ export const scenarioBeforeCheck = (
 ) => (opened && isSameRunScenario(opened.scenario, scenario) ? opened.base : scenario);
 
 /**
- * Checks whether the user is looking at the violating run that the checker found.
+ * Returns the explanation of the displayed run, if the checker has found that run, either here or on
+ * the page that made the link.
  * @param {State} state
- * @returns {boolean} always false while two runs are compared
+ * @returns {Explanation | null} always null while two runs are compared
  */
-export const showsCounterexample = ({ scenario, comparison, check: { report } }) =>
-  !comparison && !!report?.scenario && isSameRunScenario(report.scenario, scenario);
+export function shownCounterexample({ scenario, comparison, check }) {
+  const isShown = (/** @type {Explanation | null} */ found) =>
+    found?.scenario && isSameRunScenario(found.scenario, scenario);
+  return (!comparison && [check.report, check.linked].find(isShown)) || null;
+}
+
+/**
+ * Whether the user is looking at the violating run of the last check on this page.
+ * @param {State} state
+ */
+export const showsCounterexample = (state) =>
+  state.check.report !== null && shownCounterexample(state) === state.check.report;

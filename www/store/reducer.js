@@ -27,26 +27,36 @@ import {
  * @param {import('../pkg/types.js').Preview} next
  */
 function carriedOverSelection({ opened, selection, picked, preview }, next) {
-  // The first run keeps the selection that was read from the URL.
-  if (!preview) return { selection };
   if (!opened || !selection || !SOURCES[opened.from].keptSelectionKinds?.includes(selection.kind))
     return {};
   return {
     selection,
-    picked: next.parsed?.algorithm === preview.parsed?.algorithm ? picked : null,
+    picked: next.parsed?.algorithm === preview?.parsed?.algorithm ? picked : null,
   };
 }
 
 /**
  * The options of the stage that survive when a new run replaces the old one. Others, such as the id
- * of a payment, are valid only in one run. The page's first run keeps all that came from the URL.
+ * of a payment, are valid only in one run.
  * @param {State} state
  */
-function carriedOverStage({ stage, preview, opened, ui }) {
-  if (!preview) return stage;
+function carriedOverStage({ stage, opened, ui }) {
   const { layout, branch, follow } = stage;
   if (!opened || !SOURCES[opened.from].isEdit) return { layout };
   return { layout, ...(branch && { branch }), ...(follow && ui?.canFollow && { follow }) };
+}
+
+/**
+ * How a new run is shown: as its link says, or else as far as possible like the old run.
+ * @param {State} state
+ * @param {import('../pkg/types.js').Preview} next
+ * @returns {Partial<State>}
+ */
+function lookAtNewRun(state, next) {
+  if (!state.opened?.look)
+    return { ...carriedOverSelection(state, next), stage: carriedOverStage(state) };
+  const { view, stage, selection, entry } = state.opened.look;
+  return { view, stage, selection, entry };
 }
 
 /**
@@ -98,7 +108,7 @@ function showsEndAtOnce(state, { from, skipsReplay = state.ui?.skipsReplay }) {
  */
 const REDUCERS = {
   open: (state, request) => {
-    const { text, from, play = false, edit = null, step, compare, baseHistory } = request;
+    const { text, from, play = false, edit = null, step, compare, baseHistory, look } = request;
     const staysInLesson = from === 'lesson' || (SOURCES[from].isMove && allowsMoves(state));
     const history = historyWithPlayhead(state);
     const keptComparison = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
@@ -108,7 +118,7 @@ const REDUCERS = {
     const isReplay = Boolean(SOURCES[from].fastForwards && start.at === 0 && hasSeenEnd(state));
     return {
       lesson: staysInLesson ? state.lesson : null,
-      opened: { text, from, edit, isReplay, baseHistory, ...start },
+      opened: { text, from, edit, isReplay, baseHistory, look, ...start },
       comparison: compare ? { scenario: compare, runs: [] } : keptComparison,
       isOpening: true,
       playing: false,
@@ -129,9 +139,8 @@ const REDUCERS = {
     preview,
     scenario,
     notices: notices.filter(({ key }) => !state.lesson?.rules.unusedKeys.includes(key ?? '')),
-    ...carriedOverSelection(state, preview),
     edit: currentStep(state.history)?.edit ?? null,
-    stage: carriedOverStage(state),
+    ...lookAtNewRun(state, preview),
   }),
   phase: (_, { phase }) => ({ phase, progress: null }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),

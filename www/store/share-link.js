@@ -4,14 +4,13 @@
 import { pack } from '../platform/packed-text.js';
 import { memoizeLast } from '../trace/memoize.js';
 import {
-  withStartTick,
   decodeValue,
   paramKeysWithRole,
   scenarioWith,
   withoutParams,
   withParams,
 } from '../trace/scenario.js';
-import { defaultStartTick } from './address.js';
+import { linkFragment } from './address.js';
 
 /** @import { State } from './state.js' */
 
@@ -40,12 +39,10 @@ export function fnv1a(text) {
 export const checksum = (text) => (fnv1a(decodeValue(text)) & 0xffff).toString(16).padStart(4, '0');
 
 /**
- * The fragment of a shared link: the scenario, the playhead and a checksum.
- * @param {Pick<State, 'scenario' | 'now'>} state
- * @param {string} [view] the view that the link will name
+ * Adds a checksum to a scenario, and compresses it if that pays.
+ * @param {string} text
  */
-export function shareFragment({ scenario, now }, view) {
-  const text = withStartTick(scenario, now, defaultStartTick(view));
+export function sealScenario(text) {
   const settingsText = withoutParams(text, paramKeysWithRole('text'));
   const plain = `${scenarioWith({ c: checksum(settingsText) })}&${settingsText}`;
   if (plain.length <= UNPACKED_LENGTH_MAX) return plain;
@@ -76,3 +73,19 @@ export const withDigest = (scenario, digest) =>
 export const scenarioToShare = (state, digest) =>
   state.programs?.editedScenario(state) ??
   (state.phase === 'ready' ? withDigest(state.scenario, digest) : state.scenario);
+
+/**
+ * Returns the fragment to share. It opens the same state as the address bar does, but each of its
+ * scenarios has a checksum and the digest of its run.
+ * @param {Pick<import('./store.js').Store, 'state' | 'run'>} store
+ * @param {State} [state] the state to share, if it is not the store's
+ */
+export function shareFragment(store, state = store.state()) {
+  const earlier = state.comparison;
+  const comparison = earlier && {
+    ...earlier,
+    scenario: withDigest(earlier.scenario, earlier.runs[0]?.report.digest),
+  };
+  const scenario = scenarioToShare(state, store.run()?.report.digest);
+  return linkFragment({ ...state, scenario, comparison }, sealScenario);
+}

@@ -74,6 +74,7 @@ import { clamp } from '../trace/clamp.js';
  *   fast-forwarded to its end
  * @property {FaultEdit | null} edit the fault edit that produced the scenario
  * @property {History} [baseHistory] see `OpenRequest`
+ * @property {import('./address.js').Look} [look] see `OpenRequest`
  */
 /**
  * @typedef {object} OpenRequest
@@ -84,6 +85,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {number} [step] for undo and redo, the index of the step in the undo history to go to
  * @property {History} [baseHistory] the undo history to add the scenario to, in place of the
  *   current one
+ * @property {import('./address.js').Look} [look] how a link wants its run to be shown
  * @property {string | null} [compare] the scenario to show beside this one; null ends a comparison
  * @property {boolean} [prefersReducedMotion] true if the user has asked the operating system for
  *   less animation
@@ -121,6 +123,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {number | null} progress the completed fraction of the work, if known
  * @property {string} message the current activity, or why the check ended early
  * @property {CheckReport | null} report
+ * @property {import('../pkg/types.js').Counterexample | null} linked the steps of a counterexample
+ *   that was opened from a link, and so has no report
  * @property {(Grade | null)[]} grades one for each case of an assignment; null until the case is
  *   graded
  * @property {{ scenario: string, base: string } | null} opened the scenario of the last violating
@@ -217,6 +221,7 @@ export const NO_CHECK = Object.freeze({
   triesOtherFaulty: false,
   progress: null,
   report: null,
+  linked: null,
   grades: [],
   opened: null,
   message: '',

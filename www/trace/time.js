@@ -19,11 +19,16 @@ export const tickOf = ({ ms }) => Math.round(ms * MS);
 /**
  * Parses a time with its unit, as a scenario writes it.
  * @param {string} [text] such as `1.5s`
- * @returns {number | null} the time in ticks; null if the text is not a time
+ * @returns {number | null} the time in ticks; null if the text is not a time, or not a whole number
+ *   of ticks
  */
 export function parseTime(text = '') {
-  const match = /^(\d{1,15}(?:\.\d+)?) *(us|ms|s|min)$/.exec(text);
-  return match && Math.round(Number(match[1]) * TICKS_PER_UNIT[match[2]]);
+  const match = /^(?=\.?\d)(\d{0,20})(?:\.(\d{0,20}))? *(us|ms|s|min)$/.exec(text);
+  if (!match) return null;
+  const [, whole, fraction = '', unit] = match;
+  const product = BigInt(whole + fraction) * BigInt(TICKS_PER_UNIT[unit]);
+  const divisor = 10n ** BigInt(fraction.length);
+  return product % divisor === 0n ? Number(product / divisor) : null;
 }
 
 /**

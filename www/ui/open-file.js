@@ -2,9 +2,7 @@
 
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
-import { PAGE_PARAMETERS } from '../platform/browser.js';
 import { noticeAction } from '../store/state.js';
-import { withoutParams } from '../trace/scenario.js';
 /** @import { Commands, OpenedFile } from '../store/commands/index.js' */
 /** @import { Store } from '../store/store.js' */
 
@@ -31,7 +29,8 @@ function detectKind(name, text) {
   if (/^(def \w+\(|# bivouac:)/m.test(text)) return 'python';
   // The labels of an edge list may be addresses such as `watch?v=1`, but they name no algorithm.
   const isScenario = /^(\S*[#&;=])?(alg=|v=\d+&(amp;)?z=)|^#?v=\d/.test(text);
-  return /\.bivouac$/i.test(name) || isScenario ? 'scenario' : 'edges';
+  const isOtherLink = /^\S*([#&](lesson(-text)?|assignment)=|[?&]s=v%3D)\S+$/i.test(text);
+  return /\.bivouac$/i.test(name) || isScenario || isOtherLink ? 'scenario' : 'edges';
 }
 
 /**
@@ -88,8 +87,7 @@ export async function readFile(file) {
     throw new Error(`${name}: ${t('core-file.encoding', { line })}`);
   }
   if (kind === 'python') return { kind, text: withSettingsLineFirst(text) };
-  if (kind !== 'scenario') return { kind, text };
-  return { kind, text: withoutParams(text.trim().replace(/^#/, ''), PAGE_PARAMETERS) };
+  return { kind, text: kind === 'scenario' ? text.trim() : text };
 }
 
 /**

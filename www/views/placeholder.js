@@ -75,6 +75,7 @@ export const mount = defineView(({ store, query }, { commands }) => ({
         commands.openRun(opened.text, {
           from: 'link',
           compare: comparison?.scenario,
+          look: opened.look,
           confirmed: true,
         });
       else

@@ -6,6 +6,7 @@
 
 import { SMALL_CORE, FULL_CORE } from '../pkg/cores.js';
 import { pageAddress, setTimer } from '../platform/browser.js';
+import { readLink } from '../platform/link.js';
 import { MissingFileError, overNetwork, showProgress, withRetry } from '../platform/loading.js';
 import { decompress } from '../platform/packed-text.js';
 import { Client } from './client.js';
@@ -144,10 +145,10 @@ export function startEngine() {
     fits: fitsSmallCore.bind(null, SMALL_CORE),
   };
   const client = new Client(fullCore, smallCore);
-  const { hash, searchParams } = new URL(pageAddress());
+  const { text } = readLink(pageAddress());
   // Start a worker now only if the URL shows whether the small or the full WebAssembly module is
   // needed. Otherwise the page must first find the scenario, for example in a lesson.
-  const isCoreKnown = hash.startsWith('#v=') || (hash === '' && !searchParams.has('s'));
-  if (isCoreKnown || !smallCore) client.prepare(hash.slice(1));
+  const isCoreKnown = text === '' || text.startsWith('v=');
+  if (isCoreKnown || !smallCore) client.prepare(text);
   return { client, fullCore, smallCore };
 }

@@ -37,7 +37,7 @@ mod unjudged;
 mod vocabulary;
 
 pub use job::{DEFAULT_RUNS, Job};
-pub use report::{CheckReport, CheckResult, ModelReport};
+pub use report::{CheckReport, CheckResult, Counterexample, ModelReport};
 pub use series::{SERIES_RUNS, SERIES_WORK, Series};
 pub use setup::{complete_scenario_text, of_run};
 pub use shrink::Shrinker;

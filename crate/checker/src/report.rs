@@ -107,6 +107,27 @@ pub struct CheckReport {
     pub folded: Vec<StoryStep>,
 }
 
+/// The part of a [`CheckReport`] that can be worked out again from the run alone, so that a link
+/// need not hold it.
+#[derive(Clone, Debug, Serialize)]
+#[allow(missing_docs, reason = "the fields are those of a report")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Counterexample {
+    pub scenario: String,
+    pub violation: Violation,
+    pub story: Vec<StoryStep>,
+    pub folded: Vec<StoryStep>,
+}
+
+impl Counterexample {
+    /// Explains a finished run with a full trace. Returns `None` if it violates no property.
+    pub fn of(run: &Run) -> Option<Self> {
+        let violation = run.judgement().failure()?.clone();
+        let [story, folded] = build_story(run, &violation);
+        Some(Self { scenario: run.scenario().canonical_text(), violation, story, folded })
+    }
+}
+
 impl Checker {
     /// Builds the report after `runs` random runs. If a counterexample was `found`, it is replayed
     /// from its text.
@@ -143,8 +164,8 @@ impl Checker {
         let run = Run::start(self.replay_scenario(case)?, Record::Everything)
             .map_err(|error| vec![error])?;
         let run = run.finish();
-        let violation = run.judgement().failure().cloned();
-        let violation = violation.expect("a counterexample replays from its text");
+        let Counterexample { scenario, violation, story, folded } =
+            Counterexample::of(&run).expect("a counterexample replays from its text");
         if let Some(error) = &violation.error
             && let Some(Problem::NeedsModel { .. }) = problem_of(error)
         {
@@ -153,7 +174,6 @@ impl Checker {
         let changes_decision =
             matches!(violation.error.as_ref().and_then(problem_of), Some(Problem::Decided { .. }));
         let heading = if changes_decision { "irrevocability" } else { &violation.property };
-        let [story, folded] = build_story(&run, case, &violation);
         Ok(CheckReport {
             result: match violation.reason {
                 ViolationReason::PropertyError => CheckResult::PropertyError,
@@ -162,7 +182,7 @@ impl Checker {
             property: Some(violation.property.to_string()),
             heading: Some(heading.to_owned()),
             schedule: self.entries(case),
-            scenario: Some(run.scenario().canonical_text()),
+            scenario: Some(scenario),
             story,
             folded,
             violation: Some(violation),

@@ -6,7 +6,6 @@ mod causes;
 mod faults;
 mod text;
 
-use crate::Case;
 use bivouac_algorithms::generals;
 use bivouac_interpreter::Effects;
 use bivouac_programs::ProgramConfig;
@@ -122,12 +121,12 @@ impl Candidate {
 
 /// Builds the explanation of a counterexample as `[main steps, collapsed steps]`, each in
 /// chronological order.
-pub(crate) fn build_story(run: &Run, case: &Case, violation: &Violation) -> [Vec<StoryStep>; 2] {
+pub(crate) fn build_story(run: &Run, violation: &Violation) -> [Vec<StoryStep>; 2] {
     let mut all = candidate_steps(run, violation);
     // Among steps at the same distance, prefer the later ones.
     all.sort_by_key(|it| (it.distance, Reverse(it.place)));
     all.truncate(STEPS_MAX + FOLDED_MAX);
-    let opening = opening_steps(run, case);
+    let opening = opening_steps(run);
     let mut folded = all.split_off(all.len().min(STEPS_MAX - opening.len()));
     let untold =
         faults::unmentioned_fault_steps(run, &all.iter().map(|it| &it.step).collect::<Vec<_>>());
@@ -195,7 +194,7 @@ fn faults_on_messages(run: &Run) -> BTreeMap<u32, (&'static str, usize)> {
 
 /// The first steps in the explanation of a counterexample, which state the inputs and the Byzantine
 /// nodes.
-fn opening_steps(run: &Run, case: &Case) -> Vec<StoryStep> {
+fn opening_steps(run: &Run) -> Vec<StoryStep> {
     let scenario = run.scenario();
     let order = generals::commander_order(scenario);
     let problem = scenario.settings.choice("problem");
@@ -203,21 +202,25 @@ fn opening_steps(run: &Run, case: &Case) -> Vec<StoryStep> {
     let inputs_matter = match problem {
         Some("log" | "store") => false,
         Some("custom") => scenario.config::<ProgramConfig>().mentions_input(),
-        _ => !case.inputs.is_empty(),
+        _ => !scenario.inputs.is_empty(),
     };
     let step = |code, value| StoryStep { code, value, ..StoryStep::default() };
     let mut steps = Vec::new();
-    if let Some(input) = order.or_else(|| has_sender.then(|| case.inputs[0])) {
+    if let Some(input) = order.or_else(|| has_sender.then(|| scenario.inputs[0])) {
         steps.push(step("input", format_name(run, input)));
     } else if inputs_matter {
-        steps.push(step("inputs", join_items(case.inputs.iter().map(|&it| format_name(run, it)))));
+        steps.push(step(
+            "inputs",
+            join_items(scenario.inputs.iter().map(|&it| format_name(run, it))),
+        ));
     }
-    if let [node, others @ ..] = &case.byzantine[..] {
+    if let [node, others @ ..] = &scenario.faulty[..] {
         let code = if others.is_empty() { "byzantine" } else { "byzantines" };
-        steps.push(StoryStep { node: *node, ..step(code, join_items(case.byzantine.iter())) });
-        let strategy = StoryStep { node: *node, ..step("strategy", case.strategy.into()) };
-        steps.extend((case.strategy != "honest").then_some(strategy));
-    } else if case.schedule.is_empty() {
+        steps.push(StoryStep { node: *node, ..step(code, join_items(scenario.faulty.iter())) });
+        let strategy = scenario.settings.get("strategy").map(|value| value.to_display_text());
+        let strategy = strategy.filter(|name| name != "honest");
+        steps.extend(strategy.map(|name| StoryStep { node: *node, ..step("strategy", name) }));
+    } else if scenario.schedule.is_empty() {
         steps.push(step("no_faults", String::new()));
     }
     steps

@@ -7,8 +7,7 @@ use bivouac::check::complete_scenario_text;
 use bivouac::programs::PROGRAM_MAX;
 use bivouac::scenario::params::{Param, Role};
 use bivouac::scenario::{
-    Allowed, Pairs, ParamType, Reason, WHOLE_SCENARIO_KEY, escape, unescape,
-    with_settings_line_first,
+    Allowed, Link, Pairs, ParamType, Reason, WHOLE_SCENARIO_KEY, escape, with_settings_line_first,
 };
 use bivouac::{
     InputError, Notice, Preview, REGISTRY, Scenario, Source, plain_text, with_constants,
@@ -60,14 +59,30 @@ impl InputArguments {
     ///
     /// If a file cannot be read, or does not contain what it should.
     pub(crate) fn scenario_text(&self) -> Result<String> {
-        self.with_edges(scenario_from_words(self.words.iter().map(String::as_str))?)
+        let text = scenario_from_words(self.words.iter().map(String::as_str))?;
+        if Link::read(&text).is_for_page_only() {
+            return Err(Error::Usage(
+                "this link opens a lesson or an assignment, not a run. Use `bivouac open` to see it."
+                    .into(),
+            ));
+        }
+        self.with_edges(text)
     }
 
-    /// The moment that the arguments name, such as `first-lie`. [`Self::scenario_text`] leaves it
-    /// out.
-    pub(crate) fn moment(&self) -> Option<String> {
-        let at = |word: &String| Pairs::of(&extract_scenario(word)).get("at").map(String::from);
-        self.words.iter().rev().find_map(at).filter(|name| names_moment(name))
+    /// The link that the first argument is, or that its file contains. Its part `page` also gets the
+    /// moment that any argument names, such as `first-lie`, which [`Self::scenario_text`] leaves out.
+    ///
+    /// # Errors
+    ///
+    /// If the file cannot be read.
+    pub(crate) fn link(&self) -> Result<Link> {
+        let mut words = self.words.iter().filter(|word| !is_program(word));
+        let Some(first) = words.next() else { return Ok(Link::default()) };
+        let is_file = is_scenario_file(first);
+        let link = Link::read(&if is_file { read_scenario(first)? } else { first.clone() });
+        let all = words.fold(Pairs::of(&link.text), |all, word| all.with(Pairs::of(word)));
+        let moment = all.without(|key, value| key != "at" || !names_moment(value));
+        Ok(Link { page: moment.with(link.page), ..link })
     }
 
     /// Replaces the network of the scenario `text` with that of `--edges`, if it is given.
@@ -249,7 +264,7 @@ fn combine_into_scenario<'a>(
 ) -> Result<String> {
     let (programs, settings): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
     let text = with_settings(
-        &without_moment(&extract_scenario(scenario)),
+        &without_moment(&Link::read(scenario).text),
         &without_moment(&settings.join("&")),
     );
     let text = match programs[..] {
@@ -343,42 +358,6 @@ fn names_moment(name: &str) -> bool {
     let is_word =
         |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
     name.contains('-') && name.split('-').all(is_word)
-}
-
-/// Extracts the scenario from an argument or input line. In a link, it is the part after `#` or,
-/// for tools that strip that part, the value of `?s=`. The page's own keys are left out, also from
-/// a scenario without an address, which may have been copied from a link.
-fn extract_scenario(text: &str) -> String {
-    let (address, fragment) = text.split_once('#').unwrap_or((text, ""));
-    let fragment = without_page_keys(fragment);
-    if !fragment.is_empty() && (!address.contains('=') || address.contains("://")) {
-        return fragment;
-    }
-    let query = address.split_once('?').filter(|(page, _)| page.contains("://"));
-    without_page_keys(
-        &query.and_then(|(_, query)| scenario_from_query(query)).unwrap_or(text.into()),
-    )
-}
-
-/// The keys of a link that configure the page and are not part of the scenario. The same list is
-/// `PAGE_PARAMETERS` in `www/platform/browser.js`.
-const PAGE_KEYS: [&str; 13] = [
-    "theme", "lang", "view", "layout", "follow", "around", "branch", "node", "controls",
-    "autoplay", "slide", "exits", "counted",
-];
-
-fn without_page_keys(text: &str) -> String {
-    Pairs::of(text).without(|key, _| PAGE_KEYS.contains(&key)).to_string()
-}
-
-/// Extracts the scenario from the parameter `s` of a URL's query. The scenario may be
-/// percent-encoded as a whole; if not, the pairs after `s` belong to it too.
-fn scenario_from_query(query: &str) -> Option<Cow<'_, str>> {
-    let start = query.strip_prefix("s=").or_else(|| Some(query.split_once("&s=")?.1))?;
-    let value = start.split_once('&').map_or(start, |(value, _)| value);
-    let text = without_page_keys(start);
-    let is_escaped = value.contains("%26") || text == value;
-    Some(if is_escaped { unescape(value).map_or(value.into(), Cow::from) } else { text.into() })
 }
 
 /// How many bytes longer than the largest scenario an input line may be, to leave room for the URL

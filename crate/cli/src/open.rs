@@ -50,12 +50,14 @@ pub(crate) struct OpenArguments {
 
 /// Serves the page until the process is stopped.
 pub(crate) fn serve_page(arguments: &OpenArguments) -> Result<u8> {
-    let Some(mut scenario) = validated_scenario(&arguments.input.scenario_text()?) else {
-        return Ok(EXIT_INPUT);
+    let link = arguments.input.link()?;
+    let text = if link.is_for_page_only() {
+        Some(link.text)
+    } else {
+        validated_scenario(&arguments.input.scenario_text()?)
     };
-    if let Some(moment) = arguments.input.moment() {
-        scenario = Pairs::of(&scenario).with(Pairs::of(&format!("at={moment}"))).to_string();
-    }
+    let Some(text) = text else { return Ok(EXIT_INPUT) };
+    let scenario = escape_for_link(&Pairs::of(&text).with(link.page).to_string());
     if SITE.read("index.html").is_none() {
         return Err(io::Error::other(
             "the web interface has not been built. Run `cargo xtask build` first.",
@@ -141,11 +143,11 @@ fn secret_path() -> io::Result<String> {
 
 /// The response that sends the browser to the page with `scenario`.
 fn redirect(scenario: &str) -> ResponseBox {
-    let location = format!("/#{}", escape_for_header(scenario));
+    let location = format!("/#{scenario}");
     if scenario.len() <= HEADER_MAX {
         return Response::empty(302).with_header(header("Location", &location)).boxed();
     }
-    let location = location.replace('&', "&amp;").replace('"', "%22");
+    let location = location.replace('&', "&amp;");
     let page = format!(r#"<meta http-equiv="refresh" content="0;url={location}">"#);
     Response::from_data(page).with_header(header("Content-Type", "text/html")).boxed()
 }
@@ -163,10 +165,12 @@ fn header(name: &str, value: &str) -> Header {
     Header::from_bytes(name, value).expect("the name and the value are ASCII")
 }
 
-/// Percent-encodes the bytes of a scenario that an HTTP header cannot contain.
-fn escape_for_header(scenario: &str) -> String {
+/// Percent-encodes the bytes of a scenario that an HTTP header cannot contain, and the brackets and
+/// quotes at which Markdown and chat programs would cut a link.
+fn escape_for_link(scenario: &str) -> String {
     let escaped = |byte: u8| {
-        if byte.is_ascii_graphic() { char::from(byte).into() } else { format!("%{byte:02X}") }
+        let is_safe = byte.is_ascii_graphic() && !b"()[]'\"".contains(&byte);
+        if is_safe { char::from(byte).into() } else { format!("%{byte:02X}") }
     };
     scenario.bytes().map(escaped).collect()
 }

@@ -30,6 +30,8 @@ pub enum Request {
     /// returns the report. If `is_stopped` is true, the user has cancelled, so it does as little
     /// further work as possible. Its progress says whether a counterexample is being shrunk.
     Check { text: String, series: Vec<Series>, is_stopped: bool },
+    /// The steps that lead to the violation in the last run, or null if it has none.
+    Counterexample {},
     /// The assignments that come with Bivouac, each with its name.
     Assignments {},
     /// Reads an assignment: its TOML, or the name of one that comes with Bivouac.

@@ -33,7 +33,7 @@ type Roots = (
     (bivouac_interpreter::TracebackEntry, protocol::theorem::Assumption),
     (preview::ParsedScenario, lottery::proof_of_work::Hashing),
     (crate::edge_list::EdgeList, crate::edge_list::EdgeListError),
-    (crate::exercises::Exercise, crate::exercises::NoExercise),
+    (crate::exercises::Exercise, crate::exercises::NoExercise, check::Counterexample),
     Extensions,
 );
 
@@ -70,6 +70,7 @@ fn add_literal_types(text: &mut Vec<String>) {
         format!("export type EventName = {:?}[number];", crate::REGISTRY.event_names),
         format!("export type OutcomeName = {OUTCOME_NAMES:?}[number];"),
         format!("export type ChangeName = {CHANGE_NAMES:?}[number];"),
+        format!("export type PageKeys = {:?};", crate::scenario::PAGE_KEYS),
         format!("export type NoValue = {NO_VALUE};"),
         format!("export type NoProposal = {};", NO_PROPOSAL.0),
         format!("export type Tampered = {};", TAMPERED.0),

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 from typing import Literal
+from urllib.parse import quote
 
 import pandas
 
@@ -63,7 +64,7 @@ class Run:
     @property
     def link(self) -> str:
         """A `file:` URL that opens this run on the packaged page, in a browser on this machine."""
-        return f"{PAGE.as_uri()}#{self.scenario}&d={self.digest}"
+        return f"{PAGE.as_uri()}#{quote(self.scenario, safe='%&=,')}&d={self.digest}"
 
     @cached_property
     def trace(self) -> pandas.DataFrame:

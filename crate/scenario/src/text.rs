@@ -4,6 +4,7 @@
 
 use crate::allowed::Allowed;
 use crate::error::{InputError, Reason, WHOLE_SCENARIO_KEY};
+use crate::link::Link;
 use crate::pairs::{key_and_value, split_pairs};
 use std::fmt::Write;
 
@@ -205,7 +206,8 @@ pub fn repair_link(text: &str) -> Option<String> {
         }
         trimmed = shorter;
     }
-    (trimmed.len() < text.len()).then(|| trimmed.into())
+    // The damage may have hidden the page's parameters from whoever should have removed them.
+    (trimmed.len() < text.len()).then(|| Link::split(trimmed).text)
 }
 
 /// Two guesses at the original of a text that a mail filter has percent-encoded a second time: the

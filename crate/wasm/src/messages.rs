@@ -23,7 +23,7 @@ import type { Description, InputError, Preview, ProgramCall, Progress, QuestionA
   RunReport, ReportTree, Request, Series, CheckReport } from './types.js';
 
 import type { Assignment, AssignmentError, Grade, HashedBlock, Hashing, RunSet } from './types.js';
-import type { EdgeList, EdgeListError, Exercise, NoExercise } from './types.js';
+import type { Counterexample, EdgeList, EdgeListError, Exercise, NoExercise } from './types.js';
 
 export type { Request };
 
@@ -43,6 +43,7 @@ export interface Answers {
   block_hashes: Hashing;
   hash_block: HashedBlock;
   program_call: ProgramCall | null;
+  counterexample: Counterexample | null;
   cells: string[];
   sample: [seed: string, value: string][];
   run_set: RunSet;

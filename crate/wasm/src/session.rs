@@ -104,6 +104,7 @@ impl Session {
                 self.work = Some(Work::Check(Box::new(job)));
                 return Ok(None);
             }
+            Request::Counterexample {} => to_js(&check::Counterexample::of(self.run()?)),
             Request::Assignments {} => to_js(&assignment::built_in_assignments(&REGISTRY)),
             Request::Assignment { source } => to_js(&Assignment::read(&REGISTRY, &source)),
             Request::Grade { source, case, program } => {

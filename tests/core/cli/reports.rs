@@ -402,6 +402,14 @@ fn a_replay_that_differs_from_its_digest_says_so() {
     assert_eq!(call(&["run", "v=2&alg=om&n=4&t=1&d=85f17a05"], "").err, "");
 }
 
+#[test]
+fn a_link_to_a_lesson_or_an_assignment_points_to_the_command_that_opens_it() {
+    for text in ["lesson=paxos.3&lang=de", "lesson-text=7Vdt.1", "assignment=floodset"] {
+        let error = refused(&format!("https://example.org/#{text}"), 2);
+        assert!(error.contains("`bivouac open`"), "{text}: {error}");
+    }
+}
+
 /// The page shows a link at this moment; the command shows all of the run.
 #[test]
 fn a_link_may_name_a_moment_and_configure_the_page() {
@@ -417,6 +425,11 @@ fn a_link_may_name_a_moment_and_configure_the_page() {
         &format!("https://example.org/?s=v=2&alg=om&n=4&t=1#{page_keys}"),
         &format!("{page_keys}&v=2&alg=om&n=4&t=1"),
         "embed.html#v=2&alg=om&n=4&t=1&at=first-lie",
+        "embed.html?lang=de#v=2&alg=om&n=4&t=1&message=3&entry=2&counterexample=on&resume=x",
+        "https://example.org/?fbclid=1#v=2&alg=om&n=4&t=1?utm_source=mail&utm_medium=x",
+        "https://example.org/?s=v=2&alg=om&n=4&t=1&gclid=7",
+        "https://example.org/#v=2&alg=om&n=4&t=1&compare=v%3D2%26alg%3Dom%26n%3D5",
+        "https://example.org/#v=2&amp;alg=om&amp;n=4&amp;t=1&amp;view=diagram",
         "om t=1 at=first-lie",
     ] {
         let named = call(&[vec!["run"], arguments.split(' ').collect()].concat(), "");

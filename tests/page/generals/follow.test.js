@@ -6,12 +6,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cross, pairs, range } from 'd3-array';
 import { setLanguage } from '../../../www/i18n/index.js';
-import {
-  buildLink,
-  readViewOptions,
-  toViewOptions,
-  withComparison,
-} from '../../../www/store/address.js';
+import { linkFragment, readLook } from '../../../www/store/address.js';
+import { withParams } from '../../../www/trace/scenario.js';
 import { DEFAULT_SHOW, withLessonChange } from '../../../www/store/lesson-state.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE, selectAction } from '../../../www/store/state.js';
@@ -66,9 +62,12 @@ const followedIn = (marks) =>
  * @param {string} [query] the view options, such as `follow=3`
  */
 async function open(scenario, query = '', at = '1000min') {
-  const options = readViewOptions(`https://example.org/?${query}`);
-  const store = createStore(reduce, { ...INITIAL_STATE, ...options }, queueMicrotask);
-  const page = await pageWith(`${scenario}&at=${at}`, { store });
+  const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
+  const page = await pageWith(SEVEN, { store });
+  await page.openRun(`${scenario}&at=${at}`, {
+    from: 'link',
+    look: readLook(new URLSearchParams(query)),
+  });
   const currentRun = () => store.run() ?? assert.fail(scenario);
   return {
     ...page,
@@ -172,10 +171,7 @@ test('the stage stays with a lieutenant when a flipped lie ends its violation', 
 
 test('a link keeps the chosen lieutenant, and whether the ring is shown instead', async () => {
   const page = await open(SEVEN);
-  function reopen() {
-    const link = buildLink('https://example.org/', '', toViewOptions(page.state()));
-    return open(SEVEN, new URL(String(link)).search.slice(1));
-  }
+  const reopen = () => open(SEVEN, linkFragment(page.state()));
   page.dispatch(selectAction('node', 3));
   page.dispatch({ type: 'select', target: null });
   assert.deepEqual((await reopen()).followed(), [3]);
@@ -214,7 +210,7 @@ test('both sides of a comparison follow the same lieutenant, which is loyal in b
     ['m=2&faulty=1,6', 'm=2&faulty=2,6'],
   ]) {
     const [before, after] = sides.map((keys) => `${OM}&n=7&${keys}`);
-    const link = withComparison(after, before);
+    const link = withParams(after, { compare: before });
     const page = await open(link);
     const [first, second] = await page.followedInFigure('comparison');
     assert.equal(first, second, link);
@@ -223,7 +219,7 @@ test('both sides of a comparison follow the same lieutenant, which is loyal in b
 });
 
 test('both sides of a comparison follow the lieutenant that the user chooses', async () => {
-  const link = withComparison(SEVEN, `${OM}&n=7&m=1&faulty=5,6`);
+  const link = withParams(SEVEN, { compare: `${OM}&n=7&m=1&faulty=5,6` });
   for (const query of ['follow=4', 'node=4']) {
     const page = await open(link, query);
     assert.deepEqual(await page.followedInFigure('comparison'), [4, 4], `?${query}#${link}`);

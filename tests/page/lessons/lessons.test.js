@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
 import { sentencesOf } from '../support/fluent.js';
 import { splitNamedMoment } from '../../../www/trace/scenario.js';
-import { normalizeAddress } from '../../../www/platform/browser.js';
+import { readLink } from '../../../www/platform/link.js';
 import { pack, unpack } from '../../../www/platform/packed-text.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { withLessonChange } from '../../../www/store/lesson-state.js';
@@ -392,11 +392,11 @@ test('every frame and every button that the guide for lecturers names is there',
   const addresses = [...frames.matchAll(/src="([^"]+)"/g)].map(([, address]) => address);
   assert.equal(addresses.length, 2);
   for (const address of addresses) {
-    const { searchParams, hash } = new URL(normalizeAddress(address));
-    assert.deepEqual(parameterNotices(searchParams), []);
-    const place = parseLessonAddress(hash.slice(1));
+    const { options, text } = readLink(address);
+    assert.deepEqual(parameterNotices(options), []);
+    const place = parseLessonAddress(text);
     if (place) assert.ok(lessonOf(place.name).steps[place.step]);
-    else assert.deepEqual(parse(splitNamedMoment(hash.slice(1)).plain).errors, []);
+    else assert.deepEqual(parse(splitNamedMoment(text).plain).errors, []);
   }
   const sentences = JSON.stringify([...sentencesOf('en').values()]);
   // Bold text is the label of a button, unless it is a sentence or the icon of the menu.

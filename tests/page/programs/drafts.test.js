@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { programSource } from '../../../www/store/state.js';
-import { shareFragment } from '../../../www/store/share-link.js';
+import { sealScenario } from '../../../www/store/share-link.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { scenarioToShare } from '../../../www/store/share-link.js';
 import { createProgramServices } from '../../../www/programs/services.js';
@@ -171,7 +171,7 @@ test('a link has a program with a syntax error, also if it is packed', async () 
   for (const text of ['def start(me', `${'# Please help.\n'.repeat(40)}def start(me`]) {
     const page = await visit(tabWith(createStorage()));
     page.typeProgram(text);
-    const link = shareFragment({ ...page.state(), scenario: scenarioToShare(page.state()) });
+    const link = sealScenario(scenarioToShare(page.state()));
     const friend = await visit(tabWith(createStorage()), link);
     if (!friend.state().program.error)
       await new Promise((done) => friend.subscribe(({ program }) => program.error && done(null)));

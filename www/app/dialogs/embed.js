@@ -5,7 +5,9 @@ import { html, nothing } from 'lit';
 import { escapeXml } from '../../draw/svg.js';
 import { t } from '../../i18n/index.js';
 import { isSingleFileBuild } from '../../platform/browser.js';
-import { toViewOptions } from '../../store/address.js';
+import { linkTo } from '../../store/address.js';
+import { shareFragment } from '../../store/share-link.js';
+import { withoutParams } from '../../trace/scenario.js';
 import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { runTitle } from '../../ui/names.js';
@@ -50,7 +52,7 @@ const embedHtml = ({ address, link, title, sandbox }) => `<iframe src="${escapeX
  */
 export function createEmbedSection(store, redraw, copyField) {
   /** @type {Record<string, string>} */
-  const chosenOptions = { controls: 'basic' };
+  const chosenOptions = { controls: 'basic', view: 'stage' };
 
   /** @param {string} key */
   function optionDropDown(
@@ -86,25 +88,27 @@ export function createEmbedSection(store, redraw, copyField) {
 
   /**
    * @param {string} pageUrl
-   * @param {string} text the fragment to embed
+   * @param {string} link the link to the full page
    */
-  function render(pageUrl, text) {
+  function render(pageUrl, link) {
     const state = store.state();
-    // A view may depend on the selection: Details, for example, shows the selected node.
-    const viewOptions = state.lesson ? {} : toViewOptions(state);
-    const { kind, ...parameters } = Object.assign(viewOptions, chosenOptions);
-    const nonDefaultOptions = Object.entries(parameters).filter(
+    const { kind, ...parameters } = chosenOptions;
+    const options = Object.entries(parameters).filter(
       ([key, value]) => value !== defaultChoice(key),
     );
-    const fragment = [...nonDefaultOptions.map((pair) => pair.join('=')), text].join('&');
-    const [page] = pageUrl.split(/[?#]/, 1);
-    const address = `${kind === 'strict' ? new URL('embed.html', page) : page}#${fragment}`;
+    const shown = withoutParams(shareFragment(store, { ...state, view: parameters.view }), [
+      'view',
+    ]);
+    const fragment = [...options.map((pair) => pair.join('=')), shown].join('&');
+    const frame = linkTo(pageUrl, state, fragment) ?? link;
+    const address =
+      kind === 'strict' ? new URL(`embed.html${new URL(frame).hash}`, frame).href : frame;
     const sandbox =
       kind === 'strict' || isSingleFileBuild()
         ? SANDBOX_FLAGS
         : `${SANDBOX_FLAGS} allow-same-origin`;
     const title = state.lesson?.title || runTitle(state);
-    const code = embedHtml({ address, sandbox, link: `${page}#${text}`, title });
+    const code = embedHtml({ address, sandbox, link, title });
     return html`<div class="control-row">${optionDropDown('controls')}
         ${optionDropDown('view', (name) => viewTitle(state, name))}${optionDropDown('autoplay')}
         ${isSingleFileBuild() ? nothing : optionDropDown('kind')}</div>

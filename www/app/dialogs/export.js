@@ -4,9 +4,10 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { download, toFileName, isFramed, sleep } from '../../platform/browser.js';
+import { linkFragment } from '../../store/address.js';
+import { scenarioToShare } from '../../store/share-link.js';
 import { programSource } from '../../store/state.js';
 import { toCsvChunks } from '../../trace/csv.js';
-import { withStartTick } from '../../trace/scenario.js';
 import { selectOptions } from '../../ui/setting-fields.js';
 import { runTitle } from '../../ui/names.js';
 import { rasterizeToCanvas, toSvgDocument } from '../../ui/picture.js';
@@ -91,8 +92,8 @@ async function buildEventsCsv({ trace }) {
 function textFiles(store) {
   const state = store.state();
   const run = store.run();
-  const scenarioBlob = () =>
-    new Blob([`${withStartTick(state.scenario, state.now)}\n`], { type: 'text/plain' });
+  const fragment = () => linkFragment({ ...state, scenario: scenarioToShare(state) });
+  const scenarioBlob = () => new Blob([`${fragment()}\n`], { type: 'text/plain' });
   const programBlob = () => new Blob([state.program.text], { type: 'text/x-python' });
   return [
     ...(run ? [{ extension: 'csv', createBlob: () => buildEventsCsv(run) }] : []),

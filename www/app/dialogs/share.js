@@ -8,15 +8,8 @@ import { html, nothing } from 'lit';
 import { loadTranslations, t } from '../../i18n/index.js';
 import { copyText, hasAddress } from '../../platform/browser.js';
 import { withRetry } from '../../platform/loading.js';
-import {
-  buildLink,
-  isLocalLink,
-  LINK_LENGTH_MAX,
-  linkFragment,
-  toViewOptions,
-  withComparison,
-} from '../../store/address.js';
-import { scenarioToShare, shareFragment, withDigest } from '../../store/share-link.js';
+import { isLocalLink, LINK_LENGTH_MAX, linkTo } from '../../store/address.js';
+import { shareFragment } from '../../store/share-link.js';
 import { createSaveStatus } from '../../ui/save-status.js';
 import { createEmbedSection } from './embed.js';
 import { createExportSection } from './export.js';
@@ -38,26 +31,6 @@ function qrCode(link) {
 
 /** The dialog offers a file for longer links, because some mail and chat programs cut them. */
 const MAIL_LINK_LENGTH_MAX = 2000;
-
-/**
- * Returns the URL fragment to share: the current lesson step, or else the scenario with its run's
- * digest, and with the earlier scenario if two runs are being compared.
- * @param {Store} store
- * @param {string} [view] the view that the link will name
- * @returns {string}
- */
-function fragmentToShare(store, view) {
-  const state = store.state();
-  if (state.lesson) return linkFragment(state);
-  const shared = scenarioToShare(state, store.run()?.report.digest);
-  const fragment = shareFragment({ scenario: shared, now: state.now }, view);
-  if (!state.comparison) return fragment;
-  const { scenario, runs } = state.comparison;
-  return withComparison(
-    fragment,
-    shareFragment({ scenario: withDigest(scenario, runs[0]?.report.digest), now: 0 }),
-  );
-}
 
 /**
  * @param {string} name
@@ -95,12 +68,8 @@ export function createShareDialog(store, { href, commands }, redraw) {
     redraw();
   }
 
-  function currentLink() {
-    if (!hasAddress()) return null;
-    const state = store.state();
-    const options = state.lesson ? {} : toViewOptions(state);
-    return buildLink(href(), fragmentToShare(store, state.view), options);
-  }
+  const currentLink = () =>
+    hasAddress() ? linkTo(href(), store.state(), shareFragment(store)) : null;
 
   /** @param {string | null} text */
   async function copy(text) {
@@ -145,8 +114,8 @@ export function createShareDialog(store, { href, commands }, redraw) {
         ? html`<p>${t('share-too-long', { max: LINK_LENGTH_MAX })}</p>`
         : nothing;
       return html`${link ? linkSection(link) : tooLongNotice}
-        ${lesson ? nothing : section('export', exportSection(link ?? fragmentToShare(store)), isLong)}
-        ${link && section('embed', embedSection.render(href(), fragmentToShare(store)))}
+        ${lesson ? nothing : section('export', exportSection(link ?? shareFragment(store)), isLong)}
+        ${link && section('embed', embedSection.render(href(), link))}
         ${lesson?.fingerprint ? section('homework', homeworkSection?.(lesson, saveStatus), false, loadHomework) : nothing}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;
     },

@@ -7,7 +7,7 @@ import { t } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
 import { linkButton } from '../../ui/buttons.js';
 import { currentAssignment } from '../assignments/address.js';
-import { showsCounterexample } from '../../store/counterexample.js';
+import { shownCounterexample } from '../../store/counterexample.js';
 import { programSource } from '../../store/state.js';
 import { tickOf } from '../../trace/time.js';
 import { defineView } from '../../ui/view.js';
@@ -169,7 +169,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
         </div>`;
     },
     updated(state) {
-      showCounterexample(showsCounterexample(state));
+      showCounterexample(shownCounterexample(state) !== null);
       markLines(state);
     },
     dispose() {

@@ -9,6 +9,8 @@ import { createEditCommands } from './edits.js';
 import { createRunCommands } from './open-run.js';
 import { createQueries } from './queries.js';
 import { createComputeRuns } from './worlds.js';
+import { parseAssignmentAddress, parseLessonAddress, readLook } from '../address.js';
+import { readLink } from '../../platform/link.js';
 import { withRetry } from '../../platform/loading.js';
 import { runSweep } from '../../worker/sweep.js';
 
@@ -36,6 +38,7 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {Client} dependencies.sideBySideClient computes the runs that lessons show side by side
  * @param {Pool} dependencies.pool runs many scenarios
  * @param {(text: string) => unknown} dependencies.openLesson
+ * @param {(address: import('../address.js').LessonAddress) => unknown} dependencies.openLessonStep
  * @param {(parts: ProgramDependencies) => Promise<Programs>} dependencies.loadPrograms
  * @param {import('./open-run.js').LoadUi} dependencies.loadUi
  * @param {(ms: number) => Promise<unknown>} [dependencies.wait] the timer that decides when a run
@@ -56,12 +59,28 @@ export function createCommands(dependencies) {
     }));
   const runCommands = createRunCommands(store, client, { loadUi, programs }, dependencies);
   const queue = createEditQueue(runCommands);
+
+  /**
+   * Opens the run, lesson or assignment of a link. Every route by which a link arrives ends here.
+   * @param {Pick<import('../../platform/link.js').Link, 'text' | 'options'>} link
+   * @param {'link' | 'file'} from
+   * @param {import('../state.js').Notice | null} [notice]
+   */
+  async function openLink({ text, options }, from, notice) {
+    const lesson = parseLessonAddress(text);
+    if (lesson) return dependencies.openLessonStep(lesson);
+    const assignment = parseAssignmentAddress(text);
+    if (assignment) return (await programs()).openAssignment(assignment, from);
+    return queue.openRun(text, { from, notice, look: readLook(options) });
+  }
+
   return {
     ...queue,
     programs,
+    openLink,
     /** @param {OpenedFile} file */
     async openFile({ kind, text }) {
-      if (kind === 'scenario') return queue.openRun(text, { from: 'file' });
+      if (kind === 'scenario') return openLink(readLink(text), 'file');
       if (kind === 'lesson') return openLesson(text);
       if (kind === 'edges') {
         const { openEdgeList } = await withRetry(() => import('./edge-list.js'));

@@ -18,7 +18,7 @@ import { wouldFlash } from '../../trace/playback-speed.js';
 import { maxEndTick } from '../../trace/run.js';
 import { parseParams, splitNamedMoment, withParams } from '../../trace/scenario.js';
 import { indexInSlices } from '../../trace/trace-index.js';
-import { splitComparison } from '../address.js';
+import { defaultStartTick, splitComparison } from '../address.js';
 import { compareResults, HIGHLIGHT_MS, resultsOf } from '../changed-results.js';
 import { EXAMPLES } from '../examples.js';
 import { currentStep } from '../history.js';
@@ -44,7 +44,6 @@ import { unlessAborted } from './cancellation.js';
  * @typedef {object} OpenOptions
  * @property {boolean} [confirmed] run even an expensive scenario without asking the user
  * @property {Notice | null} [notice] a problem that was found before the text was parsed
- * @property {number} [defaultTick] where the playhead starts if the scenario names no time
  */
 /**
  * @typedef {object} DerivedOptions what `openRun` derives from its arguments
@@ -89,7 +88,7 @@ function decidePhase({ confirmed }, { preview, comparison }) {
  * @param {RunRequest} request
  * @param {Preview} preview
  */
-const startTick = ({ at, defaultTick = 0 }, { parsed }) => at ?? parsed?.at ?? defaultTick;
+const startTick = ({ at, look }, { parsed }) => at ?? parsed?.at ?? defaultStartTick(look?.view);
 
 /**
  * Simulates a scenario in the worker and indexes its trace. The page stays responsive meanwhile.
@@ -136,7 +135,7 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
    * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & OpenOptions} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
-  async function openRun(textWithComparison, { confirmed, notice, defaultTick, ...options } = {}) {
+  async function openRun(textWithComparison, { confirmed, notice, ...options } = {}) {
     latestOpening.controller.abort();
     const { text, compare } = splitComparison(textWithComparison);
     dispatch({
@@ -157,7 +156,6 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
       ...splitNamedMoment(text),
       confirmed,
       notice,
-      defaultTick,
       isEdited,
       signal,
     };
@@ -168,6 +166,10 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
         const phase = decidePhase(request, parsedAction);
         if (phase !== 'running') return showWithoutRun(parsedAction, phase);
         const computed = await computeWithProgress(request, parsedAction);
+        if (request.look?.isCounterexample && parsedAction.preview.parsed?.has_program) {
+          const linked = await unlessAborted(client.request({ counterexample: {} }), signal);
+          dispatch({ type: 'check', change: { linked } });
+        }
         showRun(request, parsedAction, computed);
       })
       .catch((cause) => (signal.aborted ? undefined : handleFailure(request, cause)));

@@ -5,12 +5,12 @@
 import { html, nothing } from 'lit';
 import { counterexampleStepText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { showsCounterexample } from '../../store/counterexample.js';
+import { shownCounterexample } from '../../store/counterexample.js';
 import { cachedTimeScale } from '../../trace/time-scale.js';
 import { entryText, storyList } from '../story/list.js';
 import { currentEntryIndex, displayedStory } from '../story/displayed.js';
 
-/** @import { CheckReport } from '../../pkg/types.js' */
+/** @import { Explanation } from '../../store/counterexample.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -31,7 +31,7 @@ const STEP_GAP = { perEvent: 14, max: 130 };
  */
 export function counterexampleSteps(state, run) {
   const story =
-    showsCounterexample(state) && run?.trace.header.program ? displayedStory(state, run) : [];
+    shownCounterexample(state) && run?.trace.header.program ? displayedStory(state, run) : [];
   const current = currentEntryIndex(state, story);
   return story.map((entry, index) => ({ ...entry, isCurrent: index === current }));
 }
@@ -40,7 +40,7 @@ export function counterexampleSteps(state, run) {
  * Renders the heading of a counterexample. It describes the violation and the state of the nodes
  * involved, and has a collapsed list of any omitted steps.
  * @param {Step[]} steps
- * @param {CheckReport} report
+ * @param {Explanation} report
  */
 export const counterexampleHeading = (
   steps,

@@ -3,6 +3,7 @@
 // the steps are listed next to the diagram.
 
 import { html, nothing } from 'lit';
+import { shownCounterexample } from '../../store/counterexample.js';
 import { t } from '../../i18n/index.js';
 import { selectAction } from '../../store/state.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
@@ -241,7 +242,7 @@ export const mount = defineView((host) => {
       if (run && !run.trace.header.has_messages)
         return html`<p class="quiet pad">${t('spacetime-no-messages')}</p>`;
       const steps = counterexampleSteps(state, run);
-      const report = steps.length > 0 && state.check.report;
+      const report = steps.length > 0 && shownCounterexample(state);
       return html`<div class="spacetime">
         ${report ? counterexampleHeading(steps, report) : toolbar(viewState.scale, run ? minZoomFor(run) : 0, Boolean(run?.index.votes.hasRounds), setScale)}
         <div class="canvas-scroll" tabindex="-1" @scroll=${update}>

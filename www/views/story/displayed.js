@@ -5,7 +5,7 @@
 import { counterexampleStepText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { findExample } from '../../store/examples.js';
-import { showsCounterexample } from '../../store/counterexample.js';
+import { shownCounterexample } from '../../store/counterexample.js';
 import { followedNode, showsOnlyFollowedNode } from '../../store/lesson-state.js';
 import { sideBySideRuns } from '../../store/state.js';
 import { maxEndTick } from '../../trace/run.js';
@@ -15,7 +15,7 @@ import { nodePhrase } from '../../ui/names.js';
 import { verdictLabel } from '../verdicts.js';
 import { violationTexts } from './entries.js';
 
-/** @import { CheckReport } from '../../pkg/types.js' */
+/** @import { Explanation } from '../../store/counterexample.js' */
 /** @import { Remark } from '../../store/lesson-state.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -39,9 +39,9 @@ export const firstSentence = (text) => text.split(SENTENCE_END, 1)[0];
  */
 export function displayedStory(state, run) {
   if (!run || state.phase !== 'ready') return NO_STORY;
-  const { lesson, scenario, check, edit } = state;
+  const { lesson, scenario, edit } = state;
   if (!lesson && sideBySideRuns(state).length > 0) return comparisonStory(sideBySideRuns(state));
-  const report = showsCounterexample(state) ? check.report : null;
+  const report = shownCounterexample(state);
   const followed = followedNode(state, run);
   // Hide the comments that a lesson adds to the Story while its question is open (they would give
   // the answer away), and after the user edits the run (they describe the original run).
@@ -71,7 +71,7 @@ const composeStory = memoizeLast(
   /**
    * @param {Run} run
    * @param {string} scenario
-   * @param {CheckReport | null} report
+   * @param {Explanation | null} report
    * @param {readonly Run[] | undefined} worlds
    * @param {readonly Remark[] | false | undefined} remarks
    * @param {number | null} followed
@@ -103,7 +103,7 @@ function followedText({ trace }, node) {
 
 /**
  * @param {Run} run
- * @param {CheckReport} report
+ * @param {Explanation} report
  * @returns {Entry[]}
  */
 function counterexampleStory(run, { story, violation }) {

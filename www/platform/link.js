@@ -1,0 +1,109 @@
+// Splits a link into its parts, and joins them again. store/address.js says what the parts mean.
+// `Link::read` in the core does the same for the CLI.
+
+/**
+ * @typedef {object} Link
+ * @property {string} page the URL without the fragment, and without Bivouac's own parameters
+ * @property {string} text the scenario, lesson or assignment; empty if the link names none
+ * @property {URLSearchParams} options the parameters that configure the page
+ */
+
+/**
+ * The keys of a link that configure the page. They are not part of a scenario.
+ * @type {import('../pkg/types.js').PageKeys}
+ */
+export const PAGE_PARAMETERS = [
+  'controls',
+  'autoplay',
+  'slide',
+  'exits',
+  'counted',
+  'resume',
+  'theme',
+  'lang',
+  'view',
+  'layout',
+  'follow',
+  'around',
+  'branch',
+  'node',
+  'message',
+  'entry',
+  'counterexample',
+];
+const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);
+/** Matches the tracking parameters that mail and chat tools append to links. */
+const TRACKING_PARAMETERS = /(^|[?&])(?:utm_[a-z_]+|fbclid|gclid)=[^&]*/g;
+/** The end of a sentence can stick to the last parameter of a link. */
+const TRAILING_PUNCTUATION = /[).,;:!?\]]{1,4}$/;
+
+/**
+ * Sorts the pairs of a fragment or query into the page's parameters and the rest.
+ * @param {string} pairs
+ */
+function splitPairs(pairs) {
+  const all = pairs.replace(TRACKING_PARAMETERS, '').split('&').filter(Boolean);
+  return {
+    options: all.filter((pair) => PAGE_PARAMETER.test(pair)),
+    rest: all.filter((pair) => !PAGE_PARAMETER.test(pair)).join('&'),
+  };
+}
+
+/**
+ * Some tools remove the fragment of a link, so `?s=` can contain a scenario too: escaped as one
+ * value, or unescaped with its other pairs after it.
+ * @param {string} text what follows `s=`, without the page's parameters
+ */
+function scenarioInQuery(text) {
+  const [value] = text.split('&', 1);
+  if (!/%26/i.test(value) && text !== value) return text;
+  try {
+    return decodeURIComponent(value);
+  } catch {
+    // The core reports what is wrong with it.
+    return value;
+  }
+}
+
+/**
+ * Splits a text at the first match of a separator.
+ * @param {string} text
+ * @param {RegExp} separator
+ */
+function splitOnce(text, separator) {
+  const match = separator.exec(text);
+  return match
+    ? [text.slice(0, match.index), text.slice(match.index + match[0].length)]
+    : [text, ''];
+}
+
+/**
+ * Reads a URL, or a scenario that may have been copied from one. A parameter may be on either side
+ * of the `#`, and the one after it wins.
+ * @param {string} link
+ * @returns {Link}
+ */
+export function readLink(link) {
+  const isAddress = /^[^=]*(:\/\/|[?#])|^about:/.test(link);
+  const [address, fragment] = isAddress ? splitOnce(link, /#/) : ['', link];
+  const [path, pairs] = splitOnce(address, /\?/);
+  const query = splitPairs(pairs);
+  const [otherPairs, s] = splitOnce(query.rest, /(^|&)s=/);
+  const parts = [splitPairs(fragment), splitPairs(scenarioInQuery(s))];
+  const options = [...parts, query].flatMap((part) => part.options);
+  return {
+    page: otherPairs ? `${path}?${otherPairs}` : path,
+    text: parts[0].rest || parts[1].rest,
+    options: new URLSearchParams(
+      options.map((pair) => pair.replace(TRAILING_PUNCTUATION, '')).join('&'),
+    ),
+  };
+}
+
+/**
+ * Builds a link. It escapes the brackets and quotes at which Markdown and chat programs would cut it.
+ * @param {string} page
+ * @param {string} fragment
+ */
+export const writeLink = (page, fragment) =>
+  `${page}#${fragment.replace(/[()[\]'"]/g, (mark) => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`)}`;
