@@ -207,3 +207,15 @@ for (const start of ENDINGS.slice(0, byLevel(3, 8, Infinity)))
         await pressAndCheck(page, action, [0]);
       }
     });
+
+for (const start of ENDINGS.slice(0, byLevel(0, 8, 10)).filter((text) => /n=4\b/.test(text)))
+  test(`a node can be restarted after all have crashed: ${start}`, async () => {
+    const page = await pageWith(`v=2&alg=${start}`);
+    for (const node of [0, 1, 2, 3, 3]) {
+      const isCrashed = page.store.run().index.faults.isCrashed(Infinity, node);
+      pauseAndSelect(page, isCrashed ? 1 : 0.5, 'node', node);
+      const label = isCrashed ? 'Restart' : 'Crash';
+      const action = offeredActions(page, [node]).find((one) => one.label.startsWith(label));
+      await pressAndCheck(page, action, [node]);
+    }
+  });

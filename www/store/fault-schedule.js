@@ -173,11 +173,13 @@ export function effectiveTick(moment, fault) {
 function continuationTick({ run, now }, fault) {
   // A move takes effect 1 ms later, so that consecutive moves get different ticks.
   if (run.ui.continuingKinds?.includes(fault.kind)) return now + MS;
+  if (fault.kind === 'request') return now;
   // The engine applies an entry after the other events of its tick. That is too late if the run was
   // stopped in its last tick, for example because the nodes had agreed.
-  const isStopped = run.trace.header.family === 'votes';
   const lastFaultTick = run.index.faults.all.at(-1)?.tick ?? 0;
-  return isStopped && fault.kind !== 'request' ? Math.max(now - 1, lastFaultTick) : now;
+  if (run.trace.header.family === 'votes') return Math.max(now - 1, lastFaultTick);
+  // A lottery that ends with the crash of its last miner goes on only for an entry at a later tick.
+  return Math.max(now, lastFaultTick + 1);
 }
 
 /**

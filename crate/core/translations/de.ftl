@@ -928,8 +928,8 @@ core-limit =
     .changes = Der Lauf erreicht das Limit von { $max } Wertänderungen.
     .churn = Der Lauf endet, weil die Knoten die Höchstzahl an Offline-Phasen erreicht haben.
     .blocks = Der Lauf erreicht die maximale Anzahl von Blöcken.
-    .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Der Angreifer hat noch eine eigene
-        Kette.
+    .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Nicht alle korrekten Knoten folgen
+        der Kette des Angreifers.
     .draws = Der Lauf endet, weil ein Miner an der maximalen Anzahl von Ziehungen teilgenommen hat.
 
 core-hint =

@@ -868,7 +868,7 @@ core-limit =
     .changes = The run ends at the limit of { $max } value changes.
     .churn = The run ends because nodes have gone offline the maximum number of times.
     .blocks = The run ends at its block limit.
-    .race = The run ends at its block limit. The attacker still has its own chain.
+    .race = The run ends at its block limit. Not all correct nodes follow the attacker’s chain.
     .draws = The run ends because a miner has entered the lottery the maximum number of times.
 
 # After a run that has not reached its goal.

@@ -400,8 +400,8 @@ reason-om =
         } rechtzeitig erreicht.
     .silent =
         { CAPITALIZE($who) } { $count ->
-            [one] ließ nichts von sich hören. Das zählt als Rückzug
-           *[other] ließen nichts von sich hören. Das zählt jeweils als Rückzug
+            [one] ließ nicht rechtzeitig von sich hören. Das zählt als Rückzug
+           *[other] ließen nicht rechtzeitig von sich hören. Das zählt jeweils als Rückzug
         }.
     .branch = Ein Zweig enthält alle Berichte darüber, was ein General den anderen gesagt hat. Als
         Stimme des Zweigs zählt { tree-legend.majority }.

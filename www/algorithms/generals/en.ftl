@@ -396,7 +396,7 @@ reason-om =
            *[other] { $count } messages have
         } reached it in time.
     .silent =
-        Nothing arrived from { $who }, { $count ->
+        Nothing arrived in time from { $who }, { $count ->
             [one] which counts
            *[other] so each of them counts
         } as retreat.

@@ -102,8 +102,8 @@ condition-program =
        *[other] sind { $right } Knoten
     } fehlerhaft.
 condition-power =
-    .holds = Die ehrlichen Knoten haben die Mehrheit der Rechenleistung. Gegenüber den fehlerhaften
-        Knoten beträgt das Verhältnis { $left } zu { $below }.
+    .holds = Die ehrlichen Knoten, abgestürzte mitgezählt, haben die Mehrheit der Rechenleistung.
+        Gegenüber den fehlerhaften Knoten beträgt das Verhältnis { $left } zu { $below }.
     .broken = Die ehrlichen Knoten haben nicht die Mehrheit der Rechenleistung, sodass die
         fehlerhaften Knoten die längste Kette bauen können. Das Verhältnis ist { $left } zu
         { $below }.

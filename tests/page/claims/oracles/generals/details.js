@@ -96,7 +96,7 @@ const reason = [
     },
   ),
   aboutGeneral(
-    'Nothing arrived from {nodes}, [which|so each of them] counts as retreat.',
+    'Nothing arrived in time from {nodes}, [which|so each of them] counts as retreat.',
     ({ run, silences }, nodes) =>
       !isFlat(run) &&
       areNodes(

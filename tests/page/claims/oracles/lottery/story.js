@@ -404,7 +404,7 @@ const end = [
     ({ lottery, tick }, count) =>
       lottery.blocks.filter((block) => lottery.isSecret(tick, block)).length === count,
   ),
-  claim('The attacker still has its own chain.', ({ run, lottery }) => {
+  claim('Not all correct nodes follow the attacker’s chain.', ({ run, lottery }) => {
     const [attacker] = lottery.pool(run.end);
     const own = [lottery.tip, lottery.head]
       .flatMap((endOf) => endOf(run.end, attacker).chain)
