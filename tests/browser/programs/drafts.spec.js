@@ -58,6 +58,8 @@ async function typeProgram(page, text) {
   await page.locator('.cm-content').click();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type(text);
+  // Replacing the whole text opens a run of the new program.
+  await expect(page).toHaveURL(/py=/);
   await expectProgram(page, text);
 }
 
@@ -113,7 +115,6 @@ test('a program and a line of a lesson outlast every way to leave them', async (
   };
   await page.goto(`./?view=code#${RUN}`);
   await typeProgram(page, PROGRAM);
-  await expect(page).toHaveURL(/py=/);
   await page.reload();
   await openView(page, 'code');
   await expectProgram(page, PROGRAM);
