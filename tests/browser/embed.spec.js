@@ -316,8 +316,7 @@ for (const [target, tag] of [
     expect(await stopped()).toEqual([]);
     await page.evaluate((hash) => {
       window.location.hash = hash;
-    }, `${FOUR}&names=javascript%3Aalert%281%29`);
-    await page.keyboard.press('2');
+    }, `${FOUR}&names=javascript%3Aalert%281%29&view=details`);
     await page.evaluate(ATTACK);
     await page.waitForFunction(() => Reflect.get(window, 'attacks').over);
     expect(await page.evaluate(() => Reflect.get(window, 'attacks').came)).toEqual([]);

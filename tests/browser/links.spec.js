@@ -63,7 +63,7 @@ for (const [address, position] of /** @type {const} */ ([
   });
 }
 
-test('Share at the start of a run keeps that moment in its link, but embeds the finished diagram', async ({
+test('Share at the start of a run keeps that moment in its link and in the frame of a diagram', async ({
   page,
 }) => {
   await page.goto(`./#${FOUR}`);
@@ -77,7 +77,7 @@ test('Share at the start of a run keeps that moment in its link, but embeds the 
   await page.goto('./hosts/empty.html');
   await page.setContent(code);
   await expect(page.frameLocator('iframe').locator('.graph')).toBeVisible();
-  await expectPlayhead(page.frameLocator('iframe'), 'end');
+  await expectPlayhead(page.frameLocator('iframe'), 'start');
 });
 
 for (const [scenario, diagrams] of /** @type {const} */ ([

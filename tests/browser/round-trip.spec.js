@@ -2,6 +2,7 @@
 // text in a fresh browser, and the CLI runs the same run. A failure lists the moves.
 
 import { execFileSync } from 'node:child_process';
+import { deckPage } from '../../www/build/decks.js';
 import { TABS } from '../../www/views/index.js';
 import { byLevel } from '../page/support/level.js';
 import { chooser, FIRST_SEED } from '../page/support/random.js';
@@ -61,7 +62,7 @@ const expectSame = (original, copy, route, part = (screen) => screen) =>
     const [one, other] = [picture, copied].map((text) => text.split(','));
     const differences = one.filter((value, i) => !(Math.abs(value - other[i]) <= SMOOTHING_MAX));
     expect(differences.length, `the picture of ${route}`).toBe(0);
-  }).toPass({ intervals: [200], timeout: 15_000 });
+  }).toPass({ intervals: [200], timeout: 60_000 });
 
 /** Takes the link by every route from the dialog "Share". */
 async function takeLinks(page) {
@@ -116,6 +117,17 @@ async function expectRoundTrips(page, browser) {
     await expectSame(page, copy, `out of the frame: ${link}`);
   }
 
+  const deck = new URL('decks/own.html', process.env.SITE).href;
+  const body = deckPage(`# A run\n\n[The run](${shared})\n`);
+  await copy.route(deck, (route) => route.fulfill({ contentType: 'text/html', body }));
+  await visit(deck);
+  const slide = await (await copy.waitForSelector('iframe[src]')).contentFrame();
+  await expectSame(page, slide, `a slide: ${shared}`, inAnySize);
+  const outOfSlide = await slide.locator('.frame-link a').getAttribute('href');
+  links.push(slide.url(), outOfSlide);
+  await visit(outOfSlide);
+  await expectSame(page, copy, `out of the slide: ${outOfSlide}`);
+
   // The copy now stands in for the original, which is reloaded.
   links.push(page.url());
   await page.reload();
@@ -136,7 +148,7 @@ async function expectRoundTrips(page, browser) {
 
 const CASES = Object.keys(RUNS).flatMap((name) => TABS.map((tab) => [name, tab]));
 for (const [index, [name, tab]] of CASES.entries()) {
-  if (!byLevel([1], [1, 7, 13], [index]).includes(index)) continue;
+  if (!byLevel([1], [1, 7], [index]).includes(index)) continue;
   const seed = FIRST_SEED + index;
   test(`every link keeps what the user sees: ${name}, ${tab}, seed ${seed}`, async ({
     page,

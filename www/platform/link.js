@@ -33,7 +33,9 @@ export const PAGE_PARAMETERS = [
 ];
 const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);
 /** Matches the tracking parameters that mail and chat tools append to links. */
-const TRACKING_PARAMETERS = /(^|[?&])(?:utm_[a-z_]+|fbclid|gclid)=[^&]*/g;
+const TRACKING_PARAMETER = /^(utm_[a-z_]+|fbclid|gclid)=/;
+/** Some tools append them with a `?`, even to a fragment. */
+const SEPARATOR = /&|\?(?=utm_|fbclid=|gclid=)/;
 /** The end of a sentence can stick to the last parameter of a link. */
 const TRAILING_PUNCTUATION = /[).,;:!?\]]{1,4}$/;
 
@@ -42,7 +44,7 @@ const TRAILING_PUNCTUATION = /[).,;:!?\]]{1,4}$/;
  * @param {string} pairs
  */
 function splitPairs(pairs) {
-  const all = pairs.replace(TRACKING_PARAMETERS, '').split('&').filter(Boolean);
+  const all = pairs.split(SEPARATOR).filter((pair) => !TRACKING_PARAMETER.test(pair));
   return {
     options: all.filter((pair) => PAGE_PARAMETER.test(pair)),
     rest: all.filter((pair) => !PAGE_PARAMETER.test(pair)).join('&'),
