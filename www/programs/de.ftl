@@ -2,12 +2,6 @@
 
 runs-question-programs = Wie viele Knoten braucht man, um eine bestimmte Zahl fehlerhafter Knoten zu
     tolerieren?
-runs-program =
-    .error = Das Programm im Editor enthält einen Fehler und kann deshalb nicht laufen. Der Tab
-        „Code“ zeigt den Fehler.
-    .other = Dieses Diagramm beruht auf dem angezeigten Lauf, der von deinem Programm oder deinen
-        Einstellungen abweicht.
-    .run = Mein Programm und meine Einstellungen verwenden
 
 programs-view-diagram = Logs
 

@@ -1,12 +1,6 @@
 ## Many runs.
 
 runs-question-programs = How many nodes does it take to tolerate a given number of faulty nodes?
-runs-program =
-    .error = The program in the editor has an error, so it cannot be run. The “Code” tab shows the
-        error.
-    .other = This chart is based on the displayed run, which differs from your program or your
-        settings.
-    .run = Use my program and settings
 
 programs-view-diagram = Logs
 

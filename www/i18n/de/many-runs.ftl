@@ -99,3 +99,9 @@ runs-none =
     .impossible = Einstellungen ungültig oder Lauf zu groß
     .error = haben einen Fehler im Programm oder in einer Eigenschaft
 runs-formula = laut Formel
+runs-program =
+    .error = Das Programm im Editor enthält einen Fehler und kann deshalb nicht laufen. Der Tab
+        „Code“ zeigt den Fehler.
+    .other = Dieses Diagramm beruht auf dem angezeigten Lauf, der von deinem Programm oder deinen
+        Einstellungen abweicht.
+    .run = Mein Programm und meine Einstellungen verwenden

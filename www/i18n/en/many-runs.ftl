@@ -98,3 +98,9 @@ runs-none =
     .impossible = This scenario is impossible or too large
     .error = have an error in the program or in a property
 runs-formula = according to the formula
+runs-program =
+    .error = The program in the editor has an error, so it cannot be run. The “Code” tab shows the
+        error.
+    .other = This chart is based on the displayed run, which differs from your program or your
+        settings.
+    .run = Use my program and settings
