@@ -22,6 +22,8 @@ import {
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { parseTime } from '../../www/trace/time.js';
 import { readFile } from '../../www/ui/open-file.js';
+import { stepAction } from '../../www/views/story/step.js';
+import { sentenceIn } from './support/store.js';
 import { parse } from './support/core.js';
 import { pageWith } from './support/commands.js';
 
@@ -107,12 +109,26 @@ test('a link says how the run is shown, and invalid values are ignored', () => {
   for (const kind of ['node', 'message']) {
     const look = { view: 'details', stage, selection: { kind, id: 0 }, entry: 2 };
     const link = linkTo(`${PAGE}&node=3&view=events`, { ...READY, ...look });
-    assert.deepEqual(readLook(readLink(link).options), { ...look, isCounterexample: false });
+    assert.deepEqual(readLook(readLink(link).options), {
+      ...look,
+      headline: null,
+      isCounterexample: false,
+    });
   }
   assert.deepEqual(
     readLook(new URLSearchParams('view=__proto__&layout=<b>&follow=&node=x&entry=-1')),
     readLook(new URLSearchParams()),
   );
+});
+
+test('a link keeps the headline of every step through a run', async () => {
+  const [page, copy] = [await pageWith('v=2&alg=om&n=4&t=1'), await pageWith(TEXT)];
+  while (page.store.state().now < page.store.state().ticks) {
+    page.store.dispatch(stepAction(page.store, 1));
+    const link = linkTo(PAGE, page.store.state());
+    await copy.openLink(readLink(link), 'link');
+    assert.equal(sentenceIn(copy.store), sentenceIn(page.store), link);
+  }
 });
 
 test('a link to a diagram keeps the start of the run, although diagrams open at the end', () => {

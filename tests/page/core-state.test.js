@@ -10,7 +10,7 @@ import { withParams } from '../../www/trace/scenario.js';
 import { decode } from '../../www/trace/decode.js';
 import { DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/model.js';
 import { reportTree, run as compute } from './support/core.js';
-import { eventAt } from '../../www/views/story/step.js';
+import { eventAt } from '../../www/views/story/headline.js';
 import { slowTest } from './support/slow-test.js';
 import { load, storyTexts } from './support/store.js';
 import { gossipQueries } from '../../www/algorithms/gossip/queries.js';

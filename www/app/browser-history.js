@@ -41,7 +41,6 @@ const LINKED_FIELDS = /** @type {const} */ ([
   'view',
   'stage',
   'selection',
-  'entry',
   'theme',
 ]);
 
@@ -180,7 +179,7 @@ export function syncHistory(store, { href, write, setTimer }) {
     if (state.scenario !== before.scenario) onScenarioParsed(state, before);
     else if (state.preview !== before.preview) ({ opened } = state);
     if (hasLinkChanged(state, before)) updateUrl();
-    else if (state.now === before.now) return;
+    else if (state.now === before.now && state.entry === before.entry) return;
     if (!isUpdateScheduled && state.scenario) scheduleUpdate(state.now, POSTPONEMENTS_MAX);
   });
   return updateUrl;

@@ -27,7 +27,7 @@ export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? I
 
 /**
  * How the user looks at a run, apart from the playhead.
- * @typedef {Pick<State, 'view' | 'stage' | 'selection' | 'entry'> & { isCounterexample: boolean }} Look
+ * @typedef {Pick<State, 'view' | 'stage' | 'selection' | 'entry' | 'headline'> & { isCounterexample: boolean }} Look
  */
 
 /**
@@ -36,7 +36,7 @@ export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? I
  * @returns {import('../trace/scenario.js').Changes}
  */
 function lookOptions(state) {
-  const { view, selection, entry, stage, preview } = state;
+  const { view, selection, entry, headline, stage, preview } = state;
   const { layout, follow, around, branch } = stage;
   return {
     view: [INITIAL_STATE.view, 'stage'].includes(view) ? null : view,
@@ -45,7 +45,7 @@ function lookOptions(state) {
     around,
     branch,
     ...(selection && { [selection.kind]: selection.id }),
-    entry,
+    entry: headline === 'event' ? headline : entry,
     // The counterexample of a built-in algorithm looks like any other run.
     counterexample: preview?.parsed?.has_program && shownCounterexample(state) ? 'on' : null,
   };
@@ -68,6 +68,7 @@ export function readLook(options) {
     stage: { layout, follow, around, branch },
     selection: id === null ? null : { kind, id },
     entry: number('entry'),
+    headline: word('entry') === 'event' ? 'event' : null,
     isCounterexample: word('counterexample') === 'on',
   };
 }

@@ -55,8 +55,8 @@ function carriedOverStage({ stage, opened, ui }) {
 function lookAtNewRun(state, next) {
   if (!state.opened?.look)
     return { ...carriedOverSelection(state, next), stage: carriedOverStage(state) };
-  const { view, stage, selection, entry } = state.opened.look;
-  return { view, stage, selection, entry };
+  const { view, stage, selection, entry, headline } = state.opened.look;
+  return { view, stage, selection, entry, headline };
 }
 
 /**

@@ -146,8 +146,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {number} ticks the last tick that the playhead can reach
  * @property {number | null} entry the index of the chosen story entry, which matters when several
  *   share the playhead's tick
- * @property {Headline | null} headline replaces the headline of the playhead's tick: a headline
- *   that playback keeps until it can be read, or the event that the user has stepped to
+ * @property {Headline | 'event' | null} headline replaces the headline of the playhead's tick: a headline
+ *   that playback keeps until it can be read, or `event` if the user has stepped to an event
  * @property {boolean} playing
  * @property {Stop | null} stop where playing pauses, after Page Down or in a quick replay
  * @property {number} speed
@@ -193,7 +193,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'programsLoaded', programs: State['programs'] }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
  *   | { type: 'tick', now: number, headline?: Headline }
- *   | { type: 'seek', now: number, entry?: number, headline?: Headline }
+ *   | { type: 'seek', now: number, entry?: number, headline?: 'event' }
  *   | { type: 'play', on: boolean, stop?: Stop } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null, isOnStage?: boolean }
  *   | { type: 'pick', node: number | null }

@@ -2,13 +2,14 @@
 // normally the first sentence of the latest Story entry. If the run's status has changed since that
 // entry, the status is shown instead. When there is no run, the headline explains why.
 
+import { bisectRight } from 'd3-array';
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { isReplaying, sideBySideRuns } from '../../store/state.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { plainText } from '../../ui/values.js';
 import { messageCountText, refusalText } from '../../ui/cost.js';
-import { joinSentences } from '../../ui/events.js';
+import { eventText, joinSentences } from '../../ui/events.js';
 import { faultEditText } from '../../ui/fault-menus.js';
 import { defineView } from '../../ui/view.js';
 import { resultWithoutRun } from '../placeholder.js';
@@ -25,6 +26,26 @@ import { firstSentence, shownEntry } from './displayed.js';
 
 /** How many notices are read aloud. A bad link may cause hundreds. */
 const ANNOUNCED_NOTICES_MAX = 4;
+
+/**
+ * When a tick has several events, the one to describe is chosen by this priority of kinds.
+ * @type {import('../../pkg/types.js').EventName[]}
+ */
+const EVENT_PRIORITY = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arrive', 'depart'];
+
+/**
+ * Picks the most interesting of the events at a tick, according to `EVENT_PRIORITY`.
+ * @param {Run} run
+ * @param {number} tick
+ * @returns {number | undefined} the event to describe after stepping to this tick
+ */
+export function eventAt({ trace: { header, events } }, tick) {
+  const from = bisectRight(events.time, tick - 1);
+  const kinds = events.kind.subarray(from, bisectRight(events.time, tick));
+  if (kinds.length === 0) return undefined;
+  const indices = EVENT_PRIORITY.map((kind) => kinds.indexOf(header.kinds.indexOf(kind)));
+  return from + (indices.find((index) => index >= 0) ?? 0);
+}
 
 /**
  * Returns the headline for a Story entry. This is normally the entry's first sentence, but a
@@ -49,7 +70,9 @@ export function currentHeadline(state, run) {
   if (isReplaying(state)) return { text: t('narration-replay') };
   const excerpt = run.ui.excerptText?.(run, state);
   if (excerpt) return { text: excerpt };
-  if (state.headline) return state.headline;
+  if (state.headline && state.headline !== 'event') return state.headline;
+  const event = state.headline ? eventAt(run, state.now) : undefined;
+  if (event !== undefined) return entryHeadline({ text: eventText(run, event) });
   const entry = shownEntry(state, run);
   // An edit would describe only one of several runs that are shown side by side.
   const edit = sideBySideRuns(state).length === 0 && newEditText(state, run);

@@ -1,23 +1,17 @@
 // Steps through a run, to the next Story entry, the next round, or the next tick that has an event.
 
-import { bisectRight, range, sort } from 'd3-array';
+import { range, sort } from 'd3-array';
 import { followedNode } from '../../store/lesson-state.js';
 import { longestRun, sideBySideRuns } from '../../store/state.js';
 import { isLockstep } from '../../trace/lockstep.js';
 import { playbackStart } from '../../trace/playback-speed.js';
-import { eventText } from '../../ui/events.js';
-import { entryHeadline } from './headline.js';
+import { eventAt } from './headline.js';
 import { currentEntryIndex, displayedStory } from './displayed.js';
 
 /** @import { Action, Stop } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 
-/**
- * When a tick has several events, the one to describe is chosen by this priority of kinds.
- * @type {import('../../pkg/types.js').EventName[]}
- */
-const EVENT_PRIORITY = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arrive', 'depart'];
 /**
  * In a run with more rounds than this, Page Down stops only at story entries, not after every
  * round.
@@ -45,9 +39,8 @@ export function stepAction(store, direction) {
   const isEntryNearer = direction * story[index]?.tick <= direction * tick;
   if (isEntryNearer) return { type: 'seek', now: story[index].tick, entry: index };
   // An event would describe only one of several runs that are shown side by side.
-  const event = sideBySideRuns(state).length > 0 ? undefined : eventAt(run, tick);
-  if (event === undefined) return { type: 'seek', now: tick };
-  return { type: 'seek', now: tick, headline: entryHeadline({ text: eventText(run, event) }) };
+  const hasEvent = sideBySideRuns(state).length === 0 && eventAt(run, tick) !== undefined;
+  return { type: 'seek', now: tick, ...(hasEvent && { headline: 'event' }) };
 }
 
 /**
@@ -121,18 +114,4 @@ export function nextStop(store, direction) {
 function adjacentEntry(state, story, direction) {
   const latest = currentEntryIndex(state, story);
   return direction === -1 && story[latest]?.tick < state.now ? latest : latest + direction;
-}
-
-/**
- * Picks the most interesting of the events at a tick, according to `EVENT_PRIORITY`.
- * @param {Run} run
- * @param {number} tick
- * @returns {number | undefined} the event to describe after stepping to this tick
- */
-export function eventAt({ trace: { header, events } }, tick) {
-  const from = bisectRight(events.time, tick - 1);
-  const kinds = events.kind.subarray(from, bisectRight(events.time, tick));
-  if (kinds.length === 0) return undefined;
-  const indices = EVENT_PRIORITY.map((kind) => kinds.indexOf(header.kinds.indexOf(kind)));
-  return from + (indices.find((index) => index >= 0) ?? 0);
 }
