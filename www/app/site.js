@@ -1,7 +1,7 @@
 // Starts Bivouac and opens the run or lesson that the URL names. Outside an iframe, it then keeps
 // the URL in sync with the state.
 
-import { changeLanguage } from '../i18n/preference.js';
+import { changeLanguage, supportedLanguage } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';
 import { readLink } from '../platform/link.js';
 import {
@@ -24,7 +24,7 @@ import {
 } from '../platform/browser.js';
 import { DEFAULT_SCENARIO } from './header.js';
 import { initialTheme } from './theme.js';
-import { t } from '../i18n/index.js';
+import { language, t } from '../i18n/index.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Engine } from '../worker/index.js' */
@@ -60,10 +60,6 @@ async function openCurrentAddress({ openLink }, lessons) {
   await openLink({ ...link, text: text || DEFAULT_SCENARIO }, 'link', notice);
   if (parseAssignmentAddress(text)) scrollToAssignment();
 }
-
-/** The parameters of the page's URL that take effect only when the page starts, as one text. */
-const startOptions = () =>
-  JSON.stringify([frameOptions(href()), readLink(href()).options.get('lang')]);
 
 /**
  * Starts the page, if the browser supports it.
@@ -103,13 +99,16 @@ export function startSite(engine, query) {
     event.preventDefault();
     byId('timeline').querySelector('button')?.focus();
   });
-  const optionsAtStart = startOptions();
+  const frameAtStart = JSON.stringify(frameOptions(href()));
   window.addEventListener('popstate', () => {
     const { text, options } = readLink(href());
     store.dispatch({ type: 'dialog', dialog: null });
     // A fragment that is an element id is an ordinary anchor, so restore the scenario's URL.
     if (isElementId(text)) return writeAddress?.();
-    if (startOptions() !== optionsAtStart) return location.reload();
+    // The language and the frame's options take effect only when the page starts.
+    const isOtherLanguage = (supportedLanguage(options.get('lang')) ?? language) !== language;
+    if (isOtherLanguage || JSON.stringify(frameOptions(href())) !== frameAtStart)
+      return location.reload();
     if (options.has('theme')) store.dispatch({ type: 'theme', theme: initialTheme(options) });
     if (!text || href() !== ownAddress(href(), store.state()).href)
       openCurrentAddress(commands, lessons);
