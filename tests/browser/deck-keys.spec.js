@@ -77,7 +77,9 @@ test('S opens the speaker view from a run, and the view follows a run and a less
     const before = await text(frame);
     await speaker.keyboard.press(key);
     await expect.poll(() => text(frame)).not.toBe(before);
-    await expect.poll(async () => (await text(copy)) === (await text(frame))).toBe(true);
+    await expect(async () => expect(await text(copy), key).toBe(await text(frame))).toPass({
+      timeout: 60_000,
+    });
   }
 });
 

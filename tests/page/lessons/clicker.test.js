@@ -51,6 +51,19 @@ test('Page Down shows how a rule ends before it tries the next one', async () =>
   assert.notEqual(rule(), firstRule);
 });
 
+test('a reveal has the same effect before and after the run has arrived, as a speaker view needs', async () => {
+  const sheets = [];
+  for (const isEarly of [false, true]) {
+    const { control } = lessonPage();
+    await control.open('oral-messages', 0);
+    const opening = control.go(4);
+    if (!isEarly) await opening;
+    await Promise.all([opening, control.reveal()]);
+    sheets.push(control.state().taskState);
+  }
+  assert.deepEqual(sheets[1], sheets[0]);
+});
+
 /** A question, a trial, lies to choose, a worksheet, a puzzle, and steps without a task that start at 0 or later. */
 const KINDS_OF_STEP =
   /three-generals\.[136]|oral-messages\.5|neighbours\.2|which-payment\.1|lottery\.2/;

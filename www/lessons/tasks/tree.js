@@ -273,7 +273,11 @@ export const tree = {
   status,
   outcome,
   restartButton: (_, control) => startOverButton(control),
-  reveal: async (task, control) => fillBlank(task, control, null),
+  async reveal(task, control) {
+    const fill = () => fillBlank(task, control, null);
+    // The blanks come from the run, and a presenter may press before it has arrived.
+    return control.store.run() ? fill() : control.commands.afterRun(fill);
+  },
   // After a wrong choice, the answer is known already.
   countsAfterReveal: ({ state }) => sheetOf(state()).isExplained,
 };
