@@ -1,6 +1,7 @@
 // Input that arrives before the page has answered the input before it. The worker is slow, and all
 // events of a sequence are sent in one go, so there is not even a frame between them.
 
+import { readLink } from '../../www/platform/link.js';
 import { expect, test } from './support/test.js';
 import { nextSeedChanges } from '../../www/store/controls.js';
 import { setInputs, toggleCrashed } from '../../www/store/fault-schedule.js';
@@ -103,7 +104,7 @@ for (const seed of IS_LONG ? [1, 2, 3] : [1]) {
     await sendAtOnce(page, events);
     await page.locator('#control-tie').selectOption('random');
     await expect(page).toHaveURL(/tie=random/);
-    const shown = new URL(page.url()).hash.slice(1).replace(/&at=[\w.]+/, '');
+    const shown = readLink(page.url()).text.replace(/&at=[\w.]+/, '');
     expect(shown, `${RING}: ${events.join(' ')}`).toBe(model.store.state().scenario);
   });
 }

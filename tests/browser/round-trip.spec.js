@@ -165,9 +165,9 @@ for (const [index, [name, tab]] of CASES.entries()) {
     }
     // At the moment of an edit, the headline confirms that edit, which only its author needs.
     await expect(page.locator('.control-row').first()).not.toHaveAttribute('aria-busy', 'true');
-    await page
-      .locator('.track[aria-disabled=false]')
-      .click({ position: { x: pick(90, 170, 260, 330), y: 10 } });
+    const track = page.locator('.track[aria-disabled=false]');
+    const { width, height } = await track.boundingBox();
+    await track.click({ position: { x: pick(0.25, 0.45, 0.65, 0.85) * width, y: height / 2 } });
     await page.locator(`#tab-${tab}`).click();
     await test.step(moves.join('; '), () => expectRoundTrips(page, browser));
   });

@@ -70,7 +70,10 @@ for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
     /** Opens the run again at its moment. Another title makes it another address. */
     async function reopen(at = `${tick}us`) {
       const title = `visit-${(visits += 1)}`;
-      await page.evaluate((hash) => (location.hash = hash), `v=2&${text}&title=${title}&at=${at}`);
+      await page.evaluate(
+        (hash) => (location.hash = hash),
+        `v=2&${text}&title=${title}&at=${at}&view=details`,
+      );
       await expect(page).toHaveTitle(`${title} · Bivouac`);
       await expect(track).toHaveAttribute('aria-disabled', 'false');
     }

@@ -61,7 +61,7 @@ test('a violated property shows the nodes, and another program leaves the assign
   await expect(cases.first()).toContainText('The property “fields are valid” was violated.');
   await expect(page.locator('.check-heading')).toContainText("Node 2 now has role='king', term=2.");
 
-  await page.goto('./#v=2&alg=leader&n=4');
+  await page.goto('./#v=2&alg=leader&n=4&view=code');
   await expect(task).toContainText('How it works');
   await expect(cases).toHaveCount(0);
   await page.locator('[data-action=show-drafts]').click();

@@ -96,7 +96,7 @@ test('a program and a line of a lesson outlast every way to leave them', async (
     },
     async 'another document'() {
       await openDraft(page, 'Mine');
-      await follow(page, 'v=2&alg=leader&n=4');
+      await follow(page, 'v=2&alg=leader&n=4&view=code');
       await expect(page.locator('.cm-content')).toContainText('They trust it');
       await typeProgram(page, '# Other');
     },

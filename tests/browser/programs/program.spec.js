@@ -159,7 +159,7 @@ test('what was written stays while other views and scenarios are open', async ({
   await openView(page, 'code');
   await expect(editor).toContainText('# not run yet');
   await page.evaluate(() => {
-    location.hash = 'v=2&alg=om&n=4&t=1';
+    location.hash = 'v=2&alg=om&n=4&t=1&view=code';
   });
   await expect(page.locator('.algorithm')).toContainText('commander');
   await page.locator('[data-action=own-program]').click();
