@@ -163,6 +163,9 @@ for (const [index, [name, tab]] of CASES.entries()) {
       await expect(page.locator('.control-row').first()).not.toHaveAttribute('aria-busy', 'true');
       await MOVES[move](user);
     }
+    // A click on an edge only offers to remove it, and a link does not keep an unfinished edit.
+    if (await page.locator('[data-action=remove-edge]').isVisible())
+      await page.keyboard.press('Escape');
     // At the moment of an edit, the headline confirms that edit, which only its author needs.
     await expect(page.locator('.control-row').first()).not.toHaveAttribute('aria-busy', 'true');
     const track = page.locator('.track[aria-disabled=false]');
