@@ -20,7 +20,7 @@ import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
 import { describeNode, drawFrame, buildFrame, layOut } from '../../../www/views/stage/frame.js';
 import { drawLegend, LEGEND_HEIGHT, stageLegend } from '../../../www/views/stage/legend.js';
-import { buildScene } from '../../../www/views/stage/scene.js';
+import { buildScene, fromLayers } from '../../../www/views/stage/scene.js';
 import { allowedGestures, targetsOf } from '../../../www/views/stage/targets.js';
 import { entryHeadline } from '../../../www/views/story/headline.js';
 import { messagesText, storyList } from '../../../www/views/story/list.js';
@@ -329,7 +329,7 @@ function appliedFaultsIn(store, id) {
  * @returns {SpokenTable | undefined}
  */
 function spokenTableOf(frame) {
-  const guarded = /** @type {any} */ (frame.renderer.describe?.(frame));
+  const guarded = fromLayers(frame, 'describe')[0];
   if (!guarded) return undefined;
   const [, render] = guarded.values;
   const markup = markupOf(render());

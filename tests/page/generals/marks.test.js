@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { cross, range } from 'd3-array';
 import { setLanguage } from '../../../www/i18n/index.js';
 import { buildFrame, drawFrame, layOut } from '../../../www/views/stage/frame.js';
+import { fromLayers } from '../../../www/views/stage/scene.js';
 import { marksOf } from '../claims/observe.js';
 import { sampleOf } from '../support/level.js';
 import { sceneAt } from '../support/stage.js';
@@ -37,7 +38,7 @@ for (const language of ['de', 'en'])
     for (const [size, { scenario, traitors, run }] of cross(SIZES, runs)) {
       const scene = sceneAt(run, { now: run.trace.header.ticks });
       const frame = buildFrame(scene, layOut(scene, size));
-      const labels = frame.renderer.targets?.(frame).map(({ name }) => name) ?? [];
+      const labels = fromLayers(frame, 'targets').map(({ name }) => name);
       const unlabelled = cross(traitors, [1, 2, 3]).filter(
         ([from, to]) =>
           from !== to && !labels.some((name) => name?.startsWith(`lie-${from}-${to}`)),

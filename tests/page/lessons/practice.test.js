@@ -11,7 +11,7 @@ import { isRight } from '../../../www/lessons/tasks/worksheet.js';
 import { linkFragment } from '../../../www/store/address.js';
 import { isTaskOpen } from '../../../www/store/lesson-state.js';
 import { buildFrame, describeNode, layOut } from '../../../www/views/stage/frame.js';
-import { buildScene, withoutAnswers } from '../../../www/views/stage/scene.js';
+import { buildScene, fromLayers, withoutAnswers } from '../../../www/views/stage/scene.js';
 import { stageFigure } from '../../../www/views/stage/view.js';
 import { marksOf } from '../claims/observe.js';
 import { call } from '../support/core.js';
@@ -65,7 +65,7 @@ function stageOf({ store, control }, size = SIZES[0]) {
   const whole = buildScene(/** @type {Run} */ (store.run()), store.state());
   const scene = rules.hidesMessages && isTaskOpen(store.state()) ? withoutAnswers(whole) : whole;
   const frame = buildFrame(scene, layOut(scene, size));
-  const described = /** @type {any} */ (frame.renderer.describe?.(frame));
+  const described = fromLayers(frame, 'describe')[0];
   return {
     marks: marksOf(stageFigure(scene, size).draw),
     // The generals wrap their description in lit's `guard`.

@@ -12,6 +12,8 @@ import { layOut } from '../../../www/programs/cards/layout.js';
 import { describeNode } from '../../../www/views/stage/frame.js';
 import { hitTest } from '../../../www/views/stage/targets.js';
 import { committedCount, commandStatus } from '../../../www/programs/cards/logs.js';
+import { placeLossMarks } from '../../../www/programs/cards/messages.js';
+import { tagBoxes } from '../../../www/programs/cards/nodes.js';
 import { tallyText } from '../../../www/programs/cards/tallies.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { parse } from '../support/core.js';
@@ -240,7 +242,8 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
       const frame = draw(at(tick, run), size);
       assert.equal(frame.text.match(/data-partition="0 1"/g)?.length, 1, `${size.width}`);
       const boxes = [
-        ...(frame.renderer.reservedBoxes?.(frame, frame.layout) ?? []),
+        ...tagBoxes(frame, frame.layout),
+        ...placeLossMarks(frame, frame.layout).map(({ box }) => box),
         ...frame.messages.flatMap(({ box }) => box ?? []),
       ];
       // Rounded corners leave some space.

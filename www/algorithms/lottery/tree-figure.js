@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
 import { withLegend } from '../../views/stage/legend.js';
 import { layOutGrid, placeTree, wantedSummaries } from './stage/layout.js';
-import { lotteryRenderer } from './stage/renderer.js';
+import { drawBlockTree, treeLegend } from './stage/renderer.js';
 import { assignLanes } from './stage/tree.js';
 
 /** @import { Scene } from '../../views/stage/scene.js' */
@@ -33,8 +33,8 @@ function treeFrame(scene) {
 export function treeFigure(scene) {
   const frame = treeFrame(scene);
   return withLegend(
-    { size: frame.layout.size, draw: (pen) => lotteryRenderer.drawBackground?.(pen, frame) },
-    lotteryRenderer.legend(frame).entries,
+    { size: frame.layout.size, draw: (pen) => drawBlockTree(pen, frame) },
+    treeLegend(frame),
   );
 }
 

@@ -14,7 +14,7 @@ import { nearestInRange, TARGET_SIZE_MIN } from '../../views/stage/targets.js';
 import { NODE_MOVES, nextInput, toggleEdges } from './actions.js';
 
 /** @import { Point } from '../../draw/pen.js' */
-/** @import { Frame } from '../../views/stage/scene.js' */
+/** @import { NodeFrame } from '../../views/stage/scene.js' */
 /** @import { Drag, StageTarget } from '../../views/stage/targets.js' */
 /** @import { FieldFrame } from './field/renderer.js' */
 
@@ -64,7 +64,7 @@ function startPainting(layout, value, start) {
 
 /**
  * Starts a drag that adds or removes an edge between two nodes.
- * @param {Frame['layout']} layout
+ * @param {NodeFrame['layout']} layout
  * @param {number} from
  * @returns {Drag}
  */
@@ -83,7 +83,7 @@ function startConnecting({ nodes, outline }, from) {
 /**
  * Returns the click target that changes the selected node's initial value. The list is empty if the
  * target would cover other nodes.
- * @param {Frame} frame
+ * @param {NodeFrame} frame
  * @returns {StageTarget[]}
  */
 export function inputTargets({ trace, selection, layout: { nodes, outline } }) {
@@ -106,7 +106,7 @@ export function inputTargets({ trace, selection, layout: { nodes, outline } }) {
 /**
  * Returns a click target for each node, for lessons in which the user makes moves by clicking
  * nodes. Otherwise the list is empty.
- * @param {Frame} frame
+ * @param {NodeFrame} frame
  * @returns {StageTarget[]}
  */
 export function moveTargets({ gestures: [gesture], layout: { nodes, outline } }) {
@@ -143,7 +143,7 @@ export function brushTargets({ trace, layout, brush }) {
 /**
  * Returns the targets for editing edges. The user can drag an edge from any node, or click an
  * existing edge.
- * @param {Frame} frame
+ * @param {NodeFrame} frame
  * @returns {StageTarget[]}
  */
 export function edgeTargets({ trace: { header }, layout }) {

@@ -315,7 +315,6 @@ export function layOut({ trace }, size) {
     boxes: nodes.map((node) => boxAround(node, card.width / 2, card.height / 2)),
     outline: { rx: card.width / 2, ry: card.height / 2, isBox: true },
     route: cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size)),
-    nodesOnly: false,
     figuresMax: MESSAGE_GLYPHS_MAX,
   };
 }

@@ -9,7 +9,18 @@ import { KIND_LENGTH_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { truncate, programMessageKind } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import {
+  BELOW_LINKS,
+  HALOS,
+  links,
+  messageDots,
+  messageFigures,
+  messageLabels,
+  offlineStrokes,
+  partitionNumerals,
+} from '../../views/stage/layers.js';
 import { legendEntry, maskSymbol } from '../../views/stage/legend.js';
+import { messageLocator } from '../../views/stage/messages.js';
 import { faultKind, isCrashed } from '../../views/stage/scene.js';
 import { buildCard, entryText, cardFormat } from './content.js';
 import { layOut } from './layout.js';
@@ -39,21 +50,28 @@ const SPOKEN_FIELD_MAX = 250;
 
 /** @type {Renderer<CardLayout>} */
 export const cardsRenderer = {
-  showsCrashes: true,
   layOut,
-  obstacles: ({ layout }) => layout.boxes,
-  reservedBoxes: (scene, layout) => [
-    ...tagBoxes(scene, layout),
-    ...placeLossMarks(scene, layout).map(({ box }) => box),
+  locateMessages: messageLocator({
+    boxOf: messageBox,
+    reservedBoxes: (scene, layout) => [
+      ...tagBoxes(scene, layout),
+      ...placeLossMarks(scene, layout).map(({ box }) => box),
+    ],
+    routeFraction,
+  }),
+  layers: [
+    ...BELOW_LINKS,
+    links(drawLinks),
+    ...HALOS,
+    messageDots(drawDots),
+    // A card says by itself that its node has crashed.
+    { draw: drawCards, legend, obstacles: ({ layout }) => layout.boxes },
+    offlineStrokes,
+    partitionNumerals,
+    messageFigures(drawMessage),
+    { draw: drawLosses },
+    messageLabels,
   ],
-  routeFraction,
-  messageBox,
-  drawLinks,
-  drawDots,
-  drawNodes: drawCards,
-  drawMessage,
-  drawForeground: drawLosses,
-  legend,
 };
 
 /**
@@ -93,7 +111,7 @@ function legend(frame) {
   const symbol = (id, draw, options = {}) => legendEntry(t(id), draw, { width: 14, ...options });
   const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     addRoundedRect(pen, boxAround(ORIGIN, 6), 3).paint(style);
-  const entries = [
+  return [
     hasLosses(trace) &&
       symbol(faults.includes('byzantine') ? 'stage-lost-or-withheld' : 'stage-lost', drawLoss, {
         isFault: true,
@@ -120,7 +138,6 @@ function legend(frame) {
         pen.text('2 x', 0, 4, 'value-text.b'),
       ),
   ];
-  return { entries };
 }
 
 /**

@@ -12,14 +12,15 @@ import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
 import { cachedTimeScale } from '../../trace/time-scale.js';
+import { HALOS, offlineStrokes, partitionNumerals, partitionTints } from '../stage/layers.js';
 import {
+  essential,
   legendEntry,
   falseMessageKey,
   lineSymbol,
   maskSymbol,
   translatedEntry,
 } from '../stage/legend.js';
-import { straightRoute } from '../stage/route.js';
 import { hasByzantine } from '../stage/scene.js';
 import { deliveryFailure, visibleMessages } from './arrows.js';
 import { drawSpacetime, hitTest, nodePoint, nodeRadius, noArrowsText } from './draw.js';
@@ -32,7 +33,7 @@ import { spacetimeFormat } from './scene.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Frame, Scene, Renderer } from '../stage/scene.js' */
+/** @import { Frame, Layer, Scene, Renderer } from '../stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} SpacetimeFrame */
 
@@ -51,16 +52,9 @@ const TRANSIT_SAMPLE_SIZE = 200;
 /** The playhead's position in the window while it scrolls, as a fraction of the window's length. */
 const PLAYHEAD_WINDOW_FRACTION = 0.85;
 
-/** @type {Renderer<ReturnType<typeof layOut>>} */
-export const spacetimeRenderer = {
-  showsCrashes: true,
-  layOut,
-  drawBackground: (pen, frame) => drawSpacetime(pen, stageScene(frame), layOutWindow(frame)),
-  // `drawBackground` draws the whole diagram, so the other drawing steps do nothing.
-  drawNodes() {},
-  drawMessage() {},
-  messageBox: (_scene, _layout, message) => boxAround(message, 0),
-  obstacles: () => [],
+/** @type {Layer<SpacetimeFrame>} */
+const diagram = {
+  draw: (pen, frame) => drawSpacetime(pen, stageScene(frame), layOutWindow(frame)),
   targets: (frame) => [
     {
       box: { x: 0, y: 0, ...frame.layout.size },
@@ -68,6 +62,12 @@ export const spacetimeRenderer = {
     },
   ],
   legend,
+};
+
+/** @type {Renderer<ReturnType<typeof layOut>>} */
+export const spacetimeRenderer = {
+  layOut,
+  layers: [diagram, partitionTints, ...HALOS, offlineStrokes, partitionNumerals],
 };
 
 const stageScene = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
@@ -138,17 +138,7 @@ function layOutAt(run, size, zoom) {
   const start = layOutSpacetime(run, size, request);
   const nodes = range(run.trace.header.n).map((node) => nodePoint(start, node));
   const r = nodeRadius(start);
-  return {
-    size,
-    nodes,
-    outline: { rx: r, ry: r },
-    route: (/** @type {number} */ from, /** @type {number} */ to) =>
-      straightRoute(nodes[from], nodes[to], r, nodes[from]),
-    nodesOnly: true,
-    figuresMax: 0,
-    request,
-    start,
-  };
+  return { size, nodes, outline: { rx: r, ry: r }, request, start };
 }
 
 /** @param {SpacetimeFrame} frame */
@@ -192,7 +182,10 @@ function legend(frame) {
   const lateKey = lateArrivals(trace).size > 0 ? 'spacetime-late' : 'stage-lost';
   const lostKey = eventsByKind(trace).events('reject').length > 0 ? 'spacetime-rejected' : lateKey;
   const history = commandHistory(run);
-  const entries = [
+  const window = layOutWindow(frame);
+  const isDrawn = visibleMessages(stageScene(frame), window) !== null;
+  return [
+    essential(!isDrawn && noArrowsText(stageScene(frame), window)),
     history.some(({ violatedAt }) => violatedAt <= frame.now) &&
       symbol('spacetime-violating', bar('violated'), 26),
     hasLosses(run) && symbol(lostKey, (pen) => drawCross(pen, 4, 'undelivered')),
@@ -208,11 +201,4 @@ function legend(frame) {
       epochName !== undefined &&
       legendEntry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),
   ];
-  const window = layOutWindow(frame);
-  const isDrawn = visibleMessages(stageScene(frame), window) !== null;
-  return {
-    entries,
-    essentials: [!isDrawn && noArrowsText(stageScene(frame), window)],
-    isComplete: true,
-  };
 }

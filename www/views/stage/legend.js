@@ -4,24 +4,16 @@
 // do not fit. A printable figure always shows all entries.
 
 import { sort, sum } from 'd3-array';
-import { drawCross, drawMask, addSlash } from '../../draw/glyphs.js';
+import { drawMask } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
-import { ORIGIN } from '../../draw/points.js';
-import { boxAround, FONT_SIZE_MIN, wrapText } from '../../draw/text-layout.js';
+import { FONT_SIZE_MIN, wrapText } from '../../draw/text-layout.js';
 import { hasTranslation, t, tFor } from '../../i18n/index.js';
-import { nonClientCount } from '../../trace/client-commands.js';
-import { eventsByKind } from '../../trace/events-by-kind.js';
-import { memoizeWeak } from '../../trace/memoize.js';
-import { DRAWN_LINKS_MAX } from './links.js';
-import { drawGroupMark, markedGroups } from './partition.js';
-import { addCrossbar } from './route.js';
-import { reachedFraction } from './messages.js';
-import { drawOutline, targetsOf } from './targets.js';
+import { fromLayers } from './scene.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { Frame } from './scene.js' */
+/** @import { NodeFrame } from './scene.js' */
 
 /**
  * @typedef {object} Entry
@@ -31,7 +23,28 @@ import { drawOutline, targetsOf } from './targets.js';
  * @property {number} [width] the width of the symbol, in px
  * @property {boolean} [isFault] the text is red
  * @property {boolean} [isEssential] true if the legend takes further rows rather than omit it
+ * @property {number} [rank] its place in the legend of the stage, where lower ranks come first and
+ *   are omitted last; 0 by default. Entries of one rank keep the order of their layers
  */
+/** @typedef {Entry | string | false | undefined} LegendItem a string is a caption */
+
+/**
+ * The ranks of captions and of the shared layers' entries. Those from -9 to 9 are free for a
+ * renderer's own symbols. What the stage leaves out comes first, because the animation would be
+ * misleading without it.
+ */
+export const RANK = {
+  omission: -17,
+  essential: -16,
+  target: -15,
+  crash: -14,
+  offline: -13,
+  cut: -12,
+  route: -11,
+  partition: -10,
+  caption: 10,
+  simplification: 11,
+};
 
 /** On the screen, a legend usually has one row, or two if it is narrower than this many px. */
 const SINGLE_ROW_WIDTH_MIN = 420;
@@ -88,34 +101,26 @@ const rowWidth = (entries) =>
   sum(entries, (item) => symbolIndent(item) + estimateTextWidth(item.text, FONT_SIZE_MIN) + GAP) -
   GAP;
 
+/** @type {(item: Entry | string) => Entry} */
+const toEntry = (item) => (typeof item === 'string' ? { text: item, rank: RANK.caption } : item);
+
 /**
- * Returns all legend entries for a frame of the stage, the most important first. Captions that say
- * what the stage leaves out come first, because the animation would be misleading without them.
- * @param {Frame} frame
+ * Marks an item without which the stage cannot be understood, so that it is the last to give way.
+ * @type {(item: LegendItem) => LegendItem}
+ */
+export const essential = (item) =>
+  item && { ...toEntry(item), rank: RANK.essential, isEssential: true };
+
+/**
+ * Returns the legend entries of all layers of a frame, the most important first.
+ * @param {NodeFrame} frame
  * @returns {Entry[]}
  */
-export function stageLegend(frame) {
-  const { entries, captions = [], essentials = [], isComplete } = frame.renderer.legend(frame);
-  const caption = (/** @type {string | false | undefined} */ text) => text && { text };
-  const essential = (/** @type {(typeof essentials)[number]} */ item) =>
-    item && { ...(typeof item === 'string' ? { text: item } : item), isEssential: true };
-  const partition =
-    markedGroups(frame).length > 0 &&
-    translatedEntry(frame.trace.header, 'stage-group', (pen) => drawGroupMark(pen, 1));
-  const controls = targetsOf(frame).filter(({ edit, isUnmarked }) => edit && !isUnmarked);
-  const outlineText = controls.find(({ legend }) => legend)?.legend ?? t('stage-target');
-  const outline = (/** @type {Pen} */ pen) => drawOutline(pen, boxAround(ORIGIN, 9, 7));
-  return [
-    caption(!isComplete && omissionText(frame)),
-    ...essentials.map(essential),
-    controls.length > 0 && legendEntry(outlineText, outline),
-    ...faultEntries(frame, !isComplete),
-    partition,
-    ...entries,
-    ...captions.map(caption),
-    caption(!isComplete && simplificationText(frame)),
-  ].flatMap((item) => item || []);
-}
+export const stageLegend = (frame) =>
+  sort(
+    fromLayers(frame, 'legend').flatMap((item) => (item ? toEntry(item) : [])),
+    ({ rank = 0 }) => rank,
+  );
 
 /**
  * Draws a legend on the screen. If not all entries fit, the last ones are omitted.
@@ -197,31 +202,6 @@ function wrapIntoRows(entries, width) {
 }
 
 /**
- * The caption for links and messages that are too numerous to draw.
- * @param {Frame} frame
- */
-function omissionText({ form, inFlight, trace }) {
-  const links = trace.header.edges.length;
-  const hidesLinks = links > (form === 'hidden' ? 0 : DRAWN_LINKS_MAX);
-  const args = { links, count: inFlight.length };
-  if (['hidden', 'counted'].includes(form) && inFlight.length > 0)
-    return t(hidesLinks ? 'stage-hidden.both' : 'stage-hidden.messages', args);
-  return hidesLinks && t(form === 'hidden' ? 'stage-hidden.links' : 'stage-many-links', args);
-}
-
-/**
- * The caption for nodes that are drawn as squares, or messages that are drawn as dots.
- * @param {Frame} frame
- */
-function simplificationText(frame) {
-  const { form, inFlight, trace, renderer } = frame;
-  if (form === 'hidden') return t('stage-squares', { count: nonClientCount(trace.header) });
-  // If a renderer draws only some messages, its dots are not all that are on their way.
-  const hasAllDots = form === 'dots' && !renderer.messageFilter?.(frame);
-  return hasAllDots && t('stage-many.dots', { count: inFlight.length });
-}
-
-/**
  * Returns the translation key for the legend entry about false messages. The wording depends on
  * whether the run has lies, conflicting orders, altered messages or a mix of these.
  * @param {Run['index']} index
@@ -232,41 +212,3 @@ export function falseMessageKey({ lies, conflictingOrders, falseMessages }) {
   if (hasAltered) return 'stage-conflict-or-false';
   return lies.length > 0 ? 'stage-conflict-or-lie' : 'stage-conflict';
 }
-
-/**
- * @param {Frame} frame
- * @param {boolean} hasRoutes whether the renderer draws the routes of messages
- * @returns {(Entry | false)[]}
- */
-function faultEntries(frame, hasRoutes) {
-  const { run, index, trace, renderer, layout, now } = frame;
-  /**
-   * @param {string} id
-   * @param {Entry['draw']} draw
-   */
-  const fault = (id, draw, width = 26) =>
-    translatedEntry(trace.header, id, draw, { width, isFault: true });
-  const cut = (/** @type {Pen} */ pen) => {
-    lineSymbol('link-cut')(pen);
-    addCrossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
-  };
-  const hasLines = !layout.nodesOnly;
-  return [
-    hasDowntime(run) &&
-      !renderer.showsCrashes &&
-      fault('stage-crashed', (pen) => drawCross(pen, 6, 'crashed'), 14),
-    eventsByKind(trace).events('offline').length > 0 &&
-      fault('stage-offline', (pen) => addSlash(pen, 6).paint('strike'), 14),
-    hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),
-    hasLines &&
-      hasRoutes &&
-      index.falseMessages.some((id) => reachedFraction(frame, id) === 1) &&
-      fault(falseMessageKey(index), lineSymbol('lie')),
-    hasLines && hasRoutes && index.hasWithheld && fault('stage-missing', lineSymbol('silence')),
-  ];
-}
-
-/** Whether a node is ever shown as crashed. One that restarts at the same tick is not. */
-const hasDowntime = memoizeWeak((/** @type {Run} */ { index: { faults } }) =>
-  faults.all.some(({ tick, node }) => faults.isCrashed(tick, node)),
-);

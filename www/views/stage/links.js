@@ -44,7 +44,7 @@ export function drawLinks(pen, frame, styleOf = linkStyle) {
 
 /**
  * The line or curve from the centre of one node to that of another.
- * @param {Frame['layout']} layout
+ * @param {import('./scene.js').NodeLayout} layout
  * @param {number[]} ends
  */
 export function linkPath({ nodes, bendOf }, [a, b]) {
@@ -101,13 +101,12 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
  * @param {Frame} frame
  */
 function drawRoutes(pen, frame) {
-  const { messages, renderer, form, isPaused } = frame;
-  const showsAllRoutes = renderer.isDetailed && form === 'figures';
+  const { messages, isDetailed, isPaused } = frame;
   // The links of a highlighted node are emphasized already, so routes beside them add nothing.
   const hasLinks = frame.trace.header.edges.length > 0;
   const routedMessages = messages.filter(
     (message) =>
-      (showsAllRoutes ||
+      (isDetailed ||
         message.carriesFalseValue ||
         (message.touchesHighlight ? !hasLinks : message.content === 'other')) &&
       reachedFraction(frame, message.id) === 1,
@@ -121,13 +120,13 @@ function drawRoutes(pen, frame) {
   /** @param {Message} message */
   const styleOf = ({ content, carriesFalseValue, touchesHighlight }) => {
     if (content === 'other') return messages.length > UNCROWDED_MESSAGES_MAX ? null : 'route-faint';
-    if (!showsAllRoutes && !touchesHighlight) return hasFewLies ? 'lie-faint' : null;
-    if (carriesFalseValue) return showsAllRoutes && touchesHighlight ? 'lie-strong' : 'lie';
+    if (!isDetailed && !touchesHighlight) return hasFewLies ? 'lie-faint' : null;
+    if (carriesFalseValue) return isDetailed && touchesHighlight ? 'lie-strong' : 'lie';
     return touchesHighlight && hasFewEmphasized ? 'route-strong' : 'route';
   };
   for (const [style, alike] of group(routedMessages, styleOf)) {
     if (style === null) continue;
-    const hasArrows = !style.endsWith('faint') && (showsAllRoutes ? isPaused : style !== 'route');
+    const hasArrows = !style.endsWith('faint') && (isDetailed ? isPaused : style !== 'route');
     for (const route of new Set(alike.map((message) => message.route))) {
       drawArrow(pen, route, style, { tip: hasArrows ? 'head' : null });
     }

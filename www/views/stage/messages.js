@@ -39,6 +39,25 @@ import { highlightStyle, isMessageShown } from './scene.js';
  * @property {'figures' | 'dots' | 'lines' | 'counted' | 'hidden'} form
  * @property {Message[]} messages the messages in flight, if they are drawn individually
  * @property {Message[]} withheld the messages that a faulty node withheld a moment ago
+ * @property {boolean} [isDetailed] true if each message has a full picture, a route and, if it is a
+ *   lie, a label
+ * @property {boolean} [isFiltered] true if the renderer has chosen only some of the messages
+ */
+/**
+ * How a renderer's messages take up room on the stage.
+ * @template {Layout} [L=any]
+ * @typedef {object} Placement
+ * @property {(scene: Scene, layout: L, message: Message) => Box} boxOf the bounding box of a
+ *   message's full picture
+ * @property {(scene: Scene, layout: L) => Box[]} [reservedBoxes] what those pictures must not cover,
+ *   besides the nodes and each other. A message whose picture would do so becomes a dot
+ * @property {boolean} [mayOverlap] true to draw all pictures, whatever they cover
+ * @property {(scene: Scene) => ((id: number) => boolean) | null} [filter] decides which messages are
+ *   drawn; null leaves that to `isMessageShown`
+ * @property {(scene: Scene, layout: L, id: number) => number} [routeFraction] how far along its
+ *   route a message is (0 to 1), if that is not proportional to time
+ * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a
+ *   message carries, if that is not simply its value
  */
 
 const DOTS_MAX = 20_000;
@@ -63,22 +82,30 @@ const PARALLEL_LANES = { count: 3, x: 24, y: 14, stacked: 24 };
  * @param {Layout} layout
  * @returns {Messages['form']}
  */
-export function chooseMessageForm(count, { nodesOnly, figuresMax }) {
+export function chooseMessageForm(count, { nodesOnly, figuresMax = Infinity }) {
   if (nodesOnly) return 'hidden';
   if (count <= DOTS_MAX) return count <= figuresMax ? 'figures' : 'dots';
   return 'counted';
 }
 
 /**
- * Computes the position and form of each message in flight at the playhead.
+ * Returns a renderer's `locateMessages`, which computes the position and form of each message in
+ * flight at the playhead. A caller that has the ids of these messages can pass them as `all`.
+ * @template {Layout} L
+ * @param {Placement<L>} placement
+ * @returns {(scene: Scene, layout: L, all?: number[]) => Messages}
+ */
+export const messageLocator = (placement) => (scene, layout, all) =>
+  locateMessages(scene, layout, placement, all);
+
+/**
  * @param {Scene} scene
  * @param {Layout} layout
- * @param {Frame['renderer']} renderer
- * @param {number[]} [all] the ids of the messages in flight
+ * @param {Placement} placement
  * @returns {Messages}
  */
-export function locateMessages(scene, layout, renderer, all = scene.index.inFlight(scene.now)) {
-  const filter = renderer.messageFilter?.(scene);
+function locateMessages(scene, layout, placement, all = scene.index.inFlight(scene.now)) {
+  const filter = placement.filter?.(scene);
   const isShown = (/** @type {number} */ id) => filter?.(id) ?? isMessageShown(scene, id);
   const inFlight = filter || showsOnlyFollowedNode(scene) ? all.filter(isShown) : all;
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
@@ -90,16 +117,19 @@ export function locateMessages(scene, layout, renderer, all = scene.index.inFlig
     };
   }
   const shareOf = (/** @type {number} */ id) =>
-    renderer.routeFraction?.(scene, layout, id) ??
+    placement.routeFraction?.(scene, layout, id) ??
     Math.min(transitProgress(scene, id), reachedFraction(scene, id, layout));
-  const messages = inFlight.map((id) => locateMessage(scene, layout, renderer, id, shareOf(id)));
+  const messages = inFlight.map((id) => locateMessage(scene, layout, placement, id, shareOf(id)));
   const prominentMessages = messages.filter(({ content }) => content !== 'other');
   const form = chooseMessageForm(prominentMessages.length, layout);
-  if (form === 'figures') assignBoxes(scene, layout, renderer, prominentMessages);
+  if (form === 'figures') assignBoxes(scene, layout, placement, prominentMessages);
   const withheld = [...recentlyWithheld(scene)]
     .filter(isShown)
-    .map((id) => locateMessage(scene, layout, renderer, id, 0.35));
-  return { inFlight, form, messages, withheld };
+    .map((id) => locateMessage(scene, layout, placement, id, 0.35));
+  const isDetailed = placement.mayOverlap && form === 'figures';
+  if (isDetailed)
+    for (const message of withheld) message.box = placement.boxOf(scene, layout, message);
+  return { inFlight, form, messages, withheld, isDetailed, isFiltered: Boolean(filter) };
 }
 
 /**
@@ -136,12 +166,12 @@ function recentlyWithheld({ trace, index, now }) {
 /**
  * @param {Scene} scene
  * @param {Layout} layout
- * @param {Frame['renderer']} renderer
+ * @param {Placement} placement
  * @param {number} id
  * @param {number} fraction how far along its route the message is, from 0 to 1
  * @returns {Message}
  */
-function locateMessage(scene, layout, renderer, id, fraction) {
+function locateMessage(scene, layout, placement, id, fraction) {
   const { from, to } = scene.trace.messages;
   const route = routeOf(scene, layout, id);
   const { x, y, angle } = route.at(fraction);
@@ -154,7 +184,7 @@ function locateMessage(scene, layout, renderer, id, fraction) {
     x,
     y,
     angle,
-    ...(renderer.contentOf ?? defaultContent)(scene, id),
+    ...(placement.contentOf ?? defaultContent)(scene, id),
     carriesFalseValue: scene.index.carriesFalseValue(id),
     isHighlighted,
     touchesHighlight: isHighlighted || endHighlight !== null,
@@ -176,14 +206,14 @@ const defaultContent = ({ trace }, id) => ({
  * messages are drawn as dots. Highlighted messages get their room first, and then false ones.
  * @param {Scene} scene
  * @param {Layout} layout
- * @param {Frame['renderer']} renderer
+ * @param {Placement} placement
  * @param {Message[]} messages
  */
-function assignBoxes(scene, layout, renderer, messages) {
+function assignBoxes(scene, layout, placement, messages) {
   const { rx, ry, isBox } = layout.outline;
   const fraction = isBox ? 1 : 0.8;
   const occupiedBoxes = layout.nodes.map((node) => boxAround(node, fraction * rx, fraction * ry));
-  occupiedBoxes.push(...(renderer.reservedBoxes?.(scene, layout) ?? []));
+  occupiedBoxes.push(...(placement.reservedBoxes?.(scene, layout) ?? []));
   const order = sort(
     messages,
     (message) => !message.isHighlighted,
@@ -191,8 +221,8 @@ function assignBoxes(scene, layout, renderer, messages) {
   );
   for (const message of order) {
     moveToLane(scene, message, isBox);
-    const box = renderer.messageBox(scene, layout, message);
-    const mayCover = renderer.isDetailed || message.isHighlighted;
+    const box = placement.boxOf(scene, layout, message);
+    const mayCover = placement.mayOverlap || message.isHighlighted;
     if (mayCover) occupiedBoxes.push(box);
     if (mayCover || placeLabel([box], occupiedBoxes, layout.size)) message.box = box;
   }

@@ -8,7 +8,7 @@ import { boxAround, boxCenter, FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { clamp } from '../../trace/clamp.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { Frame, Scene } from './scene.js' */
+/** @import { NodeFrame, Scene } from './scene.js' */
 
 /**
  * The letters of the values whose colours are borrowed to tint the groups of a network partition,
@@ -40,24 +40,16 @@ export function partitionGroups({ index: { faults }, now }) {
 }
 
 /**
- * Returns the partition groups that the stage marks with a tint and a numeral. The list is empty if
- * the renderer shows the partition itself.
- * @param {Frame} frame
- */
-export const markedGroups = (frame) =>
-  frame.renderer.showsPartition?.(frame) ? [] : partitionGroups(frame);
-
-/**
  * Draws a tinted area behind each node, in the colour of its partition group.
  * @param {Pen} pen
- * @param {Frame} frame
+ * @param {NodeFrame} frame
  */
 export function drawGroupTints(pen, frame) {
   const { nodes, centers = nodes, outline } = frame.layout;
   const margin = Math.min(TINT_MARGIN, outline.rx / 2);
   const rx = outline.rx + margin;
   const ry = outline.ry + margin;
-  markedGroups(frame).forEach((ids, group) => {
+  partitionGroups(frame).forEach((ids, group) => {
     for (const id of ids) {
       if (outline.isBox) addRoundedRect(pen, boxAround(centers[id], rx, ry), 2 * margin);
       else pen.ellipse(centers[id].x, centers[id].y, rx, ry);
@@ -69,7 +61,7 @@ export function drawGroupTints(pen, frame) {
 /**
  * Returns the box for the Roman numeral that shows a node's partition group. The numeral goes at
  * the node's upper corner, or at its lower corner if another node is in the way.
- * @param {Frame['layout']} layout
+ * @param {NodeFrame['layout']} layout
  * @param {number} id
  */
 export function numeralBox(layout, id) {
@@ -96,12 +88,12 @@ export function numeralBox(layout, id) {
  * Marks each node with the Roman numeral of its partition group. Where there is no room for
  * numerals, coloured dots are drawn instead.
  * @param {Pen} pen
- * @param {Frame} frame
+ * @param {NodeFrame} frame
  */
 export function drawGroupMarks(pen, frame) {
   const { nodes, centers = nodes, outline, columns, isCrowded } = frame.layout;
   const hasNumerals = outline.rx >= NUMERAL_RADIUS_MIN && !columns && !isCrowded;
-  markedGroups(frame).forEach((ids, group) => {
+  partitionGroups(frame).forEach((ids, group) => {
     for (const id of ids) {
       const { x, y } = centers[id];
       if (x > frame.layout.size.width) continue; // A client that is not drawn.

@@ -1,6 +1,6 @@
 // Defines the types and selectors for the stage. A `Scene` holds the run, the current tick, the
 // selection and everything else that determines what is drawn. A `Renderer`, chosen by the
-// algorithm's UI, decides where the nodes are and how nodes and messages look.
+// algorithm's UI, decides where things are, and lists the layers that draw them.
 
 import {
   followedNode,
@@ -15,94 +15,94 @@ import { shownEntry } from '../story/displayed.js';
 /** @import { Box, Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Entry } from './legend.js' */
-/** @import { Message, Messages } from './messages.js' */
+/** @import { LegendItem } from './legend.js' */
+/** @import { Messages } from './messages.js' */
 /** @import { Route } from './route.js' */
 /** @import { GestureKind, StageTarget } from './targets.js' */
 
 /** @typedef {ReturnType<typeof buildScene>} Scene */
 /**
- * The positions of things on the stage, in px. A layout never depends on the playhead. A renderer
- * may add its own properties.
- * @typedef {object} Layout
+ * Draws the stage for one kind of run. dots/renderer.js is a short example.
+ * @template {NodeLayout} [L=Layout]
+ * @template {Frame<L>} [F=Frame<L>] the frame, with whatever `locateMessages` adds to it
+ * @typedef {object} Renderer
+ * @property {(scene: Scene, size: Size) => L} layOut
+ * @property {(scene: Scene, layout: L) => Messages} [locateMessages] places the messages in flight;
+ *   usually made by `messageLocator` (messages.js). Without it, no messages travel on the stage
+ * @property {Layer<F>[]} layers from bottom to top. layers.js has those that stages share
+ */
+/**
+ * One kind of mark on the stage, with all that belongs to it.
+ * @template [F=Frame]
+ * @typedef {object} Layer
+ * @property {(frame: F) => boolean} [isShown] if false, the frame does not have this layer
+ * @property {(pen: Pen, frame: F) => void} [draw]
+ * @property {(frame: F) => LegendItem[]} [legend]
+ * @property {(frame: F) => StageTarget[]} [targets] what responds to the pointer, apart from the
+ *   nodes and the travelling messages, which a click selects
+ * @property {(frame: F) => Box[]} [obstacles] what hints and the labels of messages must not cover
+ * @property {(frame: F) => unknown} [describe] renders invisible markup for screen readers. A
+ *   button in it with the attribute `data-target` does the same as the target of that name
+ */
+/**
+ * Everything needed to draw the stage at one tick.
+ * @template {NodeLayout} [L=Layout]
+ * @typedef {Scene & Messages & {layout: L, layers: Layer<any>[]}} Frame
+ */
+/** @typedef {Frame<NodeLayout>} NodeFrame */
+/**
+ * Where the nodes are, in px. A layout never depends on the playhead. A renderer may add its own
+ * properties.
+ * @typedef {object} NodeLayout
  * @property {Size} size
  * @property {Point[]} nodes the position of each node, indexed by node id
  * @property {number} [columns] set if the nodes are arranged in a grid in the order of their ids
  * @property {{rx: number, ry: number, isBox?: boolean}} outline the outline of a node
  * @property {Point[]} [centers] the centres of the outlines, if they differ from `nodes`
- * @property {(from: number, to: number) => Route} route
- * @property {(message: number) => Route} [messageRoute] if a message does not simply follow `route`
  * @property {{y: number, r: number}} [cross] the place and half the width of a crashed node's cross,
  *   if it does not cover the whole node
  * @property {(from: Point, to: Point) => Point | undefined} [bendOf] the control point of the link
  *   between two of `nodes`, if that link is not straight
- * @property {(message: number) => number | undefined} [cutFraction] how far along its route a
- *   message gets if its link is cut
  * @property {number} [numeralSide] 1 puts the numeral of a partition's group to the right of a node,
  *   and the default of -1 to the left
  * @property {Point} [numeralOffset] from a node to its partition's numeral, if the usual corner is taken
  * @property {boolean} [isCrowded] true if there is no room for such numerals, so that dots replace them
  * @property {number} [orbit] the width of a ring around each node that other marks keep free, in px
- * @property {boolean} nodesOnly true if the renderer draws only the nodes, without the usual links
- *   and messages
- * @property {number} figuresMax with more messages in flight than this, they are drawn as dots
+ */
+/**
+ * What a stage with links and messages adds to its layout.
+ * @typedef {object} Routes
+ * @property {(from: number, to: number) => Route} route
+ * @property {(message: number) => Route} [messageRoute] if a message does not simply follow `route`
+ * @property {(message: number) => number | undefined} [cutFraction] how far along its route a
+ *   message gets if its link is cut
+ * @property {boolean} [nodesOnly] true if the nodes are too many to leave room for links and messages
+ * @property {number} [figuresMax] with more messages in flight than this, they are drawn as dots
  *   instead of full pictures such as flags
  */
+/** @typedef {NodeLayout & Routes} Layout */
+
 /**
- * Everything needed to draw one frame: the scene, the located messages, the layout and the
- * renderer.
- * @template {Layout} [L=Layout]
- * @typedef {Scene & Messages & {layout: L, renderer: Renderer<any, any>}} Frame
+ * Limits a layer to the frames that meet a condition.
+ * @template F
+ * @param {(frame: F) => boolean} condition
+ * @param {Layer<F>} layer
+ * @returns {Layer<F>}
  */
+export const onlyIf = (condition, layer) => ({
+  ...layer,
+  isShown: (frame) => condition(frame) && (layer.isShown?.(frame) ?? true),
+});
+
 /**
- * Draws the stage for one kind of algorithm. A "figure" is the full picture of a message, such as a
- * flag or a rider, as opposed to a dot.
- * @template {Layout} [L=Layout]
- * @template {Frame<L>} [F=Frame<L>] the frame, with whatever `locateMessages` adds to it
- * @typedef {object} Renderer
- * @property {boolean} [isDetailed] if true, messages are drawn as full pictures with routes even
- *   where they overlap, and every lie has a label. If false, a picture that would cover something
- *   becomes a dot, and only selected routes are drawn
- * @property {(scene: Scene, size: Size) => L} layOut
- * @property {(frame: F) => Box[]} obstacles the boxes that the labels of messages must not
- *   cover
- * @property {(scene: Scene, layout: L) => Box[]} [reservedBoxes] the boxes, besides those of the
- *   nodes, that the pictures of messages must not cover
- * @property {(scene: Scene, layout: L) => Messages} [locateMessages] places the messages in flight,
- *   instead of the default in messages.js
- * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox the bounding box of a
- *   message when it is drawn as a full picture
- * @property {(pen: Pen, frame: F) => void} [drawBackground]
- * @property {(pen: Pen, frame: F) => void} drawNodes
- * @property {(scene: Scene) => ((id: number) => boolean) | null} [messageFilter] decides which
- *   messages are drawn; null leaves that to `isMessageShown`
- * @property {boolean} [showsFollowedNode] true if the renderer marks the followed node itself, so
- *   that the stage must not draw a halo behind it
- * @property {boolean} [showsCrashes] true if the renderer marks crashed nodes itself, so that the
- *   stage must not cross them out
- * @property {(pen: Pen, frame: F) => void} [drawLinks] draws the links and the routes of
- *   messages, instead of the default in links.js
- * @property {(pen: Pen, frame: F) => void} [drawDots] draws the messages that have no room
- *   for a full picture, instead of the default in messages.js
- * @property {(scene: Scene, layout: L, id: number) => number} [routeFraction] how far along its
- *   route a message is (0 to 1), if that is not proportional to time
- * @property {(pen: Pen, frame: F, message: Message, box: Box) => void} drawMessage
- * @property {(pen: Pen, frame: F) => void} [drawForeground]
- * @property {(frame: F) => {entries: (Entry | false | undefined)[], captions?: (string |
- *   false)[], essentials?: (Entry | string | false | undefined)[], isComplete?: boolean}} legend returns
- *   the entries for symbols that only this renderer draws, by priority. `essentials` are the last to
- *   give way, such as captions about what is not drawn. If `isComplete` is true, the stage does not
- *   add its own captions about numerous links and messages, or its entries for lies and missing
- *   messages
- * @property {(frame: F) => unknown} [describe] renders invisible markup for screen readers. A
- *   button in it with the attribute `data-target` does the same as the target of that name
- * @property {(frame: F) => StageTarget[]} [targets] what responds to the pointer, apart from
- *   the nodes and the travelling messages, which a click selects
- * @property {(frame: F) => boolean} [showsPartition] true if the renderer draws the current
- *   partition itself, so that the stage must not tint and number the groups
- * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a
- *   message carries, if that is not simply its value
+ * Collects the legend items, targets, obstacles or descriptions of all layers of a frame.
+ * @template {'legend' | 'targets' | 'obstacles' | 'describe'} K
+ * @param {NodeFrame} frame
+ * @param {K} member
+ * @returns {K extends 'describe' ? unknown[] : ReturnType<NonNullable<Layer[K]>>}
  */
+export const fromLayers = (frame, member) =>
+  /** @type {any} */ (frame.layers.flatMap((layer) => layer[member]?.(frame) ?? []));
 
 /**
  * Whether the stage shows the space-time diagram instead of the nodes. A lesson can ask for it, and

@@ -1,5 +1,5 @@
 // Finds and outlines targets, which are the parts of the stage that respond to the pointer. A
-// renderer declares them in `targets`, together with what a click or a drag on each of them does.
+// layer declares them in `targets`, together with what a click or a drag on each of them does.
 // pointer.js handles the input.
 
 import { addRoundedRect, drawCenteredText } from '../../draw/glyphs.js';
@@ -7,11 +7,12 @@ import { estimateTextWidth } from '../../draw/pen.js';
 import { boxAround, boxCenter, boxesBeside, placeLabel } from '../../draw/text-layout.js';
 import { allowsMoves } from '../../store/lesson-state.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { fromLayers } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
 /** @import { Edit } from '../../store/fault-schedule.js' */
 /** @import { EditPreview, State } from '../../store/state.js' */
-/** @import { Frame } from './scene.js' */
+/** @import { NodeFrame } from './scene.js' */
 
 /**
  * What a gesture changes: what a faulty node says, who is faulty and what the commander orders, the
@@ -38,7 +39,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
  *   has hit nothing else
  */
 /**
- * Is called for each move of the pointer. Returns the unfinished change for the renderer to
+ * Is called for each move of the pointer. Returns the unfinished change for a layer to
  * draw, and the edit that a release at this point makes.
  * @typedef {(to: Point) => { preview: EditPreview, edit: Edit | null }} Drag
  */
@@ -66,10 +67,10 @@ export function allowedGestures(state, hasControls = true) {
 /**
  * Returns the targets of a frame, except those whose gesture is not allowed. The result is cached
  * per frame.
- * @type {(frame: Frame) => StageTarget[]}
+ * @type {(frame: NodeFrame) => StageTarget[]}
  */
 export const targetsOf = memoizeWeak((frame) =>
-  (frame.renderer.targets?.(frame) ?? []).filter(
+  fromLayers(frame, 'targets').filter(
     ({ gesture }) => !gesture || frame.gestures.includes(gesture),
   ),
 );
@@ -90,7 +91,7 @@ function boxDistance(box, at, sizeMin = 0) {
 /**
  * Returns the target at a point that has the given ability. For example, `drag` finds a target that
  * can be dragged.
- * @param {Frame} frame
+ * @param {NodeFrame} frame
  * @param {Point} at
  * @param {'selectionAt' | 'edit' | 'drag' | 'previewAt'} ability
  */
@@ -102,9 +103,9 @@ export const targetAt = (frame, at, ability) =>
 
 /**
  * Finds the node or message that a click selects. A message drawn in full takes precedence,
- * followed by the renderer's targets and then the nodes. If the click misses all of these, it
+ * followed by the layers' targets and then the nodes. If the click misses all of these, it
  * selects the nearest message or node within `HIT_DISTANCE`.
- * @param {Frame} frame
+ * @param {NodeFrame} frame
  * @param {number} x
  * @param {number} y
  * @returns {State['selection']}
@@ -163,7 +164,7 @@ export function drawOutline(pen, box, style = 'target') {
  * Outlines the targets that the user can click to edit the run, and draws any controls that the
  * targets define.
  * @param {Pen} pen
- * @param {Frame} frame
+ * @param {NodeFrame} frame
  */
 export function drawTargets(pen, frame) {
   if (frame.gestures.length === 0) return;
@@ -178,7 +179,7 @@ export function drawTargets(pen, frame) {
 /**
  * Highlights the target under the mouse, and draws a hint next to it that says what a click does.
  * @param {Pen} pen
- * @param {Frame} frame
+ * @param {NodeFrame} frame
  * @param {StageTarget} target
  */
 export function drawHint(pen, frame, { box, hint = '' }) {
@@ -186,7 +187,7 @@ export function drawHint(pen, frame, { box, hint = '' }) {
   const width = estimateTextWidth(hint, HINT.fontSize, 600) + HINT.padding;
   const candidates = boxesBeside(box, { width, height: HINT.height }, size, [HINT.distance]);
   const label =
-    placeLabel(candidates, [...frame.renderer.obstacles(frame)], size) ??
+    placeLabel(candidates, fromLayers(frame, 'obstacles'), size) ??
     placeLabel(candidates, [], size);
   // The rim keeps the outline visible on a dark tile.
   for (const style of ['target-rim', 'selected']) drawOutline(pen, box, style);

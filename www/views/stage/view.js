@@ -10,7 +10,7 @@ import { defineView, paintCanvas, measurePictureArea, switchView } from '../../u
 import { describeNode, drawFrame, buildFrame, layOut, createLayoutCache } from './frame.js';
 import { drawLegend, LEGEND_HEIGHT, stageLegend, withLegend } from './legend.js';
 import { chooseOnStage, trackGestures, trackHint, trackTargetButtons } from './pointer.js';
-import { buildScene, sceneInputs, withoutAnswers } from './scene.js';
+import { buildScene, fromLayers, sceneInputs, withoutAnswers } from './scene.js';
 import { allowedGestures, drawHint, targetsOf } from './targets.js';
 
 /** @import { Size } from '../../draw/pen.js' */
@@ -72,7 +72,7 @@ export const mount = defineView((host, { commands }) => {
     if (frame) paintCanvas(canvas, frameToPicture(frame, hinted));
     else canvas.width = 0;
     canvas.classList.toggle('over-target', hinted !== undefined);
-    render(frame?.renderer.describe?.(frame) ?? nothing, query('.stage-description'));
+    render(frame && fromLayers(frame, 'describe'), query('.stage-description'));
     // Expose what was drawn, so that browser tests and benchmarks can compare it with the trace.
     Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [], targets });
   }

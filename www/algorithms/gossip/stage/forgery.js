@@ -6,6 +6,7 @@ import { boxAround, boxesBeside, placeLabel, FONT_SIZE_MIN } from '../../../draw
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { sentValue, valueName } from '../../../trace/votes.js';
+import { fromLayers } from '../../../views/stage/scene.js';
 import { followedPayment } from '../queries.js';
 import { rejectedCopies } from './links.js';
 
@@ -31,7 +32,7 @@ function layOutForgeryLabels(frame) {
   const genuineVersion = valueName(trace.header, receipt.value) ?? 'u';
   const { letter } = valueStyle(genuineVersion);
   const signature = t('stage-payment.signature', { letter });
-  const occupiedBoxes = frame.renderer.obstacles(frame);
+  const occupiedBoxes = fromLayers(frame, 'obstacles');
   return [
     {
       route: layout.route(receipt.from, from[id]),

@@ -83,6 +83,7 @@ export function rejectedCopies(scene) {
  */
 export function drawUndelivered(pen, frame) {
   const { trace, layout, now } = frame;
+  if (layout.nodesOnly) return;
   const { events, messages } = trace;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * baseSpeed(trace)));
   for (const event of gossipQueries(frame).network.undelivered(now, span)) {

@@ -9,31 +9,32 @@ import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { listNeighbours } from '../../../trace/run.js';
+import { ABOVE_NODES, HALOS, partitionTints } from '../../../views/stage/layers.js';
 import { linkPath } from '../../../views/stage/links.js';
 import { forceLayout } from './force-layout.js';
 import { squareState } from './neighbour-panel.js';
 import {
-  drawBrushPreview,
-  drawPanels,
+  brush,
   FAULTY_STYLES,
-  fieldRenderer,
   focusNode,
+  layOut as layOutField,
+  liarEntry,
+  panels,
 } from './renderer.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
-/** @import { Frame, Renderer, Scene } from '../../../views/stage/scene.js' */
+/** @import { Frame, Layer, Renderer, Scene } from '../../../views/stage/scene.js' */
+
+/** @typedef {Frame<ReturnType<typeof layOut>>} NetworkFrame */
 
 /** The space around the network, in px. */
 const PADDING = 10;
 /** The edges of the node in the panel are emphasized if they are at most so many. */
 const EMPHASIZED_EDGES_MAX = 100;
 
-/** @type {Renderer<ReturnType<typeof layOut>>} */
-export const networkRenderer = {
-  ...fieldRenderer,
-  layOut,
-  drawBackground: drawEdges,
-  drawNodes(pen, frame) {
+/** @type {Layer<NetworkFrame>} */
+const dots = {
+  draw(pen, frame) {
     const { nodes, r } = frame.layout;
     const neighbours = listNeighbours(frame.trace.header, focusNode(frame));
     for (const other of neighbours.length > EMPHASIZED_EDGES_MAX ? [] : neighbours)
@@ -45,19 +46,34 @@ export const networkRenderer = {
       for (const id of ids) addShape(pen, shape, nodes[id].x, nodes[id].y, r);
       pen.paint(FAULTY_STYLES[state] ?? `cell.${state}`);
     }
-    drawBrushPreview(pen, frame);
-  },
-  drawForeground(pen, frame) {
-    const { layout } = frame;
-    const node = focusNode(frame);
-    pen.ellipse(layout.nodes[node].x, layout.nodes[node].y, layout.r + 4).paint('selected');
-    drawPanels(pen, frame);
   },
   legend(frame) {
     const { n, edges } = frame.trace.header;
-    const caption = t('field-caption.network', { n, edges: edges.length });
-    return { ...fieldRenderer.legend(frame), captions: [caption] };
+    return [liarEntry(frame), t('field-caption.network', { n, edges: edges.length })];
   },
+};
+
+/** @type {Layer<NetworkFrame>} */
+const focusRing = {
+  draw(pen, frame) {
+    const { x, y } = frame.layout.nodes[focusNode(frame)];
+    pen.ellipse(x, y, frame.layout.r + 4).paint('selected');
+  },
+};
+
+/** @type {Renderer<ReturnType<typeof layOut>>} */
+export const networkRenderer = {
+  layOut,
+  layers: [
+    { draw: drawEdges },
+    partitionTints,
+    ...HALOS,
+    dots,
+    brush,
+    ...ABOVE_NODES,
+    focusRing,
+    panels,
+  ],
 };
 
 /**
@@ -66,7 +82,7 @@ export const networkRenderer = {
  */
 function layOut(scene, size) {
   const { header } = scene.trace;
-  const field = fieldRenderer.layOut(scene, size);
+  const field = layOutField(scene, size);
   const { id, points } = forceLayout(header);
   const center = boxCenter(field.square);
   const half = field.square.width / 2 - PADDING;
@@ -88,7 +104,7 @@ function layOut(scene, size) {
 /**
  * Draws the edges, which are fainter the more there are.
  * @param {Pen} pen
- * @param {Frame<ReturnType<typeof layOut>>} frame
+ * @param {NetworkFrame} frame
  */
 function drawEdges(pen, { layout, trace }) {
   const { edges } = trace.header;

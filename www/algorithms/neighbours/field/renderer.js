@@ -5,16 +5,16 @@ import { addRect } from '../../../draw/glyphs.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
-import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
+import { drawSquares } from '../../../views/stage/dots/nodes.js';
+import { ABOVE_NODES, HALOS, partitionTints } from '../../../views/stage/layers.js';
 import { legendEntry, MARGIN } from '../../../views/stage/legend.js';
 import { hasByzantine } from '../../../views/stage/scene.js';
-import { straightRoute } from '../../../views/stage/route.js';
 import { brushTargets, inputTargets } from '../targets.js';
 import { drawNeighbourPanel, squareState } from './neighbour-panel.js';
 import { drawShares } from './shares.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
-/** @import { Frame, Scene, Renderer } from '../../../views/stage/scene.js' */
+/** @import { Frame, Layer, Scene, Renderer } from '../../../views/stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} FieldFrame */
 
@@ -30,33 +30,60 @@ export const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
 /** @param {FieldFrame} frame */
 const hasLetters = ({ layout }) => 2 * layout.r >= LETTER_SIDE_MIN;
 
-/** @type {Renderer<ReturnType<typeof layOut>>} */
-export const fieldRenderer = {
-  ...dotsRenderer,
-  layOut,
-  obstacles: () => [],
-  targets: (frame) => [...brushTargets(frame), ...inputTargets(frame)],
-  drawNodes(pen, frame) {
-    if (hasLetters(frame)) dotsRenderer.drawNodes(pen, frame);
-    else drawNodeSquares(pen, frame);
-    drawBrushPreview(pen, frame);
-  },
-  drawForeground(pen, frame) {
-    drawFocusFrame(pen, frame, focusNode(frame));
-    drawPanels(pen, frame);
-  },
+/**
+ * The legend entry for a liar's square, if there is one.
+ * @param {FieldFrame} frame
+ */
+export const liarEntry = (frame) =>
+  hasByzantine(frame) &&
+  legendEntry(t('neighbours-stage-byzantine'), (pen) =>
+    pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'field-liar'),
+  );
+
+/** @type {Layer<FieldFrame>} */
+const squares = {
+  draw: (pen, frame) => (hasLetters(frame) ? drawSquares : drawPlainSquares)(pen, frame),
   legend(frame) {
     const { n, settings } = frame.trace.header;
-    const liar = legendEntry(t('neighbours-stage-byzantine'), (pen) =>
-      pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'field-liar'),
-    );
     const graph = ['grid', 'ring', 'complete'].includes(settings.graph) ? settings.graph : 'other';
-    return {
-      entries: [hasByzantine(frame) && liar],
-      captions: [t('stage-squares', { count: n }), t(`field-caption.${graph}`)],
-      isComplete: true,
-    };
+    return [liarEntry(frame), t('stage-squares', { count: n }), t(`field-caption.${graph}`)];
   },
+};
+
+/**
+ * Lets the user change the nodes' values, and shows those that are being painted.
+ * @type {Layer<FieldFrame>}
+ */
+export const brush = {
+  draw(pen, { editPreview, layout: { nodes, r } }) {
+    const stroke = editPreview?.stroke;
+    if (!stroke) return;
+    for (const id of stroke.nodes) addRect(pen, boxAround(nodes[id], r));
+    pen.paint(`cell.${stroke.value}`);
+  },
+  targets: (frame) => [...brushTargets(frame), ...inputTargets(frame)],
+};
+
+/** @type {Layer<FieldFrame>} */
+export const panels = {
+  draw(pen, frame) {
+    drawShares(pen, frame, frame.layout.shares);
+    drawNeighbourPanel(pen, frame, focusNode(frame));
+  },
+};
+
+/** @type {Renderer<ReturnType<typeof layOut>>} */
+export const fieldRenderer = {
+  layOut,
+  layers: [
+    partitionTints,
+    ...HALOS,
+    squares,
+    brush,
+    ...ABOVE_NODES,
+    { draw: drawFocusFrame },
+    panels,
+  ],
 };
 
 /**
@@ -65,15 +92,6 @@ export const fieldRenderer = {
  */
 export const focusNode = ({ selection, layout }) =>
   selection?.kind === 'node' ? selection.id : layout.middle;
-
-/**
- * @param {Pen} pen
- * @param {FieldFrame} frame
- */
-export function drawPanels(pen, frame) {
-  drawShares(pen, frame, frame.layout.shares);
-  drawNeighbourPanel(pen, frame, focusNode(frame));
-}
 
 /**
  * Splits a box into the two panels, side by side or stacked.
@@ -119,7 +137,7 @@ function divideStage({ width, height }) {
  * @param {Scene} scene
  * @param {Size} size
  */
-function layOut({ trace: { header } }, size) {
+export function layOut({ trace: { header } }, size) {
   const { n, edges, settings } = header;
   const { square, shares, neighbourPanel } = divideStage(size);
   const columns = settings.graph === 'grid' ? gridWidth(n, edges) : Math.ceil(Math.sqrt(n));
@@ -141,14 +159,7 @@ function layOut({ trace: { header } }, size) {
     neighbourPanel,
     /** The central node, whose neighbours are shown until the user selects another. */
     middle: Math.floor(n / columns / 2) * columns + Math.floor(columns / 2),
-    nodesOnly: true,
-    names: [],
-    bendOf: () => undefined,
-    tally: { nodesBottom: size.height, bar: null },
     outline: { rx: r, ry: r, isBox: true },
-    route: (/** @type {number} */ from, /** @type {number} */ to) =>
-      straightRoute(nodes[from], nodes[to], r, nodes[0]),
-    figuresMax: 0,
   };
 }
 
@@ -158,7 +169,7 @@ function layOut({ trace: { header } }, size) {
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */
-function drawNodeSquares(pen, { run, now, layout: { nodes, r, columns } }) {
+function drawPlainSquares(pen, { run, now, layout: { nodes, r, columns } }) {
   const states = nodes.map((_, id) => squareState(run, now, id));
   for (const state of new Set(states)) {
     for (let first = states.indexOf(state); first >= 0;) {
@@ -177,25 +188,13 @@ function drawNodeSquares(pen, { run, now, layout: { nodes, r, columns } }) {
 }
 
 /**
- * Draws a preview of the values that the user is painting.
- * @param {Pen} pen
- * @param {FieldFrame} frame
- */
-export function drawBrushPreview(pen, { editPreview, layout: { nodes, r } }) {
-  const stroke = editPreview?.stroke;
-  if (!stroke) return;
-  for (const id of stroke.nodes) addRect(pen, boxAround(nodes[id], r));
-  pen.paint(`cell.${stroke.value}`);
-}
-
-/**
  * Draws a frame around the square of the node whose neighbours are shown in the panel beside the
  * squares.
  * @param {Pen} pen
  * @param {FieldFrame} frame
- * @param {number} node
  */
-function drawFocusFrame(pen, { layout: { nodes, r } }, node) {
-  const half = 2 * r >= LETTER_SIDE_MIN ? r - 1 : Math.max(3 * r, 7);
-  addRect(pen, boxAround(nodes[node], half)).paint('field-focus');
+function drawFocusFrame(pen, frame) {
+  const { nodes, r } = frame.layout;
+  const half = hasLetters(frame) ? r - 1 : Math.max(3 * r, 7);
+  addRect(pen, boxAround(nodes[focusNode(frame)], half)).paint('field-focus');
 }

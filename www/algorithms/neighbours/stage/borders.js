@@ -6,7 +6,7 @@ import { linkStyle } from '../../../views/stage/links.js';
 import { isByzantine } from '../../../views/stage/scene.js';
 import { isSparse } from './resting-votes.js';
 
-/** @param {import('./renderer.js').NeighbourFrame} frame */
+/** @param {import('./layout.js').NeighbourFrame} frame */
 export const hasBorders = (frame) =>
   frame.trace.header.edges.length > 0 &&
   frame.hasAnswers &&

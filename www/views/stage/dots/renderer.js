@@ -8,7 +8,17 @@ import { messageLabel } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { programMessageKind, valueFieldText } from '../../../trace/fields.js';
 import { literalOf, runningHonestNodes } from '../../../trace/votes.js';
+import {
+  ABOVE_NODES,
+  BELOW_LINKS,
+  HALOS,
+  links,
+  messageDots,
+  messageFigures,
+  messageLabels,
+} from '../layers.js';
 import { legendEntry } from '../legend.js';
+import { messageLocator } from '../messages.js';
 import { faultKind, hasByzantine, isCrashed } from '../scene.js';
 import { layOut } from './layout.js';
 import { drawCheck, drawMaskedDisc, drawNodes, heldValueName } from './nodes.js';
@@ -16,20 +26,24 @@ import { countValues, drawTally, toSegments } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
-/** @import { Scene, Renderer } from '../scene.js' */
+/** @import { Layer, Scene, Renderer } from '../scene.js' */
 /** @import { DotFrame, DotLayout } from './layout.js' */
 
-/** @type {Renderer<DotLayout>} */
-export const dotsRenderer = {
-  layOut,
-  obstacles: ({ layout: { nodes, names, r } }) => [
-    ...nodes.map((node) => boxAround(node, r)),
-    ...names.filter(({ fits }) => fits),
-  ],
-  messageBox,
-  drawNodes,
-  drawMessage,
-  drawForeground(pen, frame) {
+/**
+ * The boxes of the discs and of their names.
+ * @param {DotFrame} frame
+ */
+export const discBoxes = ({ layout: { nodes, names, r } }) => [
+  ...nodes.map((node) => boxAround(node, r)),
+  ...names.filter(({ fits }) => fits),
+];
+
+/**
+ * The bar that shows how many honest nodes hold each value.
+ * @type {Layer<DotFrame>}
+ */
+export const valueTally = {
+  draw(pen, frame) {
     const { bar } = frame.layout.tally;
     if (!bar) return;
     const values = runningHonestNodes(frame, frame.now).map((id) => heldValueName(frame, id));
@@ -39,7 +53,23 @@ export const dotsRenderer = {
     });
     drawTally(pen, bar, title, toSegments(countValues(values), values.length));
   },
-  legend,
+};
+
+/** @type {Renderer<DotLayout>} */
+export const dotsRenderer = {
+  layOut,
+  locateMessages: messageLocator({ boxOf: flagOrTagBox }),
+  layers: [
+    ...BELOW_LINKS,
+    links(),
+    ...HALOS,
+    messageDots(),
+    { draw: drawNodes, legend: discLegend, obstacles: discBoxes },
+    ...ABOVE_NODES,
+    messageFigures(drawFlagOrTag),
+    valueTally,
+    messageLabels,
+  ],
 };
 
 /**
@@ -56,7 +86,7 @@ const isDrawnAsTag = (trace, id, value) =>
  * @param {Message} message
  * @returns {Box}
  */
-function messageBox({ trace }, layout, { id, x, y, value }) {
+export function flagOrTagBox({ trace }, layout, { id, x, y, value }) {
   if (isDrawnAsTag(trace, id, value)) {
     const width = estimateTextWidth(messageLabel(trace, id), FONT_SIZE_MIN, 700) + 10;
     const left = Math.max(0, Math.min(x - width / 2, layout.size.width - width));
@@ -72,7 +102,7 @@ function messageBox({ trace }, layout, { id, x, y, value }) {
  * @param {Message} message
  * @param {Box} box
  */
-function drawMessage(pen, frame, message, box) {
+export function drawFlagOrTag(pen, frame, message, box) {
   const { id, x, y, value, carriesFalseValue } = message;
   const center = boxCenter(box);
   if (message.isHighlighted) pen.ellipse(center.x, center.y, box.width / 2 + 10, 17).paint('halo');
@@ -96,11 +126,11 @@ function drawMessageFlag(pen, { value, carriesFalseValue }) {
 }
 
 /** @param {DotFrame} frame */
-function legend(frame) {
+export function discLegend(frame) {
   const { trace, index, layout } = frame;
   /** @param {Pen} pen */
   const drawByzantineSymbol = (pen) => drawMaskedDisc(pen, 9);
-  const entries = [
+  return [
     hasByzantine(frame) && legendEntry(tFor(trace.header, 'stage-byzantine'), drawByzantineSymbol),
     trace.header.faulty.some((id) => faultKind(frame, id) === 'crash' && !isCrashed(frame, id)) &&
       !layout.nodesOnly &&
@@ -108,5 +138,4 @@ function legend(frame) {
     index.votes.correctNodes.some((id) => index.decisionTick(id) !== null) &&
       legendEntry(t('stage-decided'), (pen) => drawCheck(pen, 7.5, 0)),
   ];
-  return { entries };
 }
