@@ -1,16 +1,18 @@
 //! Solves the blanks of worksheets about OM(m). Each function returns `None` if a student could not
-//! work out its answer from the scenario's settings alone.
+//! work out its answer from the scenario's settings alone. Majorities come from the lieutenant's
+//! own [`EigTree`], so this module only writes down how to arrive at them.
 
+use super::eig_tree::{EigTree, Votes};
 use super::params::{OmConfig, Rule};
 use super::report_tree::for_each_report;
-use super::{COMMANDER, eig_tree::Received, message_count};
+use super::{COMMANDER, message_count};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::run::Run;
 use bivouac_protocol::solution::{Solution, joined, tally};
 use bivouac_scenario::ATTACK;
-use bivouac_sim::NodeId;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::Record;
+use bivouac_sim::{NodeId, Value};
 use std::collections::BTreeMap;
 
 /// With more generals, there would be too many messages to follow by hand.
@@ -27,6 +29,7 @@ fn complete_run(scenario: &Scenario) -> Option<&OmConfig> {
 struct Inbox {
     /// The letter of each message, by its path from the commander to the receiver.
     letters: BTreeMap<Vec<NodeId>, char>,
+    tree: EigTree,
     lieutenant: NodeId,
     n: u32,
     m: u32,
@@ -44,11 +47,15 @@ impl Inbox {
         }
         let run = Run::start(scenario.clone(), Record::Everything).ok()?.finish();
         let mut letters = BTreeMap::new();
+        let mut tree = EigTree::new(n, m, lieutenant);
         for_each_report(run.trace(), run.trace().last_tick(), |_, receiver, hops, report| {
             let path = hops.iter().map(|&hop| NodeId::from(hop)).chain([receiver]).collect();
-            letters.insert(path, if report == Received::Value(ATTACK) { 'A' } else { 'R' });
+            letters.insert(path, letter(Some(report.counts_as())));
+            if receiver == lieutenant {
+                tree.record(hops, report);
+            }
         });
-        Some(Self { letters, lieutenant, n, m })
+        Some(Self { letters, tree, lieutenant, n, m })
     }
 
     /// The other lieutenants, in ascending order.
@@ -81,7 +88,8 @@ impl Inbox {
         };
         let received =
             format!("{COMMANDER} –{}→ {branch}:", self.letters[&vec![COMMANDER, branch]]);
-        (vec![received, ['A', 'R'].map(senders_of).join(", ")], majority(&reports).1)
+        let votes = self.tree.resolve_path(1, self.others().take_while(|&id| id != branch).count());
+        (vec![received, ['A', 'R'].map(senders_of).join(", ")], letter(votes.majority))
     }
 
     /// The commander's order, followed by the vote of each other lieutenant.
@@ -94,11 +102,9 @@ impl Inbox {
     }
 }
 
-/// Returns the tally of some letters, and their majority. A tie means retreat.
-fn majority(letters: &str) -> (Vec<String>, char) {
-    let attack = letters.matches('A').count();
-    let retreat = letters.len() - attack;
-    (vec![format!("{attack} × A, {retreat} × R")], if attack > retreat { 'A' } else { 'R' })
+/// The letter by which a worksheet names an order.
+fn letter(order: Option<Value>) -> char {
+    if order == Some(ATTACK) { 'A' } else { 'R' }
 }
 
 /// The reports that a loyal lieutenant of OM(2) receives about what the general `branch` said.
@@ -115,7 +121,8 @@ pub fn votes(scenario: &Scenario, lieutenant: NodeId) -> Option<Solution> {
 
 /// The majority of the lieutenant's [`votes`].
 pub fn decision(scenario: &Scenario, lieutenant: NodeId) -> Option<Solution> {
-    Some(Solution::letters([majority(&votes(scenario, lieutenant)?.answer)]))
+    let Votes { attack, retreat, majority } = Inbox::new(scenario, lieutenant)?.tree.resolve();
+    Some(Solution::letters([(vec![format!("{attack} × A, {retreat} × R")], letter(majority))]))
 }
 
 /// The factors whose product is the number of messages in a round: n − 1, n − 2 and so on.
