@@ -1,5 +1,6 @@
 // The rules for scripts: ESLint's recommended ones, the order of the page's folders, one JSDoc tag in
-// each line, and that data never becomes HTML. A comment cannot switch a rule off.
+// each line, the boundary around lessons, and that data never becomes HTML.
+// A comment cannot switch a rule off.
 
 import { readdirSync } from 'node:fs';
 import js from '@eslint/js';
@@ -80,6 +81,18 @@ const EAGER_IMPORT = {
   message: 'Load this folder on demand, with import().',
 };
 
+/** Only these files know whether a lesson is open: the player, the app, addresses and the reducer. */
+const KNOW_OF_LESSONS = ['www/lessons/**', 'www/app/**', 'www/store/{address,reducer}.js'];
+
+const LESSON_STATE = {
+  selector: [
+    'MemberExpression[property.name="lesson"]',
+    'ObjectPattern > Property[key.name="lesson"]',
+    'ArrayExpression > Literal[value="lesson"]',
+  ].join(),
+  message: 'Do not ask whether a lesson is open. Read what is shown and allowed in state.rules.',
+};
+
 const PARALLEL_DECLARATION = {
   selector: 'VariableDeclarator[id.type="ArrayPattern"][init.type="ArrayExpression"]',
   message: 'Declare one variable in each line.',
@@ -128,6 +141,13 @@ export default defineConfig(
       'no-restricted-syntax': ['error', ...UNSAFE_SYNTAX, PARALLEL_DECLARATION],
       'no-eval': 'error',
       'no-new-func': 'error',
+    },
+  },
+  {
+    files: ['www/**/*.js'],
+    ignores: ['www/build/**', ...KNOW_OF_LESSONS],
+    rules: {
+      'no-restricted-syntax': ['error', ...UNSAFE_SYNTAX, PARALLEL_DECLARATION, LESSON_STATE],
     },
   },
   {

@@ -7,6 +7,7 @@ import { LINK_LENGTH_MAX } from '../../www/store/address.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
+import { lessonAction } from './support/lesson-state.js';
 
 /** @import { HistoryEntry } from '../../www/app/browser-history.js' */
 /** @import { Opened } from '../../www/store/state.js' */
@@ -149,7 +150,7 @@ test('a scenario that is too long for an address is stored in the history entry'
 test('a lesson gets an entry, and its steps share it', () => {
   const { store, written, browser } = watched();
   const openStep = (/** @type {string} */ name, /** @type {number} */ step) => {
-    store.dispatch({ type: 'lesson', change: { name, step } });
+    store.dispatch(lessonAction({ name, step }));
     open(store, `v=2&n=${step + 3}`, 'lesson');
   };
   openStep('a', 0);
@@ -170,8 +171,8 @@ test('a lesson gets an entry, and its steps share it', () => {
 
 test('when a lesson closes, the address is that of its run', () => {
   const { store, written } = watched();
-  store.dispatch({ type: 'lesson', change: { name: 'a' } });
-  store.dispatch({ type: 'lesson', change: null });
+  store.dispatch(lessonAction({ name: 'a' }));
+  store.dispatch({ type: 'freePlay' });
   assert.equal(written.at(-1), `${PAGE}#${TEXT}`);
 });
 

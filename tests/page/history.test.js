@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reachableStep, currentStep, withStep, NO_HISTORY } from '../../www/store/history.js';
+import { FREE_PLAY } from '../../www/store/rules.js';
 import { isSameRunScenario, withParams } from '../../www/trace/scenario.js';
 import { pageWith } from './support/commands.js';
 
@@ -13,7 +14,7 @@ const CRASH = { kind: 'crash', node: 1, tick: 5 };
 
 /** @type {(history: typeof NO_HISTORY, direction: 1 | -1) => string | undefined} */
 const textAt = (history, direction) =>
-  reachableStep({ history, lesson: null, opened: null }, direction)?.text;
+  reachableStep({ history, rules: FREE_PLAY, opened: null }, direction)?.text;
 
 test('a new step takes the place of those that were undone', () => {
   const all = ['a', 'b', 'c'].reduce((history, text) => withStep(history, { text }), NO_HISTORY);

@@ -12,6 +12,7 @@ import { createStore } from '../../www/store/store.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { pageWith } from './support/commands.js';
 import { parse, run } from './support/core.js';
+import { lessonAction } from './support/lesson-state.js';
 
 /** @import { Opened } from '../../www/store/state.js' */
 /** @import { Changes } from '../../www/trace/scenario.js' */
@@ -216,7 +217,7 @@ test('a lesson plays on after the generals’ run, and its last decision is that
   const { store, openRun } = page();
   await openRun(TEXT);
   const end = Math.round(store.state().ticks * 1.25);
-  store.dispatch({ type: 'lesson', change: { phase: 'done' } });
+  store.dispatch(lessonAction({ phase: 'done' }));
   await openRun(TEXT, { from: 'lesson' });
   assert.deepEqual([store.state().now, store.state().ticks], [0, end]);
   await openRun(`${TEXT}&at=last-decision`, { from: 'lesson' });

@@ -95,7 +95,7 @@ test('a lesson pauses at the ticks of the entries in the solution of a task', as
   const page = lessonPage({ load: () => lesson });
   const step = lesson.steps.findIndex(({ task }) => task?.solution?.includes('timeout-2-at-8ms'));
   await page.control.open('paxos', step);
-  assert.deepEqual(page.store.state().lesson?.rules.pauses, [0, 8000, 23_000]);
+  assert.deepEqual(page.store.state().rules.pauses, [0, 8000, 23_000]);
 });
 
 test('a lesson says so if the core cannot tell it where to pause', async () => {

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withFollowedNode } from '../../www/store/lesson-state.js';
+import { withFollowedNode } from '../../www/store/followed-node.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { layOut } from '../../www/views/stage/frame.js';
 import { IS_LONG, sampleOf } from './support/level.js';

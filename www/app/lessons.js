@@ -33,12 +33,12 @@ const loadLessonModules = () =>
  */
 function syncLessonPhase(store) {
   const { dataset } = document.body;
-  store.subscribe(({ lesson }) => {
+  store.subscribe(({ lesson, rules }) => {
     if (lesson) dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
     else delete dataset.lesson;
-    document.body.toggleAttribute('data-still', lesson?.rules.isStill === true);
-    document.body.toggleAttribute('data-text-only', lesson?.show.view === 'none');
-    document.body.toggleAttribute('data-worlds', Boolean(lesson?.show.worlds.length));
+    document.body.toggleAttribute('data-still', rules.isStill === true);
+    document.body.toggleAttribute('data-text-only', rules.view === 'none');
+    document.body.toggleAttribute('data-worlds', rules.worlds.length > 0);
   });
 }
 

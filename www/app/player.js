@@ -38,15 +38,6 @@ const FAST_FORWARD_MS = 2500;
  */
 
 /**
- * Whether playback waits while an entry is read. It does for a lesson's remark, unless the user has
- * changed the step's settings and wants to see the result.
- * @param {State} state
- * @param {Entry} [entry]
- */
-const shouldPauseFor = ({ lesson }, entry) =>
-  entry?.isRemark && Object.keys(lesson?.settings ?? {}).length === 0;
-
-/**
  * Replaces the headline once it has been read, or has become false. Story entries describe the
  * past, so only a status can become false.
  * @param {HeadlineState} headlineState
@@ -96,10 +87,11 @@ export function startPlayer(store, scheduler, isMotionReduced) {
   function advance(state, run, ms) {
     headlineState.remainingMs -= ms;
     const entriesAhead = displayedStory(state, run).filter(({ tick }) => tick > exactTick);
-    const remark = entriesAhead.find((entry) => shouldPauseFor(state, entry));
+    const { pausesAtRemarks } = state.rules;
+    const remark = entriesAhead.find((entry) => pausesAtRemarks && entry.isRemark);
     let lastTick = remark?.tick ?? Infinity;
     const { remainingMs, entry } = headlineState;
-    if (remainingMs > 0 && shouldPauseFor(state, entry) && entriesAhead.length > 0) {
+    if (remainingMs > 0 && pausesAtRemarks && entry?.isRemark && entriesAhead.length > 0) {
       if (entry?.tick !== 0) return;
       // An opening remark says what is about to happen, so the run may play up to the next one.
       lastTick = Math.min(lastTick, state.ticks) - 1;
@@ -149,7 +141,7 @@ export function startPlayer(store, scheduler, isMotionReduced) {
     const isSameRun = before.preview === state.preview;
     if (!run || !state.playing || (before.playing && isSameRun)) return;
     // The entry that was visible while the run was paused counts as already read.
-    const isRead = isSameRun && before.lesson === state.lesson && before.now === state.now;
+    const isRead = isSameRun && before.rules === state.rules && before.now === state.now;
     headlineState = nextHeadlineState({ remainingMs: 0 }, state, run);
     if (isRead && before.phase === 'ready') headlineState.remainingMs = 0;
     scheduler.update(update);

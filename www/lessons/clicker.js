@@ -59,14 +59,12 @@ export const playToNextRemark = (store) =>
  * @returns {boolean} false if there is no further step in that direction
  */
 export function handleClickerPress(store, control, direction, slide) {
-  const state = store.state();
-  const steps = control.lesson()?.steps ?? [];
-  if (!state.lesson || !steps[state.lesson.step]) return false;
-  const { step, phase } = state.lesson;
+  if (!control.step()) return false;
+  const { step, phase } = control.state();
   const pause = () => stopAtFirstRemark(store);
   if (direction === -1 && slide && control.hasStepBegun()) control.go(step);
   else if (direction === -1 || (phase === 'done' && nextRemark(store) === undefined)) {
-    if (slide === 'step' || !steps[step + direction]) return false;
+    if (slide === 'step' || !control.lesson()?.steps[step + direction]) return false;
     control.go(step + direction).then(pause);
   } else if (phase === 'playing' || phase === 'done') playToNextRemark(store);
   else if (phase !== 'checking') control.reveal().then(pause);
@@ -83,7 +81,7 @@ export function handleClickerPress(store, control, direction, slide) {
  * @returns {LessonPosition | undefined} undefined until a lesson is open
  */
 export function lessonPosition(control) {
-  if (!control.lesson() || !control.state()) return undefined;
+  if (!control.step()) return undefined;
   const { step, seeds, revealTicks, phase } = control.state();
   return { step, seeds, revealTicks, isAnswered: phase === 'playing' || phase === 'done' };
 }

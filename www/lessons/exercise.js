@@ -28,7 +28,7 @@ const LISTED_NODES_MAX = 25;
 const VALUE_LENGTH_MAX = 1000;
 
 /** @type {(step: Step) => Choice[]} */
-const blanksOf = ({ task }) => task?.kind.blanks?.(task) ?? [];
+export const blanksOf = ({ task }) => task?.kind.blanks?.(task) ?? [];
 
 /**
  * Whether a step needs `drawExercise` before it can be shown.

@@ -14,6 +14,7 @@ import * as panel from './panel.js';
 import { PRACTICE } from './practice.js';
 import { createProgress, parseWork } from './progress.js';
 import * as stepView from './step-view.js';
+import * as worlds from './worlds.js';
 
 /**
  * @typedef {object} LessonServices
@@ -58,6 +59,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
   });
   panel.mount(el, store, control);
   stepView.mount(byId('step-view'), store, control);
+  worlds.mount(byId('worlds'), store, control);
   stepView.pictureSwitch(byId('pictures'), store);
   document.addEventListener('click', shieldFromSecondPress, { capture: true });
 

@@ -4,14 +4,15 @@ import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { sourceLine, parseMarkdown } from '../markdown/parse.js';
 import { preprocessSource, truncateForQuote } from '../markdown/source.js';
-import { DEFAULT_SHOW } from '../store/lesson-state.js';
 import { readAttributes, requiredAttribute, splitAtRule } from './directives.js';
-import { parseRemark, withDirective } from './show.js';
+import { DEFAULT_SHOW, parseRemark, withDirective } from './show.js';
 import { TASK_KINDS } from './tasks/index.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { Heading, Nodes, RootContent } from 'mdast' */
-/** @import { Problem, Remark, Show } from '../store/lesson-state.js' */
+/** @import { Problem } from '../store/lesson-state.js' */
+/** @import { Remark } from '../store/rules.js' */
+/** @import { Show } from './show.js' */
 /** @import { Formula, Positioned, ReportProblem } from '../markdown/parse.js' */
 
 /**

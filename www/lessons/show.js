@@ -4,7 +4,6 @@
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { sourceLine } from '../markdown/parse.js';
-import { DEFAULT_SHOW, STEP_PARTS } from '../store/lesson-state.js';
 import { parseParams, splitNamedMoment, withParams } from '../trace/scenario.js';
 import { VIEW_NAMES } from '../views/index.js';
 import { readAttributes, timeAttribute } from './directives.js';
@@ -12,8 +11,51 @@ import { withSettings } from './settings.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { ReportProblem } from '../markdown/parse.js' */
-/** @import { Remark, Show, World } from '../store/lesson-state.js' */
+/** @import { Remark, Rules, World } from '../store/rules.js' */
 /** @import { Step } from './parse.js' */
+
+/**
+ * The rules that a step's `::show` and `::world` set. `line` is where the first of them stands.
+ * @typedef {Pick<Rules, 'view' | 'follow' | 'phases' | 'parts' | 'worlds'> & { line: number }} Show
+ */
+
+/**
+ * The optional elements of the page that a lesson step can show with `::show{parts="…"}`, such as
+ * the nodes' ids, the program's source, or the buttons for faults.
+ */
+const STEP_PARTS = [
+  'ids',
+  'program',
+  'tools',
+  'actions',
+  'timeouts',
+  'winners',
+  'diagram',
+  'chart',
+  'votes',
+  'summary',
+];
+
+/**
+ * The entries of `STEP_PARTS` that let the user act on nodes. `actions` allows every action,
+ * `timeouts` only allows firing a node's timer early, and `winners` only allows the moves of the
+ * lottery, such as choosing a winner.
+ */
+export const NODE_ACTION_PARTS = ['actions', 'timeouts', 'winners'];
+
+/**
+ * The display options of a lesson step that specifies none. The user cannot edit the run, and the
+ * program is hidden because its comments could give away the answer.
+ * @type {Show}
+ */
+export const DEFAULT_SHOW = {
+  view: 'stage',
+  follow: null,
+  phases: 3,
+  parts: ['ids', 'tools'],
+  worlds: [],
+  line: 0,
+};
 
 const WORLDS_MAX = 3;
 /** The maximum length, in characters, of a lesson's comment on a run (`::remark`). */

@@ -1,17 +1,17 @@
 // Shows the view that a lesson step asks for. The view either replaces the stage or, if it comes
-// from the algorithm's UI, appears next to the stage. Side-by-side runs are drawn by
-// views/worlds.js.
+// from the algorithm's UI, appears next to the stage. Side-by-side runs are drawn by worlds.js.
 
 import { nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { stepShowsPart } from '../store/lesson-state.js';
 import { choiceButtons } from '../ui/setting-fields.js';
 import { defineView, switchView } from '../ui/view.js';
-import { VIEWS, viewTitle } from '../views/index.js';
-import { firstViolatedProperty } from '../views/worlds.js';
+import { lazyView, VIEWS, viewTitle } from '../views/index.js';
+import { firstViolatedProperty } from './worlds.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
+
+const chart = lazyView(() => import('./chart.js'));
 
 /** The views that the stage draws itself, so that no separate view is mounted. */
 const STAGE_VIEWS = ['stage', 'spacetime'];
@@ -24,13 +24,11 @@ const STAGE_VIEWS = ['stage', 'spacetime'];
  * @param {State} state
  */
 function chosenView(state) {
-  const { lesson, ui } = state;
-  if (!lesson) return '';
-  const { view, worlds } = lesson.show;
-  if (worlds.length > 0 || view === 'none') return '';
-  if (stepShowsPart(state, 'chart')) return 'many-runs';
-  if (!STAGE_VIEWS.includes(view) && (lesson.phase !== 'asking' || lesson.rules.isStill))
-    return view;
+  const { lesson, rules, ui } = state;
+  const { view, worlds, parts, isFrozen, isStill } = rules;
+  if (!lesson || worlds.length > 0 || view === 'none') return '';
+  if (parts.includes('chart')) return 'many-runs';
+  if (!STAGE_VIEWS.includes(view) && (!isFrozen || isStill)) return view;
   return ui?.lesson?.sideView?.(state) ? 'beside' : '';
 }
 
@@ -39,12 +37,12 @@ function chosenView(state) {
  * @returns {string[]} the names of a step's pictures, if it has several
  */
 function pictureNames(state) {
-  const { lesson, preview } = state;
+  const { rules, preview } = state;
   if (chosenView(state) === 'beside')
     return [t('lesson-picture.stage'), t(`lesson-picture-${preview?.parsed?.family}`)];
   // On a narrow screen, two side-by-side runs still fit above each other. Only three runs need
   // buttons to switch between them.
-  const worlds = lesson?.show.worlds ?? [];
+  const { worlds } = rules;
   return worlds.length > 2 ? worlds.map((_, i) => t('worlds-number', { world: i + 1 })) : [];
 }
 
@@ -56,15 +54,15 @@ function pictureNames(state) {
  * @returns {number} an index into `pictureNames`
  */
 function defaultPicture(store) {
-  const { lesson, now } = store.state();
-  if (!lesson || lesson.phase === 'asking' || lesson.rules.gestures.includes('lies')) return 0;
-  if (lesson.runs.length > 0)
+  const { rules, now } = store.state();
+  if (rules.isFrozen || rules.gestures.includes('lies')) return 0;
+  if (rules.runs.length > 0)
     return Math.max(
       0,
-      lesson.runs.findIndex((run) => firstViolatedProperty(run, now) !== null),
+      rules.runs.findIndex((run) => firstViolatedProperty(run, now) !== null),
     );
   const end = store.run()?.trace.header.ticks ?? Infinity;
-  return lesson.show.follow !== null && now >= end ? 1 : 0;
+  return rules.follow !== null && now >= end ? 1 : 0;
 }
 
 /**
@@ -122,17 +120,11 @@ export function mount(el, store, control) {
   }
   updateLabel();
   store.subscribe(updateLabel);
-  const currentTask = () => store.state().lesson && control.step()?.task;
-  function lessonAxis() {
-    const task = currentTask();
-    return task?.kind.chart?.(task, control) ?? {};
-  }
   /** @type {(state: State) => import('../ui/view.js').Mount<any> | null | undefined} */
   function contentOf(state) {
     const name = chosenView(state);
     if (name === 'beside') return state.ui?.lesson?.sideView?.(state);
-    return currentTask()?.kind.view ?? VIEWS[name]?.mount;
+    return control.step()?.task?.kind.view ?? (name === 'many-runs' ? chart : VIEWS[name]?.mount);
   }
-  const services = { commands: control.commands, control, lessonAxis };
-  switchView(contentOf)(body, store, services);
+  switchView(contentOf)(body, store, control);
 }

@@ -54,6 +54,6 @@ export default {
   },
   diagram: ({ trace }) => (cardFormat(trace).hasLog ? logTable.mount : null),
   lesson: {
-    sideView: ({ lesson }) => (lesson?.show.parts.includes('diagram') ? logTable.mount : null),
+    sideView: ({ rules }) => (rules.parts.includes('diagram') ? logTable.mount : null),
   },
 };

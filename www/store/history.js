@@ -1,7 +1,6 @@
 // Manages the undo history, which is an immutable list of the scenarios that the user opened or
 // edited. Only the latest `STEPS_MAX` steps are kept.
 
-import { allowsMoves } from './lesson-state.js';
 import { showsMove } from './scenario-sources.js';
 import { baseAlgorithm, parseParams, withoutParams } from '../trace/scenario.js';
 
@@ -40,10 +39,10 @@ export const currentStep = ({ steps, currentIndex }) => steps[currentIndex] ?? n
 export const currentStepScenario = ({ history }) => currentStep(history)?.text ?? '';
 
 /**
- * Returns the step that Undo (-1) or Redo (1) would go to, or null if there is none. In a lesson,
- * only the user's own moves on the stage can be undone or redone, so Undo never leads to the run of
+ * Returns the step that Undo (-1) or Redo (1) would go to, or null if there is none. Without free
+ * editing, only the user's own moves can be undone or redone, so Undo never leads to the run of
  * another lesson step.
- * @param {Pick<import('./state.js').State, 'history' | 'lesson' | 'opened'>} state
+ * @param {Pick<import('./state.js').State, 'history' | 'rules' | 'opened'>} state
  * @param {1 | -1} direction
  * @returns {Step | null}
  */
@@ -51,7 +50,8 @@ export function reachableStep(state, direction) {
   const { steps, currentIndex } = state.history;
   const index = currentIndex + direction;
   const isOwnMove = showsMove(state) && steps[Math.max(index, currentIndex)]?.edit;
-  return state.lesson && !(isOwnMove && allowsMoves(state)) ? null : (steps[index] ?? null);
+  const { canEditFreely, canMove } = state.rules;
+  return canEditFreely || (isOwnMove && canMove) ? (steps[index] ?? null) : null;
 }
 
 /**
@@ -98,16 +98,12 @@ export function withPlayhead(history, tick) {
  * Adds a scenario that was opened, and makes it the current step. Steps that were undone are
  * dropped.
  * @param {History} history
- * @param {{ text: string, edit?: FaultEdit | null, isUserAuthored?: boolean,
- *   isFromLesson?: boolean }} opened
+ * @param {Omit<Step, 'tick'>} opened
  * @returns {History}
  */
-export function withStep(
-  history,
-  { text, edit = null, isUserAuthored = false, isFromLesson = false },
-) {
-  if (currentStep(history)?.text === text) return history;
-  const newStep = { text, tick: 0, edit, isUserAuthored, isFromLesson };
+export function withStep(history, opened) {
+  if (currentStep(history)?.text === opened.text) return history;
+  const newStep = { ...opened, tick: 0 };
   const steps = [...history.steps.slice(0, history.currentIndex + 1), newStep].slice(-STEPS_MAX);
   return { steps, currentIndex: steps.length - 1 };
 }

@@ -10,13 +10,7 @@ import {
   RUN_STATE_DEFAULTS,
   isSameTarget,
 } from './state.js';
-import {
-  withLessonChange,
-  allowsMoves,
-  isBlockedByLesson,
-  nextActionTick,
-  initialTimeline,
-} from './lesson-state.js';
+import { FREE_PLAY, nextActionTick } from './rules.js';
 
 /** @import { Action, State } from './state.js' */
 
@@ -76,20 +70,21 @@ function stageAfterSelecting({ stage, selection, preview, ui }, target) {
 }
 
 /**
- * Whether selecting something on the stage switches to the tab "Details". It does not in a lesson,
- * which has no tabs, or while the user is looking at a program's code.
+ * Whether selecting something on the stage switches to the tab "Details". It does not if there are
+ * no tabs, or while the user is looking at a program's code.
  * @param {State} state
  */
-const selectionOpensDetails = ({ lesson, view, preview }) =>
-  !lesson && !(view === 'code' && preview?.parsed?.has_program);
+const selectionOpensDetails = ({ rules, view, preview }) =>
+  rules.hasTabs && !(view === 'code' && preview?.parsed?.has_program);
 
 /**
- * Whether the run has played to its end outside a lesson, or had done so before a series of edits.
+ * Whether the run has played to its end, or had done so before a series of edits. Where each move
+ * is played in full, that does not count.
  * @param {State} state
  */
 function hasSeenEnd(state) {
   if (state.isOpening) return state.opened?.isReplay || state.opened?.at === Infinity;
-  return !state.lesson && editTick(state) >= state.ticks;
+  return state.rules.canEditFreely && editTick(state) >= state.ticks;
 }
 
 /**
@@ -98,8 +93,25 @@ function hasSeenEnd(state) {
  * @param {Extract<Action, { type: 'open' }>} request
  */
 function showsEndAtOnce(state, { from, skipsReplay = state.ui?.skipsReplay }) {
-  return !state.lesson && skipsReplay && SOURCES[from].fastForwards && hasSeenEnd(state);
+  return (
+    state.rules.canEditFreely && skipsReplay && SOURCES[from].fastForwards && hasSeenEnd(state)
+  );
 }
+
+/**
+ * Returns the length of a new run's timeline and the initial position of the playhead. If the stage
+ * follows the Story of a single run, the timeline is extended by the algorithm's `extraPlayTime`. A
+ * run that opens at the last decision then opens at the end of that time, where the outcome is visible.
+ * @param {State} state
+ * @param {Extract<Action, { type: 'ready' }>} ready
+ */
+function initialTimeline({ rules, ui }, { ticks, at, moment }) {
+  const extra = rules.followsStory && rules.worlds.length === 0 && ui?.lesson?.extraPlayTime;
+  const end = extra ? Math.round(ticks * (1 + extra)) : ticks;
+  return { ticks: end, now: extra && moment === 'last-decision' ? end : Math.min(at, end) };
+}
+
+const NO_LESSON = { lesson: null, rules: FREE_PLAY };
 
 /**
  * One function for each type of action. It returns the parts of the state that change.
@@ -109,7 +121,7 @@ function showsEndAtOnce(state, { from, skipsReplay = state.ui?.skipsReplay }) {
 const REDUCERS = {
   open: (state, request) => {
     const { text, from, play = false, edit = null, step, compare, baseHistory, look } = request;
-    const staysInLesson = from === 'lesson' || (SOURCES[from].isMove && allowsMoves(state));
+    const staysInLesson = from === 'lesson' || (SOURCES[from].isMove && state.rules.canMove);
     const history = historyWithPlayhead(state);
     const keptComparison = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
     const start = showsEndAtOnce(state, request)
@@ -117,7 +129,7 @@ const REDUCERS = {
       : (SOURCES[from].start?.(request, state) ?? { at: null, play });
     const isReplay = Boolean(SOURCES[from].fastForwards && start.at === 0 && hasSeenEnd(state));
     return {
-      lesson: staysInLesson ? state.lesson : null,
+      ...(!staysInLesson && NO_LESSON),
       opened: { text, from, edit, isReplay, baseHistory, look, ...start },
       comparison: compare ? { scenario: compare, runs: [] } : keptComparison,
       isOpening: true,
@@ -128,7 +140,7 @@ const REDUCERS = {
   record: ({ history, opened }, { scenario: text, at }) => {
     if (!text || !opened) return {};
     const { edit, from } = opened;
-    const { isUserAuthored } = SOURCES[from];
+    const { isUserAuthored = false } = SOURCES[from];
     const step = { text, edit, isUserAuthored, isFromLesson: from === 'lesson' };
     return { history: withPlayhead(withStep(opened.baseHistory ?? history, step), at) };
   },
@@ -138,7 +150,7 @@ const REDUCERS = {
     comparison,
     preview,
     scenario,
-    notices: notices.filter(({ key }) => !state.lesson?.rules.unusedKeys.includes(key ?? '')),
+    notices: notices.filter(({ key }) => !state.rules.unusedKeys?.includes(key ?? '')),
     edit: currentStep(state.history)?.edit ?? null,
     ...lookAtNewRun(state, preview),
   }),
@@ -213,7 +225,9 @@ const REDUCERS = {
   theme: (_, { theme }) => ({ theme }),
   dialog: (_, { dialog }) => ({ dialog, playing: false }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),
-  lesson: (state, { change }) => ({ lesson: change && withLessonChange(state.lesson, change) }),
+  lesson: (_, { lesson, rules }) => ({ lesson, rules }),
+  freePlay: () => NO_LESSON,
+  refuseMove: ({ lesson }, { problem }) => ({ lesson: lesson && { ...lesson, problem } }),
   programsLoaded: (_, { programs }) => ({ programs }),
   editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),
   notice: (state, { notice }) => ({
@@ -223,13 +237,24 @@ const REDUCERS = {
 };
 
 /**
+ * Whether the rules forbid an action.
+ * @param {State} state
+ * @param {Action} action
+ */
+function isForbidden({ rules }, action) {
+  if (action.type === 'dialog') return action.dialog === 'settings' && !rules.canEditFreely;
+  const selectsMessage = action.type === 'select' && action.target?.kind === 'message';
+  return rules.isFrozen && (selectsMessage || ['play', 'seek', 'tick'].includes(action.type));
+}
+
+/**
  * Applies an action to the state.
  * @param {State} state
  * @param {Action} action
  * @returns {State} the same object when nothing changed
  */
 export function reduce(state, action) {
-  if (isBlockedByLesson(state, action)) return state;
+  if (isForbidden(state, action)) return state;
   const change = /** @type {(state: State, action: Action) => Partial<State>} */ (
     REDUCERS[action.type]
   )(state, action);

@@ -32,14 +32,13 @@
 
 /**
  * After any edit, the run plays from the moment at which the edit takes effect. If the user prefers
- * reduced motion, the run pauses there instead, except in a lesson, whose task waits for the
- * run's end. A lesson's step may instead have one tick at which all its edits are shown.
+ * reduced motion, the run pauses there instead, except where each move is played in full. The
+ * rules may instead name one tick at which all edits are shown.
  * @type {NonNullable<Source['start']>}
  */
-function startAtEdit({ edit, prefersReducedMotion }, { lesson }) {
-  const at = lesson?.rules.editTick ?? null;
-  if (at !== null) return { at, play: false };
-  return { at: edit?.tick ?? 0, play: lesson !== null || !prefersReducedMotion };
+function startAtEdit({ edit, prefersReducedMotion }, { rules }) {
+  if (rules.editTick !== undefined) return { at: rules.editTick, play: false };
+  return { at: edit?.tick ?? 0, play: !rules.canEditFreely || !prefersReducedMotion };
 }
 
 /** @type {Source} */

@@ -5,6 +5,7 @@
 // to one view.
 
 import { NO_HISTORY, withPlayhead } from './history.js';
+import { FREE_PLAY } from './rules.js';
 import { decodeValue } from '../trace/scenario.js';
 import { clamp } from '../trace/clamp.js';
 
@@ -12,6 +13,7 @@ import { clamp } from '../trace/clamp.js';
 /** @import { Assignment, Grade, ParsedScenario } from '../pkg/types.js' */
 /** @import { FaultEdit } from './fault-schedule.js' */
 /** @import { LessonState } from './lesson-state.js' */
+/** @import { Rules } from './rules.js' */
 /** @import { History } from './history.js' */
 
 /**
@@ -174,6 +176,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {Check} check
  * @property {History} history the undo history
  * @property {LessonState | null} lesson the open lesson, or null
+ * @property {Rules} rules what the page shows and allows
  * @property {Comparison | null} comparison
  */
 
@@ -203,7 +206,8 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName }
  *   | { type: 'check', change: Partial<Check> }
- *   | { type: 'lesson', change: Partial<LessonState> | null }
+ *   | { type: 'lesson', lesson: LessonState, rules: Rules } | { type: 'freePlay' }
+ *   | { type: 'refuseMove', problem: string }
  *   | { type: 'notice', notice: Notice }
  *   | { type: 'dismiss', notice: Notice }} Action
  */
@@ -266,11 +270,9 @@ export const INITIAL_STATE = Object.freeze({
   program: { text: '', isRestored: false, error: null, assignment: null },
   check: NO_CHECK,
   lesson: null,
+  rules: FREE_PLAY,
   comparison: null,
 });
-
-/** @type {readonly import('../trace/run.js').Run[]} */
-const NO_RUNS = [];
 
 /**
  * Returns the runs that are shown side by side, in a lesson step or because the user compares two
@@ -278,8 +280,8 @@ const NO_RUNS = [];
  * @param {State} state
  * @returns
  */
-export const sideBySideRuns = ({ lesson, comparison }) =>
-  lesson?.runs ?? (comparison?.runs.length === 2 ? comparison.runs : NO_RUNS);
+export const sideBySideRuns = ({ rules, comparison }) =>
+  rules.canEditFreely && comparison?.runs.length === 2 ? comparison.runs : rules.runs;
 
 /**
  * The longest of the displayed runs, which determines the playback speed.

@@ -16,7 +16,6 @@ import {
   effectiveTick,
 } from '../store/fault-schedule.js';
 import { currentRunAtPlayhead, outdatedEditAction } from '../store/commands/edits.js';
-import { allowsMoves, stepShowsPart } from '../store/lesson-state.js';
 import { selectAction } from '../store/state.js';
 import { isClient, nonClientCount } from '../trace/client-commands.js';
 import { recordedOutcome } from '../trace/decode.js';
@@ -26,7 +25,7 @@ import { literalOf, sentValue, valueNames } from '../trace/votes.js';
 import { nodePhraseFor, nodesPhrase } from './names.js';
 import { letterLabel, valueMarkup, plainText } from './values.js';
 import { eventText } from './events.js';
-import { defineView, withSubmittedValue, withInputValue } from './view.js';
+import { withSubmittedValue, withInputValue } from './view.js';
 import { hasOnlyRounds } from '../trace/lockstep.js';
 import { MS, tickOf } from '../trace/time.js';
 import { linkButton } from './buttons.js';
@@ -35,7 +34,6 @@ import { linkButton } from './buttons.js';
 /** @import { Fault, FaultEdit, FaultTiming, RunAtPlayhead } from '../store/fault-schedule.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
-/** @import { Mount } from './view.js' */
 
 /**
  * What the buttons that add faults need in order to be rendered. The `run` and `now` here are for
@@ -288,7 +286,7 @@ export function canTimeOut(menu, node) {
  * that they keep their positions during playback.
  * @param {Menu} menu
  */
-function timeoutButtons(menu) {
+export function timeoutButtons(menu) {
   /** @param {number} node */
   function button(node) {
     const note = isAtEnd(menu) ? 'over' : canTimeOut(menu, node) ? 'now' : 'no-timer';
@@ -321,20 +319,6 @@ export function nodeFaultMenu(store, run, node, commands) {
       ${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}${cutForm(menu, node)}</details>`;
   return faultSection('node', t('fault-title'), body);
 }
-
-/**
- * Mounts the buttons for a lesson step in which the user fires the nodes' timers or chooses the
- * winners of the lottery.
- * @type {Mount<Pick<Commands, 'editRun'>>}
- */
-export const lessonButtons = defineView(({ store }, commands) => ({
-  reads: ['lesson', 'now', store.run],
-  render(state) {
-    const menu = allowsMoves(state) && createMenuContext(store, commands);
-    if (menu && stepShowsPart(state, 'winners')) return menu.run.ui.lesson?.winnerButtons?.(menu);
-    return menu && stepShowsPart(state, 'timeouts') ? timeoutButtons(menu) : nothing;
-  },
-}));
 
 /**
  * Returns true if the user can apply a fault to a message. This is not possible for lost, withheld,

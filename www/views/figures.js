@@ -8,7 +8,7 @@
 
 import { wrapText } from '../draw/text-layout.js';
 import { t } from '../i18n/index.js';
-import { withFollowedNode } from '../store/lesson-state.js';
+import { withFollowedNode } from '../store/followed-node.js';
 import { sideBySideRuns } from '../store/state.js';
 import { FIGURE_SIZE } from '../ui/picture.js';
 import { comparisonCaption } from './comparison.js';

@@ -26,13 +26,14 @@ export const mount = defineView(({ store, query }, { commands }) => {
   }
 
   return {
-    reads: ['check', 'preview', 'lesson', 'phase', 'programs', store.run],
+    reads: ['check', 'preview', 'rules', 'phase', 'programs', store.run],
     render(state, run) {
       // The search works by adding faults, which is impossible in a run that is too large to
       // simulate message by message.
       const isTooLarge = state.phase === 'refused' || run?.trace.header.has_messages === false;
       const parsed = usableSettings(state);
-      if (state.lesson || !parsed || isTooLarge || state.ui?.guaranteesNothing) return nothing;
+      if (!state.rules.canEditFreely || !parsed || isTooLarge || state.ui?.guaranteesNothing)
+        return nothing;
       const view = state.programs?.checkView;
       const result = view?.searchResult(state);
       const hasFailed = Boolean(run?.report.violations.length);

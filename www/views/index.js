@@ -10,6 +10,7 @@ import * as story from './story/list.js';
 /** @import { View } from '../store/algorithm-ui.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
+/** @import { Mount } from '../ui/view.js' */
 
 /** @typedef {{ commands: import('../store/commands/index.js').Commands }} ViewServices */
 
@@ -19,8 +20,9 @@ export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 /**
  * Creates a view whose code is loaded when it is first opened. The translations in the `later`
  * group are loaded along with it.
- * @param {(state: State) => Promise<{ mount: View }>} load
- * @returns {View}
+ * @template Services
+ * @param {(state: State) => Promise<{ mount: Mount<Services> }>} load
+ * @returns {Mount<Services>}
  */
 export const lazyView = (load) => (el, store, services) => {
   /** @type {(() => void) | null} */
@@ -42,11 +44,10 @@ const editor = lazyView(({ programs }) =>
 const lazyWorlds = lazyView(() => import('./worlds.js'));
 
 /**
- * The view that shows several runs side by side. It replaces the stage while the user compares two
- * runs, and in some lesson steps.
+ * The view that replaces the stage while the user compares two runs.
  */
-export const worlds = switchView(({ lesson, comparison }) =>
-  lesson?.show.worlds.length || comparison ? lazyWorlds : null,
+export const worlds = switchView(({ rules, comparison }) =>
+  rules.canEditFreely && comparison ? lazyWorlds : null,
 );
 
 /**

@@ -4,7 +4,6 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { comparableStep, currentStep, reachableStep } from '../store/history.js';
-import { stepShowsPart } from '../store/lesson-state.js';
 import { iconButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
@@ -14,9 +13,9 @@ import { defineView } from '../ui/view.js';
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView((_, { commands }) => ({
-  reads: ['history', 'comparison', 'lesson', 'opened'],
+  reads: ['history', 'comparison', 'rules', 'opened'],
   render(state) {
-    const { history, comparison, lesson } = state;
+    const { history, comparison, rules } = state;
     const previous = reachableStep(state, -1);
     const next = reachableStep(state, 1);
     const compare = html`<button data-action="compare" aria-pressed=${comparison !== null}
@@ -34,8 +33,9 @@ export const mount = defineView((_, { commands }) => ({
       historyButton('undo', previous, 'Control+Z'),
       historyButton('redo', next, 'Control+Shift+Z'),
     ];
-    // Lies and chosen winners in a lesson have their own ways back, and a phone has room for one button.
-    if (lesson) return previous && stepShowsPart(state, 'actions') ? historyButtons[0] : nothing;
+    // Lies and chosen winners have their own ways back, and a phone has room for one button.
+    if (!rules.canEditFreely)
+      return previous && rules.parts.includes('actions') ? historyButtons[0] : nothing;
     return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? historyButtons : nothing}`;
   },
 }));

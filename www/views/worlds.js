@@ -1,11 +1,8 @@
-// Shows several runs side by side at the same playhead: the variants of a lesson step (called
-// worlds), or the two sides of a comparison. Each run is drawn as a small stage with its verdict.
-// In a lesson, the algorithm's UI can supply its own drawing.
+// Shows several runs side by side at the same playhead: the variants of a run (called worlds), or
+// the two sides of a comparison. Each run is drawn as a small stage below its caption.
 
 import { html, nothing } from 'lit';
-import { propertyTitle } from '../i18n/core-texts.js';
-import { hasTranslation, t } from '../i18n/index.js';
-import { withFollowedNode } from '../store/lesson-state.js';
+import { withFollowedNode } from '../store/followed-node.js';
 import { sideBySideRuns } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
@@ -15,11 +12,9 @@ import { describeNode, drawFrame, buildFrame, createLayoutCache } from './stage/
 import { buildScene } from './stage/scene.js';
 import { chooseOnStage } from './stage/pointer.js';
 import { hitTest } from './stage/targets.js';
-import { definitionText, reasonText, shownVerdict } from './verdicts.js';
 
 /** @import { Size } from '../draw/pen.js' */
 /** @import { Verdict } from '../pkg/types.js' */
-/** @import { Show } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Picture } from '../ui/picture.js' */
@@ -31,9 +26,9 @@ import { definitionText, reasonText, shownVerdict } from './verdicts.js';
  * @typedef {{ name: string, title: string, verdict?: Verdict, label?: string, text?: string }} Caption
  */
 /**
- * What an algorithm's UI adds to the side-by-side runs of a lesson.
+ * What an algorithm's UI adds to worlds.
  * @typedef {object} WorldParts
- * @property {(world: World, size: Size, show: Show) => Picture['draw'] | null} draw a drawing that
+ * @property {(world: World, size: Size) => Picture['draw'] | null} draw a drawing that
  *   replaces the stage
  * @property {(world: World) => string | null} describe what a screen reader says of that drawing, if
  *   not the state of each node
@@ -42,90 +37,43 @@ import { definitionText, reasonText, shownVerdict } from './verdicts.js';
  * @property {string} verdictKey the translation whose attributes explain the verdict of each
  *   property. A property without an attribute gets the standard explanation
  * @property {(world: World) => unknown} below content below one run's picture
- * @property {(worlds: World[], show: Show) => unknown} footer content below all runs
+ * @property {(worlds: World[]) => unknown} footer content below all runs
  */
 
 /** At most this many nodes of each run are described to screen readers. */
 const DESCRIBED_NODES_MAX = 12;
 
 /**
- * Finds a property that a run has violated by the given tick.
- * @param {Run} run
- * @param {number} tick
- * @returns {string | null} the first violated property
- */
-export const firstViolatedProperty = ({ trace, index }, tick) =>
-  trace.header.properties.find(({ name }) => index.verdict(tick, name).violation)?.name ?? null;
-
-/**
- * Returns the runs to show side by side. Until a question's run is ready they are shown at tick 0,
- * because the playhead may still be where the lesson's previous step left it.
+ * Returns the runs to show side by side. A frozen run is shown at tick 0 until it is ready, because
+ * the playhead may still be where the previous run left it.
  * @param {State} state
  * @returns {World[]}
  */
 function displayedWorlds(state) {
-  const { lesson } = state;
-  const tick = lesson?.phase === 'asking' && state.phase !== 'ready' ? 0 : state.now;
+  const { rules, comparison } = state;
+  const tick = rules.isFrozen && state.phase !== 'ready' ? 0 : state.now;
   return sideBySideRuns(state).map((run, i, runs) => {
     // When two runs are compared, only the second can have a selected node or message, because the
     // side panel describes only that run.
-    const selection = !lesson && i === 1 ? state.selection : null;
+    const selection = comparison && i === 1 ? state.selection : null;
     const picked = selection && state.picked;
     const stage = withFollowedNode(state, runs[runs.length - 1]);
     const scene = buildScene(run, { ...state, now: tick, stage, selection, picked, hover: null });
-    const groupSize = lesson?.show.worlds[i]?.groupSize ?? 1;
+    const groupSize = rules.worlds[i]?.groupSize ?? 1;
     return { run, tick, groupSize, scene };
   });
 }
 
 /**
- * The caption of a lesson's side-by-side run. It has one verdict: a violation, or else that of the
- * most important property.
- * @param {Show} show
  * @param {World} world
  * @param {number} i
- * @returns {Caption}
+ * @param {Caption} caption
+ * @param {WorldParts} [parts]
  */
-function lessonCaption(show, world, i) {
-  const { run, tick } = world;
-  const { header } = run.trace;
-  const number = show.worlds.length > 1 ? t('worlds-number', { world: i + 1 }) : '';
-  const heading = { name: number, title: show.worlds[i]?.label };
-  const parts = run.ui.lesson?.world;
-  const name =
-    firstViolatedProperty(run, tick) ?? parts?.property(world) ?? header.properties[0]?.name;
-  const property = header.properties.find((candidate) => candidate.name === name);
-  const { verdict, violation } = shownVerdict(run, tick, name);
-  if (!property || (verdict !== 'held' && !violation)) return heading;
-  const specificId = parts ? `${parts.verdictKey}.${name}` : '';
-  const explanation = violation ? reasonText(header, violation) : definitionText(property);
-  const label = t('worlds-verdict', { name, property: propertyTitle(name), verdict });
-  return {
-    ...heading,
-    verdict,
-    label,
-    text: hasTranslation(specificId) ? t(specificId, { verdict }) : explanation,
-  };
-}
-
-/**
- * @param {State} state
- * @param {World} world
- * @param {number} i
- */
-function card(state, world, i) {
+function card(world, i, { name, title, verdict, label, text = '' }, parts) {
   const { run, scene } = world;
-  const { lesson } = state;
-  const {
-    name,
-    title,
-    verdict,
-    label,
-    text = '',
-  } = lesson ? lessonCaption(lesson.show, world, i) : comparisonCaption(state, i);
   const describedCount = Math.min(run.trace.header.n, DESCRIBED_NODES_MAX);
   const nodes = Array.from({ length: describedCount }, (_, id) => describeNode(scene, id));
-  const parts = lesson ? run.ui.lesson?.world : undefined;
   const verdictLine =
     verdict &&
     html`<p class="world-${verdict}">${icons.verdict[verdict]}
@@ -137,50 +85,58 @@ function card(state, world, i) {
     ${parts?.below(world)}</li>`;
 }
 
-/** @type {import('../store/algorithm-ui.js').View} */
-export const mount = defineView(({ el, store, update, signal }) => {
-  // A narrow stage has room for only one of the side-by-side runs, so repaint when the user chooses
-  // another.
-  el.closest('.stage')?.addEventListener('change', update, { signal });
-  const cachedLayout = createLayoutCache();
-  /** @type {(world: World, size: Size) => Frame} */
-  const frameFor = ({ scene }, size) => buildFrame(scene, cachedLayout(scene, size));
+/**
+ * Creates a view of side-by-side runs.
+ * @param {(state: State, i: number, world: World) => Caption} captionOf
+ * @param {(run: Run) => WorldParts | undefined} [partsOf]
+ * @returns {import('../store/algorithm-ui.js').View}
+ */
+export const worldsView = (captionOf, partsOf) =>
+  defineView(({ el, store, update, signal }) => {
+    // A narrow stage has room for only one of the side-by-side runs, so repaint when the user chooses
+    // another.
+    el.closest('.stage')?.addEventListener('change', update, { signal });
+    const cachedLayout = createLayoutCache();
+    /** @type {(world: World, size: Size) => Frame} */
+    const frameFor = ({ scene }, size) => buildFrame(scene, cachedLayout(scene, size));
 
-  /**
-   * Handles a click. In the second run of a comparison it selects as on the stage.
-   * @param {MouseEvent} event
-   */
-  function choose(event) {
-    const canvas = /** @type {HTMLElement} */ (event.target);
-    const world = displayedWorlds(store.state())[1];
-    if (store.state().lesson || !world || canvas.dataset.world !== '1') return;
-    const { x, y } = pointerPosition(canvas, event);
-    chooseOnStage(store, hitTest(frameFor(world, measurePictureArea(canvas)), x, y));
-  }
+    /**
+     * Handles a click. In the second run of a comparison it selects as on the stage.
+     * @param {MouseEvent} event
+     */
+    function choose(event) {
+      const canvas = /** @type {HTMLElement} */ (event.target);
+      const world = displayedWorlds(store.state())[1];
+      if (!store.state().comparison || !world || canvas.dataset.world !== '1') return;
+      const { x, y } = pointerPosition(canvas, event);
+      chooseOnStage(store, hitTest(frameFor(world, measurePictureArea(canvas)), x, y));
+    }
 
-  return {
-    responsive: true,
-    render(state) {
-      const worlds = displayedWorlds(state);
-      const show = state.lesson?.show;
-      if (!show && worlds.length === 0) return nothing;
-      return html`<div class="worlds" data-count=${worlds.length} ?data-comparison=${!show}
+    return {
+      responsive: true,
+      render(state) {
+        const worlds = displayedWorlds(state);
+        const isComparison = state.rules.worlds.length === 0;
+        if (isComparison && worlds.length === 0) return nothing;
+        return html`<div class="worlds" data-count=${worlds.length} ?data-comparison=${isComparison}
           @click=${choose}>
-        <ol>${worlds.map((world, i) => card(state, world, i))}</ol>
-        ${show && worlds[0]?.run.ui.lesson?.world?.footer(worlds, show)}</div>`;
-    },
-    updated(state) {
-      const worlds = displayedWorlds(state);
-      el.querySelectorAll('canvas').forEach((canvas, i) => {
-        if (canvas.clientWidth === 0 || canvas.clientHeight === 0) return;
-        const size = measurePictureArea(canvas);
-        const customDraw =
-          state.lesson && worlds[i].run.ui.lesson?.world?.draw(worlds[i], size, state.lesson.show);
-        paintCanvas(canvas, {
-          size,
-          draw: customDraw ?? ((pen) => drawFrame(pen, frameFor(worlds[i], size))),
+        <ol>${worlds.map((world, i) => card(world, i, captionOf(state, i, world), partsOf?.(world.run)))}</ol>
+        ${worlds[0] && partsOf?.(worlds[0].run)?.footer(worlds)}</div>`;
+      },
+      updated(state) {
+        const worlds = displayedWorlds(state);
+        el.querySelectorAll('canvas').forEach((canvas, i) => {
+          if (canvas.clientWidth === 0 || canvas.clientHeight === 0) return;
+          const size = measurePictureArea(canvas);
+          const customDraw = partsOf?.(worlds[i].run)?.draw(worlds[i], size);
+          paintCanvas(canvas, {
+            size,
+            draw: customDraw ?? ((pen) => drawFrame(pen, frameFor(worlds[i], size))),
+          });
         });
-      });
-    },
-  };
-});
+      },
+    };
+  });
+
+/** The two sides of a comparison. */
+export const mount = worldsView(comparisonCaption);

@@ -9,7 +9,7 @@ import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { DEFAULT_TABLE } from '../../../www/algorithms/gossip/table/model.js';
 import { view as paymentTable } from '../../../www/algorithms/gossip/table/view.js';
 import * as votes from '../../../www/algorithms/neighbours/diagram.js';
-import { followedNode } from '../../../www/store/lesson-state.js';
+import { followedNode } from '../../../www/store/followed-node.js';
 import { eventText } from '../../../www/ui/events.js';
 import { runTitle } from '../../../www/ui/names.js';
 import { plainText } from '../../../www/ui/values.js';

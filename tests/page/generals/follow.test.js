@@ -8,7 +8,7 @@ import { cross, pairs, range } from 'd3-array';
 import { setLanguage } from '../../../www/i18n/index.js';
 import { linkFragment, readLook } from '../../../www/store/address.js';
 import { withParams } from '../../../www/trace/scenario.js';
-import { DEFAULT_SHOW, withLessonChange } from '../../../www/store/lesson-state.js';
+import { DEFAULT_SHOW } from '../../../www/lessons/show.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE, selectAction } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
@@ -22,6 +22,7 @@ import { pageWith } from '../support/commands.js';
 import { STAGE_SIZES, stageOf } from '../support/gestures.js';
 import { sceneAt } from '../support/stage.js';
 import { inspect, load, storeAt, textOf } from '../support/store.js';
+import { inLesson } from '../support/lesson-state.js';
 
 /** @import { Mark } from '../claims/observe.js' */
 /** @import { Message } from '../claims/record.js' */
@@ -111,8 +112,11 @@ test('only OM(m) with m > 0 and 6 to 13 generals follows a lieutenant', () => {
 test('the side-by-side worlds of a lesson keep the ring', () => {
   for (const follow of [null, 2]) {
     const show = { ...DEFAULT_SHOW, follow, worlds: [{ label: 'A' }, { label: 'B' }] };
-    const lesson = withLessonChange(null, /** @type {any} */ ({ show }));
-    assert.deepEqual(followedIn(marksIn(frameOf(load(SEVEN), { lesson }))), [], `follow=${follow}`);
+    assert.deepEqual(
+      followedIn(marksIn(frameOf(load(SEVEN), inLesson({ show })))),
+      [],
+      `follow=${follow}`,
+    );
   }
 });
 

@@ -4,12 +4,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reduce } from '../../../www/store/reducer.js';
+import { FREE_PLAY } from '../../../www/store/rules.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
 import { createLessonController } from '../../../www/lessons/controller.js';
 import { fillBlank } from '../../../www/lessons/tasks/tree.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
+import { openPractice, PRACTISED_BLANKS } from '../../../www/lessons/practice.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { lessonPage, withButtons } from '../support/lesson-page.js';
 import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
@@ -31,19 +33,6 @@ async function openLesson(schedule = () => {}) {
   /** @type {string[]} */
   const opened = [];
   const lesson = lessonOf('three-generals');
-  const go = (/** @type {number} */ step) =>
-    store.dispatch({
-      type: 'lesson',
-      change: {
-        name: 'a',
-        step,
-        phase: 'asking',
-        guess: null,
-        answer: null,
-        problems: [],
-        settings: {},
-      },
-    });
   const control = withButtons(
     createLessonController(store, {
       commands: /** @type {any} */ ({
@@ -60,8 +49,7 @@ async function openLesson(schedule = () => {}) {
   );
   await control.open('a', 0);
   opened.length = 0;
-  go(0);
-  return { store, control, go, opened, reply };
+  return { store, control, opened, reply };
 }
 
 test('a lesson that was closed before the answer came stays closed', async () => {
@@ -86,6 +74,33 @@ test('a late answer is not shown in the next step', async () => {
   reply();
   await guessed;
   assert.deepEqual([store.state().lesson?.step, store.state().lesson?.answer], [1, null]);
+});
+
+test('a lesson that another run has closed stays closed, even before the next frame', async () => {
+  const { store, control, opened, reply } = await openLesson();
+  store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
+  const guessed = control.answer('attack');
+  store.dispatch({ type: 'open', text: 'v=2&alg=om&n=7', from: 'example' });
+  reply({ answer: 'retreat', scenario: 'v=2&alg=om&n=4' });
+  await guessed;
+  assert.deepEqual([store.state().lesson, store.state().rules, opened], [null, FREE_PLAY, []]);
+});
+
+test('a lesson leads to the exercise of "Practice" on its topic', async () => {
+  const headings = {};
+  for (const [name, blank] of Object.entries(PRACTISED_BLANKS)) {
+    const { control } = lessonPage();
+    await control.open(name, 0);
+    await openPractice(control, blank);
+    headings[name] = control.step().heading;
+  }
+  assert.deepEqual(headings, {
+    'three-generals': 'The votes in OM(1)',
+    'oral-messages': 'The branches of OM(2)',
+    neighbours: 'A round among neighbours',
+    attacks: 'A double spend',
+    lottery: 'Forks',
+  });
 });
 
 test('a run that arrives after the reader’s answer is still played', async () => {
@@ -118,9 +133,10 @@ for (const [task, phaseAfterwards] of Object.entries({
   });
 
 test('a late solution changes nothing after the lesson was closed', async () => {
-  const { store, control, go, opened, reply } = await openLesson();
+  const { store, control, opened, reply } = await openLesson();
+  await control.go(3);
+  opened.length = 0;
   store.dispatch({ type: 'ready', ticks: 9, n: 3, at: 0 });
-  go(3);
   const shown = control.reveal();
   control.close();
   reply({ answer: 'yes', scenario: null });
@@ -148,9 +164,9 @@ for (const name of sampleOf(lessonNames(), { quick: 4 })) {
       const start = store.state().now;
       control.answer(null);
       await settle();
-      const { playing, now, ticks, lesson } = store.state();
+      const { playing, now, ticks } = store.state();
       // Some steps hide the run. At the end of the run, the panel shows a progress bar.
-      const isAtEnd = lesson?.rules.isStill || start === ticks;
+      const isAtEnd = store.state().rules.isStill || start === ticks;
       assert.ok(isAtEnd ? now === ticks : playing, `step ${index + 1}`);
     }
   });

@@ -84,7 +84,7 @@ async function shownWords(name, index) {
   const { task } = lessonOf(name).steps[index];
   // The runs of a trial are not played before the student has chosen a rule.
   if (task?.kind !== trial) {
-    store.dispatch({ type: 'lesson', change: { phase: 'done' } });
+    control.finish();
     words.push(...whilePlaying());
   }
   if (task?.solution && IS_LONG) {

@@ -10,7 +10,6 @@ import { splitNamedMoment } from '../../../www/trace/scenario.js';
 import { readLink } from '../../../www/platform/link.js';
 import { pack, unpack } from '../../../www/platform/packed-text.js';
 import { reduce } from '../../../www/store/reducer.js';
-import { withLessonChange } from '../../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { parameterNotices } from '../../../www/app/frame.js';
 import { lessonAddress, parseLessonAddress } from '../../../www/store/address.js';
@@ -27,6 +26,7 @@ import { ask, parse } from '../support/core.js';
 import { LESSON_CORE, lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { sampleOf } from '../support/level.js';
 import { createStorage, tabWith } from '../support/storage.js';
+import { inLesson, lessonAction } from '../support/lesson-state.js';
 
 /** @typedef {ReturnType<typeof lessonOf>} Lesson */
 /** @import { Action } from '../../../www/store/state.js' */
@@ -277,15 +277,15 @@ test('HTML in a lesson stays plain text', () => {
  * @param {number} step
  * @returns {LessonState}
  */
-const lessonAt = (name, step) => withLessonChange(null, { name, step, phase: 'done' });
+const lessonAt = (name, step) => inLesson({ name, step, phase: 'done' }).lesson;
 
 test('before the reader has guessed, the page shows no more of the run', () => {
   const asking = reduce(
     { ...INITIAL_STATE, phase: 'ready', ticks: 9 },
-    { type: 'lesson', change: { name: 'x', phase: 'asking' } },
+    lessonAction({ name: 'x', phase: 'asking' }),
   );
-  const playing = reduce(asking, { type: 'lesson', change: { phase: 'playing' } });
-  const closed = reduce(asking, { type: 'lesson', change: null });
+  const playing = reduce(asking, lessonAction({ phase: 'playing' }));
+  const closed = reduce(asking, { type: 'freePlay' });
   /** @type {Action[]} */
   const telling = [
     { type: 'seek', now: 9 },
@@ -302,7 +302,7 @@ test('before the reader has guessed, the page shows no more of the run', () => {
 });
 
 test('another run on the page closes the lesson', () => {
-  const open = reduce(INITIAL_STATE, { type: 'lesson', change: { name: 'x' } });
+  const open = reduce(INITIAL_STATE, lessonAction({ name: 'x' }));
   const text = 'v=2&alg=om&n=4';
   assert.notEqual(reduce(open, { type: 'open', text, from: 'lesson' }).lesson, null);
   assert.equal(reduce(open, { type: 'open', text, from: 'example' }).lesson, null);

@@ -48,9 +48,9 @@ async function secondsOf({ store, control, act, watch }, { task, scenario }) {
       assert.ok(now < ticks, `the answer skips the remarks on ${scenario}`);
     seconds += await watch();
   }
-  const { lesson, now, ticks } = store.state();
+  const { lesson, rules, now, ticks } = store.state();
   assert.equal(lesson?.phase, 'done');
-  assert.ok(lesson.rules.isStill || now === ticks, scenario);
+  assert.ok(rules.isStill || now === ticks, scenario);
   return seconds;
 }
 

@@ -6,7 +6,6 @@ import { test } from 'node:test';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { libraryAlgorithm } from '../../../www/programs/library.js';
 import { lieEntry, faultyMessageGroups } from '../../../www/store/fault-schedule.js';
-import { withLessonChange } from '../../../www/store/lesson-state.js';
 import { parseParams, splitNamedMoment, withParams } from '../../../www/trace/scenario.js';
 import { MS } from '../../../www/trace/time.js';
 import { findPhases } from '../../../www/views/spacetime/phases.js';
@@ -15,6 +14,7 @@ import { lessonOf, lessonText } from '../support/lessons.js';
 import { slowTest } from '../support/slow-test.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
+import { inLesson } from '../support/lesson-state.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
 
@@ -183,8 +183,8 @@ function pictureAt(name, step, tick, size) {
   const run = load(scenarioOf(name, step));
   const { ticks } = run.trace.header;
   const { show, remarks } = lessonOf(name).steps[step - 1];
-  const lesson = withLessonChange(null, { show, remarks, phase: 'done' });
-  return draw(sceneAt(run, { lesson, ticks, now: Math.min(tick, ticks), phase: 'ready' }), size)
+  const lesson = inLesson({ show, remarks, phase: 'done' });
+  return draw(sceneAt(run, { ...lesson, ticks, now: Math.min(tick, ticks), phase: 'ready' }), size)
     .text;
 }
 

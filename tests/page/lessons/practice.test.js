@@ -9,7 +9,6 @@ import { setLanguage } from '../../../www/i18n/index.js';
 import { withExercise } from '../../../www/lessons/exercise.js';
 import { isRight } from '../../../www/lessons/tasks/worksheet.js';
 import { linkFragment } from '../../../www/store/address.js';
-import { isTaskOpen } from '../../../www/store/lesson-state.js';
 import { buildFrame, describeNode, layOut } from '../../../www/views/stage/frame.js';
 import { buildScene, fromLayers, withoutAnswers } from '../../../www/views/stage/scene.js';
 import { stageFigure } from '../../../www/views/stage/view.js';
@@ -60,10 +59,10 @@ async function forEachDraw(index, check, draws = DRAWS) {
  * @param {Page} page
  */
 function stageOf({ store, control }, size = SIZES[0]) {
-  const { show, rules } = control.state();
+  const { show } = control.step();
   if (show.view === 'none') return null;
   const whole = buildScene(/** @type {Run} */ (store.run()), store.state());
-  const scene = rules.hidesMessages && isTaskOpen(store.state()) ? withoutAnswers(whole) : whole;
+  const scene = store.state().rules.hidesAnswers ? withoutAnswers(whole) : whole;
   const frame = buildFrame(scene, layOut(scene, size));
   const described = fromLayers(frame, 'describe')[0];
   return {

@@ -6,7 +6,7 @@ import { range } from 'd3-array';
 import { NODE_MOVES, toggleEdges } from '../../../www/algorithms/neighbours/actions.js';
 import { readLesson } from '../../../www/lessons/check.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
-import { movesLeft } from '../../../www/store/lesson-state.js';
+import { movesLeft } from '../../../www/store/move-limit.js';
 import { parseParams, splitList, withParams } from '../../../www/trace/scenario.js';
 import { drawFrame } from '../../../www/views/stage/frame.js';
 import { allowedGestures, targetsOf } from '../../../www/views/stage/targets.js';
@@ -18,6 +18,7 @@ import { LESSON_CORE, lessonOf, lessonText } from '../support/lessons.js';
 import { AT_REST, troublesOf } from '../support/placed.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
+import { inLesson } from '../support/lesson-state.js';
 
 /** @import { Edit } from '../../../www/store/fault-schedule.js' */
 
@@ -123,9 +124,9 @@ for (const [index, [last, ...others], editOf] of PUZZLES) {
     async function move(node) {
       await commands.editRun(editOf(node));
       await settle();
-      const { lesson, scenario, now, playing, notices } = store.state();
+      const { rules, scenario, now, playing, notices } = store.state();
       assert.deepEqual([now, playing, notices], [15_000, false, []], scenario);
-      return lesson?.rules.limit && movesLeft(lesson.rules.limit, scenario);
+      return rules.limit && movesLeft(rules.limit, scenario);
     }
     for (const node of others) await move(node);
     assert.equal(await move(index === MINORITY ? 3 : 2), 0);
@@ -245,7 +246,8 @@ test('after a failed try, one press on another node moves the mask there', async
 
 test('faces show no expression while a question or a puzzle is open', async () => {
   /** @param {import('../../../www/store/state.js').State['lesson']} lesson */
-  const hasExpressions = (lesson) => sceneAt(load(steps[0].scenario), { lesson }).hasExpressions;
+  const hasExpressions = (lesson) =>
+    sceneAt(load(steps[0].scenario), inLesson(lesson)).hasExpressions;
   for (const step of [0, MINORITY]) {
     const { store, control } = lessonPage();
     await control.open('neighbours', step);

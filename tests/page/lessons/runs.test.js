@@ -5,7 +5,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
-import { withLessonChange } from '../../../www/store/lesson-state.js';
 import {
   parseParams,
   isSameRunScenario,
@@ -25,6 +24,7 @@ import { draw, sceneAt } from '../support/stage.js';
 import { libraryAlgorithm } from '../../../www/programs/library.js';
 import { buildCard } from '../../../www/programs/cards/content.js';
 import { chainOf } from '../../../www/algorithms/lottery/chain.js';
+import { inLesson } from '../support/lesson-state.js';
 
 /**
  * @param {string} name
@@ -232,8 +232,8 @@ test('even a low tree shows the reports of the selected branch, and their count'
 test('while a remark is read, the block tree already shows what it tells', () => {
   const run = runOf('selfish-mining', 0);
   const { remarks, show } = lessonOf('selfish-mining').steps[0];
-  const lesson = withLessonChange(null, { remarks, show, phase: 'done' });
-  const state = { phase: 'ready', lesson, playing: true, ticks: run.trace.header.ticks };
+  const lesson = inLesson({ remarks, show, phase: 'done' });
+  const state = { phase: 'ready', ...lesson, playing: true, ticks: run.trace.header.ticks };
   const shown = momentsOf('selfish-mining', 0).map(
     (now) => draw(sceneAt(run, { ...state, now })).text.match(/leads by \d/)?.[0],
   );

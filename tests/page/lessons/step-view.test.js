@@ -8,14 +8,13 @@ import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
 import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
 import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { readLesson } from '../../../www/lessons/check.js';
-import { worldScenario } from '../../../www/lessons/show.js';
+import { DEFAULT_SHOW, worldScenario } from '../../../www/lessons/show.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
-import { withLessonChange, DEFAULT_SHOW } from '../../../www/store/lesson-state.js';
 import { parseParams, splitNamedMoment, withParams } from '../../../www/trace/scenario.js';
 import { NO_PROPOSAL } from '../../../www/trace/votes.js';
 import { resultLine } from '../../../www/algorithms/generals/inbox.js';
 import { hasSameInbox } from '../../../www/algorithms/generals/worlds/parts.js';
-import { firstViolatedProperty } from '../../../www/views/worlds.js';
+import { firstViolatedProperty } from '../../../www/lessons/worlds.js';
 import { ask, reportTree } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { LESSON_CORE, lessonOf } from '../support/lessons.js';
@@ -23,6 +22,7 @@ import { slowTest } from '../support/slow-test.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load, sentenceAt } from '../support/store.js';
 import { markupOf } from '../support/template.js';
+import { inLesson } from '../support/lesson-state.js';
 
 /** @param {string} name */
 const stepsOf = (name) => lessonOf(name).steps;
@@ -39,9 +39,7 @@ const worldsWith = (choice) =>
  * @param {object} change
  * @returns {object} a state with a step that shows this
  */
-const showing = (change) => ({
-  lesson: withLessonChange(null, { show: { ...DEFAULT_SHOW, ...change } }),
-});
+const showing = (change) => inLesson({ show: { ...DEFAULT_SHOW, ...change } });
 
 test('each of the four rules for three generals fails in some world', () => {
   const broken = RULES.task.choices.map((/** @type {{ value: string }} */ { value }) =>
@@ -143,8 +141,8 @@ test('the table highlights the column of the general that a remark is about', ()
   const run = load(SIX.scenario);
   const { ticks } = run.trace.header;
   const columns = SIX.remarks.map((remark) => {
-    const lesson = withLessonChange(null, { show: SIX.show, remarks: [remark], phase: 'done' });
-    const { text } = draw(sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson }));
+    const lesson = inLesson({ show: SIX.show, remarks: [remark], phase: 'done' });
+    const { text } = draw(sceneAt(run, { phase: 'ready', now: ticks, ticks, ...lesson }));
     return text.match(/data-branch="(\d+)"/)?.[1];
   });
   assert.deepEqual(columns, [undefined, '1', '3']);
@@ -177,8 +175,8 @@ test('the tree opens only the branch that a remark is about', () => {
   const { ticks } = run.trace.header;
   const size = { width: 400, height: 800 };
   const reports = [SEVEN.remarks, []].map((remarks) => {
-    const lesson = withLessonChange(null, { show: SEVEN.show, remarks, phase: 'done' });
-    const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson });
+    const lesson = inLesson({ show: SEVEN.show, remarks, phase: 'done' });
+    const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, ...lesson });
     const { pen, tree } = svgPen(size, LIGHT_PALETTE);
     treePicture(scene, reportTree(ticks, 2), size).draw(pen);
     return new Set(serializeSvg(tree).match(/data-message="\d+"/g)).size;

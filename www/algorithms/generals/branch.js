@@ -47,8 +47,8 @@ function parseBranch({ trace: { header } }, name) {
  * @returns {Branch | null} null if no branch is selected
  */
 export function selectedBranch(scene) {
-  const { options, followedNode, storyNode, focus } = scene;
-  const remarked = focus && followedNode !== null && (storyNode ?? focus.node);
+  const { options, followedNode, storyNode, remarkedNode, rules } = scene;
+  const remarked = rules.followsStory && followedNode !== null && (storyNode ?? remarkedNode);
   const name =
     options.branch ?? (remarked && remarked !== followedNode && branchName([COMMANDER, remarked]));
   return name && hasBranches(scene) ? parseBranch(scene, name) : null;

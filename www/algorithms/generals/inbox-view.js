@@ -230,12 +230,12 @@ export const mount = defineView((host, { commands }) => {
       const treeScene = withOpenBranch(scene, node);
       treeToDraw = tree && { scene: treeScene, tree };
       const { side, top } = campPlace(run.trace.header.n, node);
-      // Only lessons show the line with the vote counts and the decision. The tab "Details" already
-      // states both in its explanation.
+      // The tab "Details" states the vote counts and the decision in its explanation, so they need
+      // a line of their own only where there are no tabs.
       return html`<div class="inbox" ?data-strip=${isStrip(el)}
         data-side=${side} .style=${`--camp: ${top}%`} @click=${onClick}
         >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(treeScene, node, tree, TREE_HEIGHT)}
-        ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;
+        ${state.rules.hasTabs ? nothing : resultLine(run, state.now, node)}</div>`;
     },
     updated() {
       if (!treeToDraw || !el.querySelector('svg.tree')) return;

@@ -1,17 +1,17 @@
 // Builds the exercise in which the user works out the majorities in a tree of reports
-// (lessons/tasks/tree.js). The correct answers are the votes and the decision that the core has
+// (lessons/tasks/tree.js). The reports, the votes and the decision are those that the core has
 // recorded.
 
-import { range } from 'd3-array';
+import { sort } from 'd3-array';
 import { capitalize, t } from '../../i18n/index.js';
 import { nodePhrase } from '../../ui/names.js';
 import { valueMarkup } from '../../ui/values.js';
 import { withLegend } from '../../views/stage/legend.js';
 import { branchName } from './branch.js';
 import { treeObstacle } from './exam.js';
-import { messageOutcome, shortName } from './graph/rounds.js';
+import { shortName } from './graph/rounds.js';
 import { treeLegendEntries } from './inbox-view.js';
-import { COMMANDER, messagesTo } from './orders.js';
+import { COMMANDER } from './orders.js';
 import { hideMajorities, treePicture } from './report-tree.js';
 import { votesOf } from './votes.js';
 
@@ -32,21 +32,22 @@ const orderChoices = ({ trace }) =>
   }));
 
 /**
- * What a general has received in the OM(1) that the last general of a path commands: that general's
- * order, and each other one's report of it.
- * @param {Scene} scene
- * @param {number} node
- * @param {number[]} path
+ * What a general has received in a branch: the order of the branch's lieutenant, and each other
+ * one's report of it.
+ * @param {Scene['trace']} trace
+ * @param {number} general
+ * @param {number} lieutenant
  * @returns {Vote[]}
  */
-function reportsTo(scene, node, path) {
-  const relays = range(scene.trace.header.n).filter((id) => id !== node && !path.includes(id));
-  const ids = messagesTo(scene, scene.now, node);
-  return [path, ...relays.map((relay) => [...path, relay])].map((route) => {
-    const id = ids.find((one) => branchName(scene.index.relayPath(one)) === branchName(route));
-    const order = id === undefined ? 'lost' : messageOutcome(scene, id);
-    return { from: route[route.length - 1], order };
-  });
+function reportsTo({ header, reports }, general, lieutenant) {
+  const { node, branch, from, value, missing } = reports;
+  const rows = [...node.keys()].filter(
+    (row) => node[row] === general && branch[row] === lieutenant,
+  );
+  return sort(rows, (row) => (from[row] === lieutenant ? -1 : from[row])).map((row) => ({
+    from: from[row],
+    order: missing[row] ? 'lost' : header.values[value[row]],
+  }));
 }
 
 /**
@@ -106,7 +107,7 @@ export function treeExercise(scene, node) {
       ...branches.map(({ from, value }) =>
         majorityBlank(scene, 'branch', {
           node: from,
-          votes: reportsTo(scene, node, [COMMANDER, from]),
+          votes: reportsTo(trace, node, from),
           result: value,
         }),
       ),

@@ -33,7 +33,7 @@ function removeButton(run, commands, ends) {
 
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store }, { commands }) => ({
-  reads: ['lesson', 'comparison', 'picked', 'brush', 'editPreview', store.run],
+  reads: ['rules', 'comparison', 'picked', 'brush', 'editPreview', store.run],
   render(state, run) {
     const { brush, editPreview } = state;
     const isEditable = allowedGestures(state).includes('edges');

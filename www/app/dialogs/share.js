@@ -107,14 +107,14 @@ export function createShareDialog(store, { href, commands }, redraw) {
     },
     body() {
       const link = currentLink();
-      const { lesson } = store.state();
+      const { lesson, rules } = store.state();
       const digest = store.run()?.report.digest;
       const isLong = link ? link.length > MAIL_LINK_LENGTH_MAX : hasAddress();
       const tooLongNotice = hasAddress()
         ? html`<p>${t('share-too-long', { max: LINK_LENGTH_MAX })}</p>`
         : nothing;
       return html`${link ? linkSection(link) : tooLongNotice}
-        ${lesson ? nothing : section('export', exportSection(link ?? shareFragment(store)), isLong)}
+        ${rules.canEditFreely ? section('export', exportSection(link ?? shareFragment(store)), isLong) : nothing}
         ${link && section('embed', embedSection.render(href(), link))}
         ${lesson?.fingerprint ? section('homework', homeworkSection?.(lesson, saveStatus), false, loadHomework) : nothing}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;

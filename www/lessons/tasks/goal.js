@@ -8,12 +8,6 @@ import { errorText, requestErrorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
 import { programIn } from '../../programs/library.js';
-import {
-  allowsMoves,
-  isWaiting,
-  NODE_ACTION_PARTS,
-  stepShowsPart,
-} from '../../store/lesson-state.js';
 import { noticeAction } from '../../store/state.js';
 import {
   decodeValue,
@@ -38,10 +32,12 @@ import {
   splitAtMissingLine,
   withSettings,
 } from '../settings.js';
+import { NODE_ACTION_PARTS } from '../show.js';
 import {
   answerButton,
   checkingProgress,
   hasEndedMove,
+  isWaiting,
   taskFeedback,
   taskText,
   watchPart,
@@ -111,7 +107,7 @@ export const goal = {
   firstPhase: 'trying',
   rules: ({ only }) => ({ onlyAction: only, ...(only === 'crash' && { gestures: [] }) }),
   onOpen: pauseForSolution,
-  onMove: (task, control) => judgeMove(task, control),
+  onMove: judgeMove,
   material: (task, control) => (hasMissingLine(task) ? programWithGap(control) : nothing),
   render: (task, control, tools) => html`${taskText(task)}${tools}
     ${hasMissingLine(task) ? missingLineForm(task, control) : nothing}${settingControls(task, control)}
@@ -128,10 +124,6 @@ export const goal = {
     return changeSettings(task, control, parseParams(task.solution), judge);
   },
   countsAfterReveal: () => true,
-  chart: (task, control) => ({
-    key: task.settings[0]?.key,
-    change: (changes) => changeSettings(task, control, changes),
-  }),
 };
 
 /**
@@ -176,14 +168,14 @@ export const canEnterSolution = ({ solution, settings }) =>
  * @param {Goal} task
  * @param {LessonController} control
  */
-async function pauseForSolution(task, { store, commands, step, allow }) {
+async function pauseForSolution(task, { store, commands, step, update }) {
   const current = step();
-  if (!allowsMoves(store.state())) return;
+  if (!store.state().rules.canMove) return;
   const text = withSettings(current.scenario, parseParams(task.solution));
   const solved = await commands.queryOnce({ parse: { text, file: true } }).catch(requestErrorText);
-  if (!store.state().lesson || step() !== current) return;
+  if (step() !== current) return;
   if (typeof solved === 'string') return store.dispatch(noticeAction('E_LESSON', solved));
-  allow({ pauses: solved.parsed?.schedule.map(({ tick }) => tick) ?? [] });
+  update({ allowed: { pauses: solved.parsed?.schedule.map(({ tick }) => tick) } });
 }
 
 /**
@@ -216,10 +208,9 @@ const afterTheRun = (answer) => ({ answer, phase: answer === 'yes' ? 'playing' :
 export async function changeSettings({ want }, control, changes, judge = atOnce) {
   const { state, step, update } = control;
   const settings = { ...state().settings, ...changes };
-  update({ settings, problem: '', phase: 'checking' });
-  const hasMovedOn = control.watchForMovingOn();
+  const hasMovedOn = control.begin({ settings, problem: '', phase: 'checking' });
   const changedScenario = withSettings(splitNamedMoment(step().scenario).plain, settings);
-  const result = await control.ask(want, changedScenario).catch(requestErrorText);
+  const result = await control.core().ask(want, changedScenario).catch(requestErrorText);
   if (hasMovedOn()) return;
   // The core can reject the change, for example if the user's line of code has an error.
   if (typeof result === 'string') return update({ phase: 'trying', problem: result, runSets: [] });
@@ -237,9 +228,11 @@ export async function changeSettings({ want }, control, changes, judge = atOnce)
  * @param {Judge} [judge]
  */
 export async function judgeMove({ want }, control, settings = {}, judge = afterTheRun) {
-  control.update({ settings, problem: '', answer: null, phase: 'playing' });
-  const hasMovedOn = control.watchForMovingOn();
-  const result = await control.ask(want, control.store.state().scenario).catch(requestErrorText);
+  const hasMovedOn = control.begin({ settings, problem: '', answer: null, phase: 'playing' });
+  const result = await control
+    .core()
+    .ask(want, control.store.state().scenario)
+    .catch(requestErrorText);
   if (hasMovedOn()) return;
   control.update(
     typeof result === 'string' ? { phase: 'trying', problem: result } : judge(result.answer),
@@ -352,7 +345,7 @@ export function goalStatus({ store, state }, advice = t('lesson-not-yet')) {
   const hasTried = Object.keys(settings).length > 0 || hasEndedMove(store.state());
   if (phase !== 'trying' || !hasTried) {
     // Reserve space for the "paused" message, or the timer buttons would move at every pause.
-    return stepShowsPart(store.state(), 'timeouts')
+    return store.state().rules.parts.includes('timeouts')
       ? html`<p class="quiet reserved">${t('lesson-waiting')}</p>`
       : nothing;
   }

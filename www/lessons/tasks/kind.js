@@ -3,7 +3,8 @@
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { RootContent } from 'mdast' */
 /** @import { ReportProblem } from '../../markdown/parse.js' */
-/** @import { LessonState, Rules } from '../../store/lesson-state.js' */
+/** @import { LessonState } from '../../store/lesson-state.js' */
+/** @import { Rules } from '../../store/rules.js' */
 /** @import { Core, ReportLine } from '../check.js' */
 /** @import { LessonController } from '../controller.js' */
 /** @import { Step } from '../parse.js' */
@@ -39,10 +40,10 @@
  *   solve before the task is shown. The solutions are then in the state's `exercise`
  * @property {LessonState['phase']} firstPhase `asking` hides everything that tells the answer
  * @property {unknown} [initialState] the value of `taskState` when the step opens
- * @property {import('../../ui/view.js').Mount<{ control: LessonController }>} [view] the task's own
+ * @property {import('../../ui/view.js').Mount<LessonController>} [view] the task's own
  *   picture, which replaces the stage
- * @property {(task: Task & T, step: Step) => Partial<Rules>} [rules] what the step allows, where that
- *   differs from what its `::show` implies
+ * @property {(task: Task & T, lesson: LessonState, step: Step) => Partial<Rules>} [rules] what the
+ *   step shows and allows, where that differs from what its `::show` implies
  * @property {(task: Task & T, control: LessonController) => Promise<boolean>} [openRun] shows the
  *   step's run, if the task must prepare something first; false if none is shown
  * @property {(task: Task & T, control: LessonController) => unknown} [onOpen] runs when the step's
@@ -65,9 +66,6 @@
  *   or the next part of it, for a presenter
  * @property {(control: LessonController) => boolean} [countsAfterReveal] called before `reveal` if
  *   the user has made an attempt. True if the task still counts towards finishing the lesson
- * @property {(task: Task & T, control: LessonController) =>
- *   import('../../views/many-runs/view.js').LessonAxis} [chart] lets a step's chart change a
- *   setting
  */
 
 export {};

@@ -5,7 +5,6 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { lieEntry, faultyMessageGroups } from '../../store/fault-schedule.js';
-import { ANSWERED_PHASES } from '../../store/lesson-state.js';
 import { parseParams, splitList } from '../../trace/scenario.js';
 import { scheduleValueCode } from '../../trace/votes.js';
 import { lieToggles, roundHeading, groupSubject } from '../../ui/lies.js';
@@ -59,9 +58,9 @@ export const lies = {
     await goal.checkScenario(task, step, core, report);
   },
   /** If the stage has a label for each message, opens at the end, where a click flips a label. */
-  onOpen(task, { store, allow, jumpToEnd }) {
+  onOpen(task, { store, update, jumpToEnd }) {
     if (!hasLabelForEachLie(store, task)) return;
-    allow({ phases: ANSWERED_PHASES, gestures: ['lies'], editTick: Infinity });
+    update({ allowed: { canMove: true, gestures: ['lies'], editTick: Infinity } });
     jumpToEnd();
   },
   onMove(task, control) {
@@ -114,7 +113,7 @@ const choosableGroups = (run, { until }) =>
 function hasLabelForEachLie(store, task) {
   const run = store.run();
   const state = store.state();
-  if (!run || state.lesson?.show.view !== 'stage' || state.lesson.runs.length > 0) return false;
+  if (!run || state.rules.view !== 'stage' || state.rules.runs.length > 0) return false;
   const scene = buildScene(run, { ...state, now: state.ticks });
   const frame = buildFrame({ ...scene, gestures: ['lies'] }, layOut(scene, FIGURE_SIZE));
   const labels = targetsOf(frame).filter(({ edit }) => edit);
@@ -156,7 +155,7 @@ function lieButtons(task, control) {
   const run = (state.phase === 'ready' && control.store.run()) || lastRuns.get(task);
   if (!run) return nothing;
   lastRuns.set(task, run);
-  const { settings, rules } = control.state();
+  const { settings } = control.state();
   const messages = (/** @type {MessageGroup} */ group) => {
     const sender = nodeHeading(state, group.path[group.path.length - 1]);
     const legend = `${sender} · ${groupSubject(run, group) || roundHeading(run, group)}`;
@@ -164,6 +163,6 @@ function lieButtons(task, control) {
   };
   const list = html`<div class="lies">${choosableGroups(run, task).map(messages)}</div>`;
   const foldedList = html`<details class="more-faults"><summary>${t('lesson-lies-list')}</summary>${list}</details>`;
-  return html`${rules.gestures.includes('lies') ? foldedList : list}
+  return html`${state.rules.gestures.includes('lies') ? foldedList : list}
     <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: splitList(settings.schedule).length })}</p>`;
 }

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { movesLeft } from '../../store/lesson-state.js';
+import { movesLeft } from '../../store/move-limit.js';
 import { parseParams } from '../../trace/scenario.js';
 import { button, linkButton } from '../../ui/buttons.js';
 import { numberAttribute } from '../directives.js';
@@ -11,7 +11,7 @@ import { startTick } from '../settings.js';
 import { goal } from './goal.js';
 import { hasEnded, taskText } from './templates.js';
 
-/** @import { MoveLimit } from '../../store/lesson-state.js' */
+/** @import { MoveLimit } from '../../store/move-limit.js' */
 /** @import { LessonController } from '../controller.js' */
 
 /**
@@ -52,14 +52,14 @@ export const puzzle = {
     else if (!setsOnlyKey || movesLeft({ key, moves, scenario }, solution) < 0)
       report(line, t('lesson-problem-moves', { key, moves }));
   },
-  rules: ({ key, moves }, { scenario }) => ({
-    phases: ['trying', 'playing'],
+  rules: ({ key, moves }, { phase, answer }, { scenario }) => ({
+    canMove: phase === 'trying' || phase === 'playing',
     gestures: [key],
     limit: { key, moves, scenario },
     editTick: startTick(scenario),
     // The run may name a strategy for the liar that is yet to be chosen.
     unusedKeys: ['strategy'],
-    isViolationWanted: true,
+    hidesFailures: answer === 'yes',
   }),
   onOpen: undefined,
   /** Shows the end of a failed try for a moment, and then the arrangement again. */
@@ -72,8 +72,7 @@ export const puzzle = {
       const current = step();
       returnTimer = setTimeout(() => {
         returnTimer = null;
-        if (store.state().lesson && step() === current)
-          store.dispatch({ type: 'seek', now: startTick(current.scenario) });
+        if (step() === current) store.dispatch({ type: 'seek', now: startTick(current.scenario) });
       }, FAILED_TRY_MS);
       update({ problem: t('lesson-puzzle.failed') });
     }

@@ -191,7 +191,7 @@ export async function giveAnswer(task, control, guess) {
   if (state().phase !== 'asking') return;
   update({ guess, phase: 'playing', problem: '' });
   const hasMovedOn = control.watchForMovingOn();
-  const finding = findCorrectAnswer(task, scenario, control).catch(requestErrorText);
+  const finding = findCorrectAnswer(task, scenario, control.core()).catch(requestErrorText);
   // If the user answered before the step's run was ready, it must be opened again.
   const isComputed = state().runs.length === step().show.worlds.length;
   if (store.state().phase === 'ready' && isComputed) control.play();

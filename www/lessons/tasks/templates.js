@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
+import { nextActionTick } from '../../store/rules.js';
 import { showsMove } from '../../store/scenario-sources.js';
 import { linkButton } from '../../ui/buttons.js';
 import * as icons from '../../ui/icons.js';
@@ -39,6 +40,12 @@ export const taskFeedback = (isRight, heading, body) =>
 
 /** @param {State} state */
 export const hasEnded = ({ phase, now, ticks }) => phase === 'ready' && now >= ticks;
+
+/**
+ * Whether playback has paused for the user to act.
+ * @param {State} state
+ */
+export const isWaiting = (state) => state.phase === 'ready' && nextActionTick(state) === state.now;
 
 export const checkingProgress = (text = t('lesson-checking')) =>
   html`<label class="working">${text}<progress></progress></label>`;

@@ -5,7 +5,6 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
-import { DEFAULT_SHOW } from '../../store/lesson-state.js';
 import { INITIAL_STATE } from '../../store/state.js';
 import { clamp } from '../../trace/clamp.js';
 import { memoizeLast } from '../../trace/memoize.js';
@@ -13,6 +12,7 @@ import { coloredText, plainText } from '../../ui/values.js';
 import { defineView, measurePictureArea, paint } from '../../ui/view.js';
 import { buildScene, withoutAnswers } from '../../views/stage/scene.js';
 import { readAttributes } from '../directives.js';
+import { DEFAULT_SHOW } from '../show.js';
 import { answerButton, taskFeedback, taskText } from './templates.js';
 import { startOverButton } from './worksheet.js';
 
@@ -217,8 +217,8 @@ export function treeTaskPicture(task, control, size, query) {
   return exercise.picture(shownScene, positionOf(lesson), size, query);
 }
 
-/** @type {import('../../ui/view.js').Mount<{ control: LessonController }>} */
-const treeView = defineView(({ el, store, query, update }, { control }) => {
+/** @type {import('../../ui/view.js').Mount<LessonController>} */
+const treeView = defineView(({ el, store, query, update }, control) => {
   const queryCore = control.commands.createCachedQuery(update);
   const task = () => /** @type {TreeTask} */ (control.step().task);
   return {

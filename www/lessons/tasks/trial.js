@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
 import { parseParams } from '../../trace/scenario.js';
 import * as icons from '../../ui/icons.js';
-import { firstViolatedProperty } from '../../views/worlds.js';
+import { firstViolatedProperty } from '../worlds.js';
 import { playToNextRemark } from '../clicker.js';
 import { parseChoices, textBeforeList } from '../directives.js';
 import { answerButton, hasEnded, taskFeedback, taskText, watchPart } from './templates.js';
@@ -58,9 +58,8 @@ export const trial = {
  */
 export async function tryChoice({ choices }, control, { value }) {
   const { state, update } = control;
-  update({ settings: parseParams(value), guess: value });
+  const hasMovedOn = control.begin({ settings: parseParams(value), guess: value });
   if (state().phase === 'asking') update({ phase: 'trying' });
-  const hasMovedOn = control.watchForMovingOn();
   if (!(await control.showRun(control.step().scenario, true)) || hasMovedOn()) return;
   const fails = state().runs.map((run) => firstViolatedProperty(run, Infinity) !== null);
   const taskState = { ...resultsOf(control), [value]: fails };

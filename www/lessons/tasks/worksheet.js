@@ -196,7 +196,7 @@ export const worksheet = {
   blanks: ({ blanks }) => blanks,
   firstPhase: 'asking',
   initialState: [],
-  rules: () => ({ hidesMessages: true }),
+  rules: (_, { phase }) => ({ hidesAnswers: phase !== 'done' }),
   openRun(task, control) {
     const saved = control.savedSheet();
     const taskState = saved?.answers.slice(0, task.blanks.length);

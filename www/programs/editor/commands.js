@@ -2,7 +2,6 @@
 
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
 import { currentStepScenario } from '../../store/history.js';
-import { stepShowsPart } from '../../store/lesson-state.js';
 import { isScenarioError, programSource } from '../../store/state.js';
 import { parseParams, withParams } from '../../trace/scenario.js';
 import { withSettingsLineFirst } from '../../ui/open-file.js';
@@ -199,7 +198,11 @@ export function createEditorCommands(store, client, { openRun, afterEdits, after
    */
   const hasOtherRun = () => {
     const state = store.state();
-    return !state.lesson && !!programSource(state) && editorScenario(state) !== state.scenario;
+    return (
+      state.rules.canEditFreely &&
+      !!programSource(state) &&
+      editorScenario(state) !== state.scenario
+    );
   };
 
   // When the user switches to "Many runs", it must chart the editor's text with the user's
@@ -232,8 +235,8 @@ export function createEditorCommands(store, client, { openRun, afterEdits, after
     async openEditorWithDefaultProgram() {
       const state = store.state();
       const draft = drafts.findOwn();
-      if (state.lesson && programSource(state) && stepShowsPart(state, 'program')) {
-        store.dispatch({ type: 'lesson', change: null });
+      if (programSource(state) && state.rules.parts.includes('program')) {
+        store.dispatch({ type: 'freePlay' });
       } else await (draft ? openProgramDraft(draft) : openRun(INTRO_EXERCISE_SCENARIO));
       showEditor();
     },

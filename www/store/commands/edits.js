@@ -9,7 +9,8 @@ import {
 } from '../history.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { allowsMoves, movesLeft, withFollowedNode, withoutReplacedMove } from '../lesson-state.js';
+import { withFollowedNode } from '../followed-node.js';
+import { movesLeft, withoutReplacedMove } from '../move-limit.js';
 import { sideEffectNotice } from '../side-effects.js';
 import { editTick, isScenarioError, noticeAction } from '../state.js';
 
@@ -49,7 +50,7 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const state = store.state();
       const text = reachableStep(state, direction)?.text;
       const step = state.history.currentIndex + direction;
-      const from = state.lesson ? 'lesson-history' : 'history';
+      const from = state.rules.canEditFreely ? 'history' : 'lesson-history';
       return text && open(text, { from, step, confirmed: true });
     });
 
@@ -67,16 +68,16 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const edited = computeEdit(moment);
       if (!edited) return;
       const { edit, droppedCount = 0 } = edited;
-      const { history, lesson } = store.state();
-      const { limit, editTick: tick = null } = lesson?.rules ?? {};
+      const { history, rules } = store.state();
+      const { limit, editTick: tick = Infinity } = rules;
       const text = limit ? withoutReplacedMove(limit, moment.scenario, edited.text) : edited.text;
       const scenario = withoutStaleDigestAndTitle(history, text);
-      if (limit && !allowsMoves({ lesson })) return;
+      if (limit && !rules.canMove) return;
       // Once the run has played on, the initial values are hidden, so a press only rewinds to them.
-      if (limit?.key === 'inputs' && tick !== null && store.state().now > tick)
+      if (limit?.key === 'inputs' && store.state().now > tick)
         return store.dispatch({ type: 'seek', now: tick });
       if (limit && movesLeft(limit, text) < 0)
-        return store.dispatch({ type: 'lesson', change: { problem: t('notice-no-move') } });
+        return store.dispatch({ type: 'refuseMove', problem: t('notice-no-move') });
       // Ignore a broken worker here: opening the run will report the failure.
       const preview = await client.parse(scenario, true).catch(() => null);
       const error = preview?.errors.find(isScenarioError);
@@ -84,7 +85,9 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const before = moment.parsed;
       const after = preview?.parsed ?? before;
       const change = { before, after, touched: [edit.kind], history: store.state().history };
-      const notice = lesson ? null : sideEffectNotice(moment.run.ui, change, droppedCount);
+      const notice = rules.canEditFreely
+        ? sideEffectNotice(moment.run.ui, change, droppedCount)
+        : null;
       // The edit may change who is involved in a violation, but the stage must not jump to them.
       store.dispatch({ type: 'stage', options: withFollowedNode(store.state(), moment.run) });
       await open(scenario, { from: 'faults', edit, notice, confirmed: true });

@@ -28,7 +28,7 @@ import {
   noticesAfterParsing,
   noticesAfterRun,
 } from '../notices.js';
-import { followedNode } from '../lesson-state.js';
+import { followedNode } from '../followed-node.js';
 import { SOURCES } from '../scenario-sources.js';
 import { programError } from '../state.js';
 import { computeWithComparison, validateComparison } from './comparison.js';
@@ -324,9 +324,9 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
     if (notice.code === 'STOPPED') return dispatch({ type: 'stop' });
     store.setRun(null);
     dispatch({ type: 'failed', notice });
-    const { history, lesson } = store.state();
+    const { history, rules } = store.state();
     const isChange = from === 'controls' || from === 'faults' || reason?.code === 'E_MEMORY';
-    if (notice.code !== 'E_MEMORY' || !isChange || lesson) return;
+    if (notice.code !== 'E_MEMORY' || !isChange || !rules.canEditFreely) return;
     shownScenarios.delete(currentStep(history)?.text ?? '');
     const step = history.steps.findLastIndex(({ text }) => shownScenarios.has(text));
     if (step < 0) return;

@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { followedNode } from '../../store/lesson-state.js';
+import { followedNode } from '../../store/followed-node.js';
 import { defaultNode } from '../../trace/run.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -33,7 +33,7 @@ import { defaultNode } from '../../trace/run.js';
 /**
  * Returns the node that the "Details" tab describes. This is normally the selected node, or the
  * receiver of the selected message. Without a selection, it is the node that the stage follows, or
- * else the default node. In a lesson, the followed node takes precedence over the selection.
+ * else the default node. Where the pictures follow the Story, the followed node comes first.
  * @param {Parameters<typeof followedNode>[0]} state
  * @param {Run} run
  */
@@ -42,7 +42,9 @@ export function shownNode(state, run) {
   const selected =
     selection?.kind === 'message' ? run.trace.messages.to[selection.id] : selection?.id;
   const followed = followedNode(state, run);
-  return (state.lesson ? (followed ?? selected) : (selected ?? followed)) ?? defaultNode(run);
+  return (
+    (state.rules.followsStory ? (followed ?? selected) : (selected ?? followed)) ?? defaultNode(run)
+  );
 }
 
 /**

@@ -1,6 +1,6 @@
 // The "Many runs" tab charts a property or a measurement against one or two settings, and shows the
 // individual runs of the selected point. The sweep starts automatically, and restarts when the
-// scenario changes. A lesson can show the chart alone.
+// scenario changes.
 
 import { html, nothing } from 'lit';
 import { noRunNote } from '../placeholder.js';
@@ -12,7 +12,7 @@ import { defineView } from '../../ui/view.js';
 import { chart, chartFigure } from './chart.js';
 import { resolveChoice, chartableFacts, planSweep, cellPositions } from './plan.js';
 import { runsPart } from './runs.js';
-import { cellName, cellText, settingsText, quantityName, summaryTexts } from './texts.js';
+import { cellName, cellText, settingsText, quantityName } from './texts.js';
 
 /** @import { RunSet, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -160,27 +160,55 @@ const otherRunNote = ({ programs }) =>
     : nothing;
 
 /**
- * The setting on the axis of a lesson's chart, if its step lets the user change one.
- * @typedef {{ key?: string, change?: (changes: Record<string, string>) => unknown }} LessonAxis
+ * @typedef {{ state: State, offer: ManyRuns, parsed: ParsedScenario, choice: ManyRunsChoice,
+ *   plan: Plan, work: SweepJob }} Sweep
  */
 
 /**
- * The chart as a lesson shows it. Choosing a point changes the setting of the step.
- * @param {LessonAxis} axis
- * @param {Plan} plan
- * @param {SweepJob} work
+ * Creates a view that keeps a sweep running for the displayed scenario.
+ * @param {Commands} commands
+ * @param {() => void} update
+ * @param {{ requestedChoice: (offer: ManyRuns) => ManyRunsChoice | null,
+ *   render: (sweep: Sweep, progress: unknown) => unknown }} content `progress` is the rendered
+ *   status of the sweep
+ * @returns {import('../../ui/view.js').View}
  */
-function lessonChart(axis, plan, { cells }) {
-  const [key, values] = plan.sweep.axes[0].split('=');
-  if (key !== axis.key) return chart(plan, cells, -1, null);
-  const pick = (/** @type {number} */ index) => axis.change?.({ [key]: values.split(',')[index] });
-  const runs = cells[plan.stageCell];
-  return html`<p class="small">${runs && summaryTexts(runs).join(': ')}</p>
-    ${chart(plan, cells, plan.stageCell, pick)}`;
-}
+export const sweepView = (commands, update, { requestedChoice, render }) => ({
+  reads: ['scenario', 'preview', usableSettings, 'ui', 'phase', 'program'],
+  render(state) {
+    const parsed = usableSettings(state);
+    const offer = parsed && state.ui?.manyRuns(parsed);
+    if (!parsed || !offer) return noRunNote(state);
+    if (state.program.error && state.programs?.hasOtherRun())
+      return html`<p class="notice">${t('runs-program.error')}</p>`;
+    if (tabState.algorithm !== parsed.algorithm)
+      Object.assign(tabState, { algorithm: parsed.algorithm, choice: null });
+    const choice = resolveChoice(offer, parsed, requestedChoice(offer));
+    const frozenPlan = state.opened?.text === tabState.opened && tabState.plan;
+    const plan = frozenPlan || planSweep(state.scenario, parsed, offer, choice);
+    const isCurrent = tabState.work?.key === jobKey(plan);
+    const work = (isCurrent && tabState.work) || startSweep(plan, commands, update);
+    Object.assign(tabState, { plan, work });
+    const toggle = () => {
+      if (work.phase !== 'running') tabState.work = null;
+      work.controller.abort();
+      update();
+    };
+    return render({ state, offer, parsed, choice, plan, work }, status(plan, work, toggle));
+  },
+  figure: () =>
+    tabState.plan && tabState.work?.phase === 'done'
+      ? chartFigure(tabState.plan, tabState.work.cells)
+      : null,
+  dispose() {
+    if (tabState.work?.phase !== 'running') return;
+    tabState.work.controller.abort();
+    tabState.work = null;
+  },
+});
 
-/** @type {Mount<{ commands: Commands, lessonAxis?: () => LessonAxis }>} */
-export const mount = defineView(({ update, persistentState }, { commands, lessonAxis }) => {
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ update, persistentState }, { commands }) => {
   /**
    * The index of the chart point that the user selected, and the scenario that was displayed at
    * that time. The selection is forgotten once the scenario changes.
@@ -222,44 +250,10 @@ export const mount = defineView(({ update, persistentState }, { commands, lesson
       ${runs ? runsPart(name, runs, { openedScenario: opened?.text ?? '', open }) : nothing}`;
   }
 
-  return {
-    reads: ['scenario', 'preview', usableSettings, 'ui', 'phase', 'program'],
-    render(state) {
-      const parsed = usableSettings(state);
-      const offer = parsed && state.ui?.manyRuns(parsed);
-      if (!parsed || !offer) return noRunNote(state);
-      if (state.program.error && state.programs?.hasOtherRun())
-        return html`<p class="notice">${t('runs-program.error')}</p>`;
-      if (tabState.algorithm !== parsed.algorithm)
-        Object.assign(tabState, { algorithm: parsed.algorithm, choice: null });
-      const requestedChoice = lessonAxis
-        ? { ...offer.initialChoice, keys: [lessonAxis().key ?? ''] }
-        : tabState.choice;
-      const choice = resolveChoice(offer, parsed, requestedChoice);
-      const frozenPlan = state.opened?.text === tabState.opened && tabState.plan;
-      const plan = frozenPlan || planSweep(state.scenario, parsed, offer, choice);
-      const isCurrent = tabState.work?.key === jobKey(plan);
-      const work = (isCurrent && tabState.work) || startSweep(plan, commands, update);
-      Object.assign(tabState, { plan, work });
-      const toggle = () => {
-        if (work.phase !== 'running') tabState.work = null;
-        work.controller.abort();
-        update();
-      };
-      if (lessonAxis)
-        return html`${lessonChart(lessonAxis(), plan, work)}
-          ${work.phase === 'done' ? nothing : status(plan, work, toggle)}`;
-      return html`<div class="many-runs">${otherRunNote(state)}${chartSelectors(offer, parsed, choice, choose)}
-        ${status(plan, work, toggle)}${results(state, plan, work)}</div>`;
-    },
-    figure: () =>
-      tabState.plan && tabState.work?.phase === 'done'
-        ? chartFigure(tabState.plan, tabState.work.cells)
-        : null,
-    dispose() {
-      if (tabState.work?.phase !== 'running') return;
-      tabState.work.controller.abort();
-      tabState.work = null;
-    },
-  };
+  return sweepView(commands, update, {
+    requestedChoice: () => tabState.choice,
+    render: ({ state, offer, parsed, choice, plan, work }, progress) =>
+      html`<div class="many-runs">${otherRunNote(state)}${chartSelectors(offer, parsed, choice, choose)}
+        ${progress}${results(state, plan, work)}</div>`,
+  });
 });

@@ -71,12 +71,12 @@ export const spacetimeRenderer = {
 };
 
 const stageScene = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
-  const { run, now, focus, selection } = frame;
-  const node = selection?.kind === 'node' ? selection.id : (focus?.node ?? null);
-  // In a lesson, show only the latest phases of the run, unless it has clients: their requests
+  const { run, now, rules, remarkedNode, selection } = frame;
+  const node = selection?.kind === 'node' ? selection.id : remarkedNode;
+  // The rules may ask for only the latest phases. A run with clients is shown whole: their requests
   // belong to no phase and would disappear.
-  const isExcerpt = focus && run.trace.header.clients === 0;
-  const excerpt = isExcerpt ? chooseExcerpt(run, now, node, focus.phases) : undefined;
+  const phases = run.trace.header.clients === 0 && rules.phases;
+  const excerpt = phases ? chooseExcerpt(run, now, node, phases) : undefined;
   return { ...frame, isOnStage: true, excerpt };
 });
 

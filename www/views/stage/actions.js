@@ -14,7 +14,6 @@ import {
   toggleCrashed,
   toggleRole,
 } from '../../store/fault-schedule.js';
-import { allowsMoves, stepShowsPart } from '../../store/lesson-state.js';
 import { editTick, selectAction } from '../../store/state.js';
 import { isClient } from '../../trace/client-commands.js';
 import { sentValue } from '../../trace/votes.js';
@@ -80,16 +79,16 @@ function roleButton(menu, node) {
  * Lit does not reuse a focused button for another action.
  * @param {ActionMenu} menu
  * @param {number} node
- * @param {boolean} isInLesson
+ * @param {boolean} canEditFreely
  */
-function nodeButtons(menu, node, isInLesson) {
+function nodeButtons(menu, node, canEditFreely) {
   const { run, now } = menu;
   const { header } = run.trace;
   const algorithmButtons = run.ui.actions?.(menu, node);
   // Offer no fault buttons in a trace without messages, or for the clients of a Python program,
   // which never fail.
   const canFail = header.has_messages && !(header.program && isClient(header, node));
-  if (!canFail || (algorithmButtons && isInLesson)) return [algorithmButtons];
+  if (!canFail || (algorithmButtons && !canEditFreely)) return [algorithmButtons];
   const isUp = !run.index.faults.isCrashed(now, node);
   const request = (/** @type {RunAtPlayhead} */ moment) =>
     addFault(moment, { kind: 'request', node, value: unusedCommandName(moment) });
@@ -109,10 +108,10 @@ function nodeButtons(menu, node, isInLesson) {
     isUp &&
       acceptsFreeTextRequests(run) &&
       actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
-    !isInLesson && !isClient(header, node) && roleButton(menu, node),
+    canEditFreely && !isClient(header, node) && roleButton(menu, node),
     // These buttons appear and disappear during playback, so they come last to keep the others in
     // place.
-    isUp && !isInLesson && run.ui.nodeMoveButtons?.(menu, node),
+    isUp && canEditFreely && run.ui.nodeMoveButtons?.(menu, node),
   ];
 }
 
@@ -138,12 +137,12 @@ function messageButtons(menu, message) {
 /**
  * @param {ActionMenu} menu
  * @param {Target} selection
- * @param {boolean} isInLesson
+ * @param {boolean} canEditFreely
  */
-function selectionRow(menu, { kind, id }, isInLesson) {
+function selectionRow(menu, { kind, id }, canEditFreely) {
   const isNode = kind === 'node';
-  const buttons = isNode ? nodeButtons(menu, id, isInLesson) : messageButtons(menu, id);
-  if (!buttons.some(Boolean) || (isInLesson && !isNode)) return null;
+  const buttons = isNode ? nodeButtons(menu, id, canEditFreely) : messageButtons(menu, id);
+  if (!buttons.some(Boolean) || (!canEditFreely && !isNode)) return null;
   const name = isNode ? capitalize(menu.name(id)) : messageName(menu.run.trace, id);
   return html`<b>${name}</b>${buttons.map((rendered) => rendered || nothing)}`;
 }
@@ -199,20 +198,20 @@ export function createActionBar(store, commands, focusStage) {
   }
 
   return {
-    reads: ['selection', 'picked', editTick, 'lesson', 'preview', store.run],
+    reads: ['selection', 'picked', editTick, 'rules', 'preview', store.run],
     render(state) {
-      const { selection, picked, lesson } = state;
-      const mayAct = !lesson || (allowsMoves(state) && stepShowsPart(state, 'actions'));
+      const { selection, picked, rules } = state;
+      const mayAct = rules.canMove && rules.parts.includes('actions');
       const menu = mayAct && createMenuContext(store, commands);
       if (!menu) return nothing;
-      const { limit, onlyAction } = lesson?.rules ?? {};
+      const { limit, onlyAction, canEditFreely } = rules;
       const row = picked
         ? pickingRow(store, menu, pendingAction, picked)
         : selection &&
           selectionRow(
             { ...menu, pickButton, onlyKey: limit?.key, onlyAction },
             selection,
-            lesson !== null,
+            canEditFreely,
           );
       const canHeal =
         !picked && onlyAction !== 'crash' && menu.run.index.faults.isPartitioned(menu.now);

@@ -8,7 +8,7 @@ import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { recordedOutcome } from '../../trace/decode.js';
 import { sentValue } from '../../trace/votes.js';
-import { showsOnlyFollowedNode } from '../../store/lesson-state.js';
+import { showsOnlyFollowedNode } from '../../store/followed-node.js';
 import { highlightStyle, isMessageShown } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */

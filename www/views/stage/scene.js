@@ -2,13 +2,7 @@
 // selection and everything else that determines what is drawn. A `Renderer`, chosen by the
 // algorithm's UI, decides where things are, and lists the layers that draw them.
 
-import {
-  followedNode,
-  isTaskOpen,
-  showsOnlyFollowedNode,
-  stepShowsPart,
-  remarkedNode,
-} from '../../store/lesson-state.js';
+import { followedNode, showsOnlyFollowedNode } from '../../store/followed-node.js';
 import { customNames } from '../../ui/names.js';
 import { shownEntry } from '../story/displayed.js';
 
@@ -105,16 +99,16 @@ export const fromLayers = (frame, member) =>
   /** @type {any} */ (frame.layers.flatMap((layer) => layer[member]?.(frame) ?? []));
 
 /**
- * Whether the stage shows the space-time diagram instead of the nodes. A lesson can ask for it, and
+ * Whether the stage shows the space-time diagram instead of the nodes. The rules can ask for it, and
  * so can the user if the algorithm supports it. For runs with clients it is the default.
  * @param {Run} run
  * @param {State} state
  */
-function showsSpacetime({ trace, ui }, { lesson, stage }) {
+function showsSpacetime({ trace, ui }, { rules, stage }) {
   const isWanted =
     trace.header.clients > 0 ? stage.layout !== 'nodes' : stage.layout === 'spacetime';
   const isChosen = isWanted && Boolean(ui.spacetime);
-  return trace.header.has_messages && (isChosen || lesson?.show.view === 'spacetime');
+  return trace.header.has_messages && (isChosen || rules.view === 'spacetime');
 }
 
 /**
@@ -123,7 +117,7 @@ function showsSpacetime({ trace, ui }, { lesson, stage }) {
  * @param {State} state
  */
 export function buildScene(run, state) {
-  const { now, selection, hover, picked } = state;
+  const { now, ticks, selection, hover, picked, rules } = state;
   const entry = shownEntry(state, run);
   return {
     run,
@@ -133,6 +127,7 @@ export function buildScene(run, state) {
     selection,
     hover,
     picked,
+    rules,
     names: customNames(run.trace.header),
     isPaused: !state.playing,
     options: state.stage,
@@ -141,26 +136,26 @@ export function buildScene(run, state) {
     isSpacetime: showsSpacetime(run, state),
     followedNode: followedNode(state, run),
     /** True for one of a lesson's side-by-side runs. */
-    isWorld: Boolean(state.lesson?.show.worlds.length),
+    isWorld: rules.worlds.length > 0,
     /** The node that the current story entry is about. */
     storyNode: entry?.node ?? null,
     /** The tick of the current story entry. The picture must not lag behind it. */
     storyTick: entry?.tick ?? 0,
-    /**
-     * In a lesson: the node to emphasize in the space-time diagram, and how many phases to show.
-     */
-    focus: state.lesson && { node: remarkedNode(state), phases: state.lesson.show.phases },
+    /** The node that the latest remark is about, even while the Story omits the remarks. */
+    remarkedNode:
+      rules.remarks.findLast(({ node, from }) => node !== null && (from ?? ticks) <= now)?.node ??
+      null,
     /** False only in a figure for an exam, and in an open worksheet. */
     hasAnswers: true,
     /** False in printable figures, which keep discs and tiles. */
     hasPeople: true,
     /** False while a lesson's question or puzzle is open, because a face could give away the answer. */
-    hasExpressions: !isTaskOpen(state),
+    hasExpressions: !rules.hidesExpressions,
     /** Only the stage itself allows any, so figures and side-by-side runs have no controls. */
     gestures: /** @type {GestureKind[]} */ ([]),
     changedNodes: state.changedResults?.nodes ?? [],
-    isSummary: stepShowsPart(state, 'summary') && state.lesson?.phase !== 'asking',
-    hasIds: stepShowsPart(state, 'ids'),
+    isSummary: rules.parts.includes('summary') && !rules.isFrozen,
+    hasIds: rules.parts.includes('ids'),
   };
 }
 
@@ -203,7 +198,7 @@ export const sceneInputs = (store) => [
   'brush',
   'editPreview',
   'changedResults',
-  'lesson',
+  'rules',
   store.run,
   (state) => shownEntry(state, store.run())?.node,
   (state) => shownEntry(state, store.run())?.tick,

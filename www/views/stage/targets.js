@@ -5,7 +5,6 @@
 import { addRoundedRect, drawCenteredText } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
 import { boxAround, boxCenter, boxesBeside, placeLabel } from '../../draw/text-layout.js';
-import { allowsMoves } from '../../store/lesson-state.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fromLayers } from './scene.js';
 
@@ -53,15 +52,14 @@ const HINT = { fontSize: 13, height: 24, padding: 16, distance: 6 };
 /**
  * Returns the kinds of gesture that the stage currently accepts.
  * @param {State} state
- * @param {boolean} [hasControls] false if the page is embedded without controls. Lessons ignore
- *   this parameter
+ * @param {boolean} [hasControls] false if the page is embedded without controls. That ends free
+ *   editing, but not the moves that a task needs
  * @returns {GestureKind[]}
  */
 export function allowedGestures(state, hasControls = true) {
-  const { lesson, picked, comparison } = state;
-  if (picked || comparison) return [];
-  if (!lesson) return hasControls ? ['lies', 'roles', 'winners', 'network', 'edges'] : [];
-  return allowsMoves(state) ? lesson.rules.gestures : [];
+  const { rules, picked, comparison } = state;
+  const isOff = picked || comparison || (rules.canEditFreely && !hasControls);
+  return rules.canMove && !isOff ? rules.gestures : [];
 }
 
 /**

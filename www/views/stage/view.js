@@ -5,7 +5,6 @@ import { range } from 'd3-array';
 import { html, nothing, render } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
-import { isTaskOpen, stepShowsPart } from '../../store/lesson-state.js';
 import { defineView, paintCanvas, measurePictureArea, switchView } from '../../ui/view.js';
 import { describeNode, drawFrame, buildFrame, layOut, createLayoutCache } from './frame.js';
 import { drawLegend, LEGEND_HEIGHT, stageLegend, withLegend } from './legend.js';
@@ -98,8 +97,7 @@ function currentScene(store) {
   const run = store.run();
   const state = store.state();
   const scene = run && buildScene(run, state);
-  const isHidden = state.lesson?.rules.hidesMessages && isTaskOpen(state);
-  return scene && isHidden ? withoutAnswers(scene) : scene;
+  return scene && state.rules.hidesAnswers ? withoutAnswers(scene) : scene;
 }
 
 /**
@@ -182,8 +180,6 @@ export function stageFigure(scene, size) {
  * The toolbar next to the legend, supplied by the algorithm's UI.
  * @type {import('../../store/algorithm-ui.js').View}
  */
-export const toolbar = switchView((state) =>
-  stepShowsPart(state, 'tools') && state.lesson?.show.view !== 'spacetime'
-    ? state.ui?.toolbar
-    : null,
+export const toolbar = switchView(({ rules, ui }) =>
+  rules.parts.includes('tools') && rules.view !== 'spacetime' ? ui?.toolbar : null,
 );

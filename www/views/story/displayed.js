@@ -6,7 +6,7 @@ import { counterexampleStepText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { findExample } from '../../store/examples.js';
 import { shownCounterexample } from '../../store/counterexample.js';
-import { followedNode, showsOnlyFollowedNode } from '../../store/lesson-state.js';
+import { followedNode, showsOnlyFollowedNode } from '../../store/followed-node.js';
 import { sideBySideRuns } from '../../store/state.js';
 import { maxEndTick } from '../../trace/run.js';
 import { memoizeLast } from '../../trace/memoize.js';
@@ -16,7 +16,7 @@ import { verdictLabel } from '../verdicts.js';
 import { violationTexts } from './entries.js';
 
 /** @import { Explanation } from '../../store/counterexample.js' */
-/** @import { Remark } from '../../store/lesson-state.js' */
+/** @import { Remark } from '../../store/rules.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './entries.js' */
@@ -39,27 +39,26 @@ export const firstSentence = (text) => text.split(SENTENCE_END, 1)[0];
  */
 export function displayedStory(state, run) {
   if (!run || state.phase !== 'ready') return NO_STORY;
-  const { lesson, scenario, edit } = state;
-  if (!lesson && sideBySideRuns(state).length > 0) return comparisonStory(sideBySideRuns(state));
+  const { rules, scenario, edit } = state;
+  const runs = sideBySideRuns(state);
+  if (runs === state.comparison?.runs) return comparisonStory(runs);
   const report = shownCounterexample(state);
   const followed = followedNode(state, run);
-  // Hide the comments that a lesson adds to the Story while its question is open (they would give
-  // the answer away), and after the user edits the run (they describe the original run).
-  const hasRemarks = lesson?.phase !== 'asking' && !edit && !state.isOpening;
+  // Hide the remarks while the run is frozen (they would give an answer away),
+  // and after the user edits the run (they describe the original run).
+  const hasRemarks = !rules.isFrozen && !edit && !state.isOpening;
   const story = composeStory(
     run,
     scenario,
     report,
-    lesson?.runs,
-    hasRemarks && lesson?.remarks,
+    runs,
+    hasRemarks && rules.remarks,
     followed,
     // An algorithm that follows a node by itself says on the stage what it leaves out.
     run.ui.followedNode?.(state, run) == null,
     state.ticks,
   );
-  return lesson?.rules.isViolationWanted && lesson.answer === 'yes'
-    ? withoutFailures(story)
-    : story;
+  return rules.hidesFailures ? withoutFailures(story) : story;
 }
 
 /** The Story without its red verdicts. */
@@ -72,8 +71,8 @@ const composeStory = memoizeLast(
    * @param {Run} run
    * @param {string} scenario
    * @param {Explanation | null} report
-   * @param {readonly Run[] | undefined} worlds
-   * @param {readonly Remark[] | false | undefined} remarks
+   * @param {readonly Run[]} worlds
+   * @param {readonly Remark[] | false} remarks
    * @param {number | null} followed
    * @param {boolean} isFiltered whether following a node hides the other messages without notice
    * @param {number} lastTick
@@ -82,7 +81,7 @@ const composeStory = memoizeLast(
     // If the checker found this run for a Python program, the checker's list of steps becomes the
     // Story. A built-in algorithm keeps its usual Story.
     if (report && run.trace.header.program) return counterexampleStory(run, report);
-    if (worlds?.length) return withRemarks(worldsStory(worlds), remarks || [], worlds, lastTick);
+    if (worlds.length > 0) return withRemarks(worldsStory(worlds), remarks || [], worlds, lastTick);
     const [start, ...rest] = run.ui.story(run, followed);
     const example = findExample(scenario);
     if (example?.ending) rest.push({ .../** @type {Entry} */ (rest.pop()), text: example.ending });

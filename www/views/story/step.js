@@ -1,7 +1,7 @@
 // Steps through a run, to the next Story entry, the next round, or the next tick that has an event.
 
 import { range, sort } from 'd3-array';
-import { followedNode } from '../../store/lesson-state.js';
+import { followedNode } from '../../store/followed-node.js';
 import { longestRun, sideBySideRuns } from '../../store/state.js';
 import { isLockstep } from '../../trace/lockstep.js';
 import { playbackStart } from '../../trace/playback-speed.js';

@@ -2,7 +2,6 @@
 
 import { range } from 'd3-array';
 import { isAtEnd } from '../../../../www/store/fault-schedule.js';
-import { allowsMoves, stepShowsPart } from '../../../../www/store/lesson-state.js';
 import { selectAction } from '../../../../www/store/state.js';
 import { startTick } from '../../../../www/lessons/settings.js';
 import { applyFault, canTimeOut, createMenuContext } from '../../../../www/ui/fault-menus.js';
@@ -34,11 +33,11 @@ const buttonsIn = (template) => listenersIn(template, 'click').map((press) => ()
  * @returns {Move[]}
  */
 function toolMoves({ store, commands }) {
-  const menu = allowsMoves(store.state()) && createMenuContext(store, commands);
+  const menu = store.state().rules.canMove && createMenuContext(store, commands);
   if (!menu) return [];
-  if (stepShowsPart(store.state(), 'winners'))
+  if (store.state().rules.parts.includes('winners'))
     return buttonsIn(menu.run.ui.lesson?.winnerButtons?.(menu));
-  if (!stepShowsPart(store.state(), 'timeouts') || isAtEnd(menu)) return [];
+  if (!store.state().rules.parts.includes('timeouts') || isAtEnd(menu)) return [];
   return range(menu.parsed.n)
     .filter((node) => canTimeOut(menu, node))
     .map((node) => () => applyFault(menu, { kind: 'timeout', node }));
@@ -69,8 +68,8 @@ export function randomPlayer(page, pick) {
       return values.map(
         (/** @type {string} */ value) => () => control.change({ [setting.key]: value }),
       );
-    if (!allowsMoves(state)) return buttonsIn(panelOf(page));
-    const targets = state.lesson?.rules.gestures.length ? stage.controls() : [];
+    if (!state.rules.canMove) return buttonsIn(panelOf(page));
+    const targets = state.rules.gestures.length ? stage.controls() : [];
     return [
       // The last button of the bar only closes it.
       ...barMoves().slice(0, -1),

@@ -161,12 +161,13 @@ export const mount = defineView((host) => {
       <div class="graph-messages small"
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
         >${messageList(currentGraph(store, graphSpace()))}</div>`,
-    updated({ lesson, now }, previous) {
+    updated({ rules, now }, previous) {
       paint(query('svg'), picture(store, graphSpace()), graphSpace().scale);
-      // When a lesson's run ends, scroll down to the table of results, which may be out of view on
+      // When the Story ends, scroll down to the table of results, which may be out of view on
       // a small stage.
       const end = store.run()?.trace.header.ticks ?? Infinity;
-      if (lesson && now >= end && (previous?.now ?? 0) < end) el.scrollTop = el.scrollHeight;
+      if (rules.followsStory && now >= end && (previous?.now ?? 0) < end)
+        el.scrollTop = el.scrollHeight;
     },
   };
 });

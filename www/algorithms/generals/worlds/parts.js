@@ -28,8 +28,8 @@ const isTriangle = ({ run, groupSize }) => !isSigned(run) && run.trace.header.n 
 
 /** @type {WorldParts} */
 export const world = {
-  draw(one, size, { parts }) {
-    if (parts.includes('votes') && hasVotes(one.run))
+  draw(one, size) {
+    if (one.scene.rules.parts.includes('votes') && hasVotes(one.run))
       return (pen) => drawVoteTable(pen, one.scene, size);
     return isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null;
   },
@@ -49,7 +49,7 @@ export const world = {
       return html`<div class="world-inboxes">${LIEUTENANTS.map((id) => worldInbox(one, id))}</div>`;
     return scene.followedNode === null ? nothing : inboxSummary(run, tick, scene.followedNode);
   },
-  footer: (worlds, { follow }) => sameInboxNotes(worlds, follow),
+  footer: sameInboxNotes,
 };
 
 /**
@@ -149,12 +149,12 @@ function twinInboxes(worlds, i, node) {
 
 /**
  * Renders a note for each node that receives identical messages in two adjacent side-by-side runs
- * (worlds). In the triangle picture both lieutenants are compared; otherwise only the node
- * `follow`.
+ * (worlds). In the triangle picture both lieutenants are compared; otherwise only the node that
+ * the rules follow.
  * @param {World[]} worlds
- * @param {number | null} follow
  */
-function sameInboxNotes(worlds, follow) {
+function sameInboxNotes(worlds) {
+  const { follow } = worlds[0].scene.rules;
   const hasInboxes = worlds.every(isTriangle);
   const nodes = hasInboxes ? LIEUTENANTS : follow === null ? [] : [follow];
   const kinds = worlds.map(({ run: { trace } }) => `${trace.header.n} ${trace.header.settings.m}`);
