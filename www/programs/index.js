@@ -36,9 +36,8 @@ export default {
       ? commandsUpTo(scene.run, node, scene.now).map((command) => commandText(command, scene.now))
       : [...describeCard(scene, node), ...describeValues(scene, node)],
   spacetime,
-  toolbar: toolbar.mount,
   story,
-  speedAt,
+  clock: { speedAt },
   details: {
     node: ({ state: { now }, run }, node) => {
       const { header } = run.trace;
@@ -52,7 +51,10 @@ export default {
     },
     message: messageRound,
   },
-  diagram: ({ trace }) => (cardFormat(trace).hasLog ? logTable.mount : null),
+  views: {
+    toolbar: toolbar.mount,
+    diagram: ({ trace }) => (cardFormat(trace).hasLog ? logTable.mount : null),
+  },
   lesson: {
     sideView: ({ rules }) => (rules.parts.includes('diagram') ? logTable.mount : null),
   },

@@ -14,6 +14,7 @@
 /** @import { Mount } from '../ui/view.js' */
 /** @import { Details } from '../views/details/parts.js' */
 /** @import { Exam, Figure } from '../views/figures.js' */
+/** @import { SpacetimeParts } from '../views/spacetime/scene.js' */
 /** @import { Entry } from '../views/story/entries.js' */
 /** @import { Scene, Renderer } from '../views/stage/scene.js' */
 /** @import { WorldParts } from '../views/worlds.js' */
@@ -22,45 +23,37 @@
 /** @import { State } from './state.js' */
 
 /**
- * @typedef {{ id: string, file: string, change?: Record<string, string> }} Question a question in
- *   the view "How it works". Its UI text has the key `question-<id>`, and its button opens the
- *   example scenario named `file`
- */
-/** @typedef {{ text: string, picture: (size: Size) => Picture }} ResultWithoutRun */
-/** @typedef {Mount<{ commands: Commands }>} View */
-/**
- * @typedef {(run: Run, tick: number) => number | false} SpeedAt the playback speed in ticks per real
- *   millisecond; false for the run's base speed
- */
-
-/**
- * Everything that the page needs to present one algorithm. `parsed` is the validated scenario from
- * the core, and a tick is a microsecond of simulated time.
- * @typedef {RequiredParts & OptionalParts} AlgorithmUi
- */
-
-/**
- * These members suffice for a working page. tests/page/algorithm-ui.test.js has a minimal example.
- * @typedef {object} RequiredParts
+ * Everything that the page needs to present one algorithm. The first five members suffice, as
+ * tests/page/algorithm-ui.test.js shows. A tick is a microsecond of simulated time.
+ * @typedef {object} AlgorithmUi
  * @property {(parsed: ParsedScenario) => Control[]} controls the controls above the stage: at most
  *   seven, not counting switches and the seed
  * @property {(scene: Scene) => Renderer<any, any>} renderer draws the stage of a run
- * @property {(run: Run, followed?: number | null) => Entry[]} story the main events of a run, sorted by time. Must return the
- *   same array for the same run
+ * @property {(run: Run, followed?: number | null) => Entry[]} story the main events of a run, sorted
+ *   by time. Must return the same array for the same run
  * @property {(parsed: ParsedScenario) => ManyRuns} manyRuns the charts of the tab "Many runs"
  * @property {string[]} sources the papers about the algorithm
- */
-
-/**
- * Additions to the stage, the Story, the verdicts and the other tabs, in this order.
- * @typedef {object} OptionalParts
- * @property {(scene: Scene, node: number) => (string | false)[]} [describeNode] describes a node on
- *   the stage for screen readers; by default, with the value that it holds or has decided
- * @property {(state: State, run: Run) => number | null} [followedNode] the node whose viewpoint the
- *   stage shows, unless a lesson step names one; null if the stage shows all nodes alike
- * @property {(parsed: ParsedScenario, node: number) => boolean} [canFollow] whether selecting a node
- *   makes the stage follow it. The stage option `follow` then keeps that node
- * @property {View} [toolbar] a view that is shown next to the legend of the stage
+ * @property {Question[]} [questions] what the view "How it works" asks and answers
+ * @property {(run: Run, tick: number) => string} [status] one sentence about the state of the run,
+ *   which is shown above the stage once it has changed since the last Story entry
+ * @property {(run: Run, event: RunEvent) => EventWording} [eventWording] its own words for an event
+ * @property {(scene: Scene, node: number) => (string | false)[]} [describeNode] for screen readers;
+ *   by default, the value that the node holds or has decided
+ * @property {(run: Run) => Iterable<number>} [prepare] does the long work that the stage needs for a
+ *   run, in slices, and yields the completed fraction after each
+ * @property {(parsed: ParsedScenario) => ResultWithoutRun | null} [resultWithoutRun] for a scenario
+ *   that has too many messages to simulate, if the core can compute its result directly
+ * @property {Viewpoint} [viewpoint] lets the stage follow one node
+ * @property {Clock} [clock] how its time is named and played
+ * @property {VerdictNotes} [verdicts] which verdicts matter more or less than they seem to
+ * @property {false | { keeps: string[] }} [search] the search for a failing run starts from the
+ *   user's faulty nodes and these settings; false if the algorithm can fail even without faults
+ * @property {Views} [views] its own parts of the page
+ * @property {Details} [details] additions to the tab "Details"
+ * @property {SpacetimeParts} [spacetime] additions to the space-time diagram
+ * @property {(run: Run, block: number) => string} [blockName] the label of a mined block there
+ * @property {(run: Run) => Record<string, Figure>} [figures] its own printable figures, by name
+ * @property {Exam} [exam] which figures can be saved without answers
  * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
  *   [actions] renders additional buttons for a selected node. In a lesson they replace the standard
  *   buttons, such as the one that crashes the node
@@ -79,50 +72,52 @@
  * @property {boolean} [skipsReplay] true if a change at the end of a run shows the new end at once
  * @property {(run: Run, edit: import('./fault-schedule.js').FaultEdit) => number | null}
  *   [pauseAfter] the tick at which playback pauses after an edit; null to play on
- * @property {(parsed: ParsedScenario) => ResultWithoutRun | null} [resultWithoutRun] the result of
- *   a scenario that has too many messages to simulate, if the core can compute it directly
- * @property {(run: Run) => Iterable<number>} [prepare] does the long work that the stage needs before
- *   it can show a run, in slices. It yields the completed fraction after each
- * @property {(run: Run, tick: number, event?: number) => string | null} [timeText] names a moment
- *   in the algorithm's own terms; null for milliseconds
+ * @property {LessonParts} [lesson] what only lessons need
+ */
+
+/**
+ * @typedef {{ id: string, file: string, change?: Record<string, string> }} Question its UI text has
+ *   the key `question-<id>`, and its button opens the example scenario named `file`
+ */
+/** @typedef {{ text: string, picture: (size: Size) => Picture }} ResultWithoutRun */
+/** @typedef {Mount<{ commands: Commands }>} View */
+/**
+ * @typedef {object} Viewpoint
+ * @property {(state: State, run: Run) => number | null} node the node that the stage follows, unless
+ *   the rules name one; null if the stage shows all nodes alike
+ * @property {(parsed: ParsedScenario, node: number) => boolean} canFollow whether selecting a node
+ *   makes the stage follow it. The stage option `follow` then keeps that node
+ */
+/**
+ * @typedef {object} Clock
+ * @property {(run: Run, tick: number, event?: number) => string | null} [timeText] names a moment;
+ *   null for milliseconds
  * @property {SpeedAt} [speedAt] lets the uneventful parts of a run pass quickly
- * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one
- *   sentence, such as how many nodes have decided. The sentence is shown above the stage once it
- *   has changed since the last Story entry
- * @property {(run: Run, state: State) => string | null} [excerptText] names what the user is looking
- *   at, if that is only a part or an edited copy of the run. It replaces the headline and the
- *   badges, which are about the whole run
- * @property {(run: Run, event: RunEvent) => EventWording} [eventWording] algorithm-specific wording
- *   for the description of an event
- * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event
- *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
- * @property {boolean} [hasPerNodeRounds] true if each node counts rounds at its own pace. The Story
- *   then labels an event with the round that the trace records, and anything else with its time
+ * @property {(run: Run, event: number) => number | undefined} [roundOf] the round of an event, if
+ *   rounds overlap in time
+ * @property {boolean} [isLocal] true if each node counts rounds at its own pace. The Story then labels
+ *   an event with the round that the trace records, and anything else with its time
+ */
+/**
+ * @typedef {(run: Run, tick: number) => number | false} SpeedAt the playback speed in ticks per real
+ *   millisecond; false for the run's base speed
+ */
+/**
+ * @typedef {object} VerdictNotes
+ * @property {(run: Run) => Record<string, 'main' | 'none'>} relevance by the name of the property. A
+ *   summary of several violations names the `main` one first, and one with `none` has no badge
+ * @property {(run: Run, tick: number, property: string) => 'unjudged' | 'unseen' | null} [caveat]
+ *   why a property that holds means less than its name. `unjudged`: there is nothing to judge, so
+ *   its badge is hollow. `unseen`: the node that it is about has not seen the failure, so its badge
+ *   has the label `verdict-unseen.<property>`
+ */
+/**
+ * @typedef {object} Views
+ * @property {View} [toolbar] stands next to the legend of the stage
+ * @property {(run: Run) => View | null} [diagram] for the tab "Diagram"; null if the run has none
+ * @property {View} [blocks] the view "Blocks" in that tab
  * @property {(run: Run, state: State, commands: Commands) => unknown} [nextSteps] renders buttons
- *   that appear below the Story; null while there are none
- * @property {(run: Run) => Record<string, 'main' | 'none'>} [propertyRelevance] the properties that
- *   matter more or less than usual in a run, by name. A summary of several violations names the
- *   `main` property first, and a property with the relevance `none` has no badge
- * @property {(run: Run, tick: number, property: string) => 'unjudged' | 'unseen' | null}
- *   [heldCaveat] why a property that holds means less than its name. `unjudged`: there is nothing to
- *   judge, so its badge is hollow. `unseen`: the node that it is about has not seen the failure,
- *   so its badge has the label `verdict-unseen.<property>`
- * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
- *   the page offers no search for a failing run
- * @property {string[]} [searchKeeps] if set, that search keeps the faulty nodes and these settings
- * @property {Details} [details] additions to the tab "Details" for a node and for a message
- * @property {(run: Run) => View | null} [diagram] the algorithm's own diagram; null if the run has
- *   none
- * @property {View} [blocks] the view "Blocks" in the tab "Diagram"
- * @property {import('../views/spacetime/scene.js').SpacetimeParts} [spacetime] additions to the
- *   space-time diagram
- * @property {(run: Run, block: number) => string} [blockName] the label of a mined block in the
- *   space-time diagram
- * @property {Question[]} [questions] the questions that the view "How it works" lists and answers
- * @property {(run: Run) => Record<string, Figure>} [figures] the algorithm's own printable figures,
- *   by name
- * @property {Exam} [exam] which figures can be saved without answers; by default, none
- * @property {LessonParts} [lesson]
+ *   below the Story; null while there are none
  */
 
 /**

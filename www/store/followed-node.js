@@ -15,7 +15,7 @@ import { defaultNode } from '../trace/run.js';
  */
 export function followedNode(state, run) {
   const { rules, selection } = state;
-  if (rules.follow === null) return run.ui.followedNode?.(state, run) ?? null;
+  if (rules.follow === null) return run.ui.viewpoint?.node(state, run) ?? null;
   const isChosen = selection?.kind === 'node' && !rules.isFrozen;
   return defaultNode(run, isChosen ? [selection.id, rules.follow] : [rules.follow]);
 }
@@ -28,7 +28,7 @@ export function followedNode(state, run) {
  * @returns {State['stage']}
  */
 export function withFollowedNode(state, run) {
-  const node = run.ui.followedNode?.(state, run) ?? null;
+  const node = run.ui.viewpoint?.node(state, run) ?? null;
   return node === null ? state.stage : { ...state.stage, follow: String(node) };
 }
 

@@ -37,7 +37,7 @@ function carriedOverSelection({ opened, selection, picked, preview }, next) {
 function carriedOverStage({ stage, opened, ui }) {
   const { layout, branch, follow } = stage;
   if (!opened || !SOURCES[opened.from].isEdit) return { layout };
-  return { layout, ...(branch && { branch }), ...(follow && ui?.canFollow && { follow }) };
+  return { layout, ...(branch && { branch }), ...(follow && ui?.viewpoint && { follow }) };
 }
 
 /**
@@ -62,7 +62,7 @@ function lookAtNewRun(state, next) {
 function stageAfterSelecting({ stage, selection, preview, ui }, target) {
   const parsed = preview?.parsed;
   const followed = [target, selection].find(
-    (one) => parsed && one?.kind === 'node' && ui?.canFollow?.(parsed, one.id),
+    (one) => parsed && one?.kind === 'node' && ui?.viewpoint?.canFollow(parsed, one.id),
   );
   const follow = followed ? String(followed.id) : stage.follow;
   const branch = target ? stage.branch : undefined;

@@ -48,7 +48,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {string} [follow] the id of the payment whose spread the stage shows, or of the lieutenant
  *   that it follows
  * @property {string} [around] the name of the block that is selected in the view "Blocks"
- * @property {boolean} [isCopyEdited] whether that view is open, and the user has edited its blocks
+ * @property {string} [excerpt] set by a view that shows something other than the run, such as an edited
+ *   copy. While playback is paused, the UI text with this key replaces the headline and the badges
  * @property {string} [branch] the selected branch of a general's tree, such as `0-6`
  */
 /**

@@ -95,7 +95,7 @@ function playingTime(run, [from, to], steps) {
     ms > steps * IDLE_WAIT_MS_MAX && trace.header.has_messages && to <= trace.header.ticks;
   const busyWaitMax = trace.header.program?.wake ? BUSY_WAIT_MS_MAX : Infinity;
   const waitMax = isWait && index.inFlight(middle).length === 0 ? IDLE_WAIT_MS_MAX : busyWaitMax;
-  const speed = ui.speedAt?.(run, middle) || baseSpeed(trace);
+  const speed = ui.clock?.speedAt?.(run, middle) || baseSpeed(trace);
   return (Math.min(ms, steps * waitMax) * baseSpeed(trace)) / speed;
 }
 

@@ -32,7 +32,7 @@ export const mount = defineView(({ store, query }, { commands }) => {
       // simulate message by message.
       const isTooLarge = state.phase === 'refused' || run?.trace.header.has_messages === false;
       const parsed = usableSettings(state);
-      if (!state.rules.canEditFreely || !parsed || isTooLarge || state.ui?.guaranteesNothing)
+      if (!state.rules.canEditFreely || !parsed || isTooLarge || state.ui?.search === false)
         return nothing;
       const view = state.programs?.checkView;
       const result = view?.searchResult(state);

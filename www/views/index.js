@@ -57,7 +57,7 @@ export const worlds = switchView(({ rules, comparison }) =>
  */
 export function algorithmDiagram(store) {
   const run = store.run();
-  return run?.ui.diagram?.(run) ?? null;
+  return run?.ui.views?.diagram?.(run) ?? null;
 }
 
 /** @type {View} */
@@ -74,7 +74,7 @@ export const VIEWS = {
   diagram: { tab: 'diagram', mount: diagram },
   blocks: {
     tab: 'diagram',
-    mount: switchView(({ ui }, store) => (store.run()?.ui ?? ui)?.blocks ?? (ui && diagram)),
+    mount: switchView(({ ui }, store) => (store.run()?.ui ?? ui)?.views?.blocks ?? (ui && diagram)),
   },
   spacetime: { tab: 'diagram', mount: spacetime },
   events: { tab: 'story', mount: lazyView(() => import('./events.js')) },
@@ -86,7 +86,7 @@ export const VIEWS = {
  * Returns the name of the view that a tab shows when it is opened.
  * @type {(state: Pick<State, 'ui'>, tab: string) => string}
  */
-export const firstView = ({ ui }, tab) => (tab === 'diagram' && ui?.blocks ? 'blocks' : tab);
+export const firstView = ({ ui }, tab) => (tab === 'diagram' && ui?.views?.blocks ? 'blocks' : tab);
 
 /** The valid values of the URL parameter `view`. */
 export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
@@ -98,7 +98,7 @@ export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
  */
 export function availableViews(store) {
   /** @type {Record<string, unknown>} */
-  const isMissing = { blocks: !store.run()?.ui.blocks, diagram: !algorithmDiagram(store) };
+  const isMissing = { blocks: !store.run()?.ui.views?.blocks, diagram: !algorithmDiagram(store) };
   return Object.keys(VIEWS).filter((name) => !isMissing[name]);
 }
 

@@ -80,7 +80,7 @@ function slider(state, store, move) {
   const percent = (/** @type {number} */ tick) => `${(100 * toFraction(tick)).toFixed(3)}%`;
   const x = percent(state.now);
   const round = run && roundText(run.trace.header, state.now);
-  const time = run?.ui.timeText?.(run, state.now);
+  const time = run?.ui.clock?.timeText?.(run, state.now);
   const moment = time ? round || time : [timeText(state), round].filter(Boolean).join(', ');
   const story = listedEntries(displayedStory(state, run));
   const lines = story.map(

@@ -271,7 +271,7 @@ function diagramsIn(store, run) {
  * @param {Run} run
  */
 function paymentTablesIn(store, run) {
-  if (run.trace.header.family !== 'payments' || !run.ui.diagram?.(run)) return [];
+  if (run.trace.header.family !== 'payments' || !run.ui.views?.diagram?.(run)) return [];
   const stages = /** @type {const} */ ({ received: 'before', confirmed: 'after' });
   return Object.entries(stages).map(([form, stage]) => {
     const state = {

@@ -30,9 +30,8 @@ export default {
       'JACM 32(2), 1985.',
     'Rabin: Randomized Byzantine Generals. FOCS 1983 (a common coin).',
   ],
-  guaranteesNothing: false,
-  speedAt: undefined,
-  hasPerNodeRounds: true,
+  search: undefined,
+  clock: { isLocal: true },
   controls: (parsed) =>
     withRoundLimit(parsed, [
       ...sizeControls(parsed, { nodesMax: NODES_MAX }),

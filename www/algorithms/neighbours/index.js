@@ -63,7 +63,7 @@ export default {
   ],
   manyRuns,
   controls,
-  guaranteesNothing: true,
+  search: false,
   changesWithFaulty,
   changesWithSize,
   renderer(scene) {
@@ -72,7 +72,7 @@ export default {
     return hasLocalRounds(scene) ? localRoundsRenderer : neighbourRenderer;
   },
   prepare: (run) => (isDrawnAsNetwork(run) ? layOutInSlices(run.trace.header) : []),
-  timeText: turnText,
+  clock: { timeText: turnText, speedAt },
   describeNode(scene, node) {
     if (isDrawnAsField(scene)) return describeVoter(scene, node, neighbourStatesText);
     const showsVotes = hasRestingVotes(scene) && isSmallVote(scene);
@@ -81,7 +81,6 @@ export default {
     );
   },
   story,
-  speedAt,
   status,
   eventWording: event,
   details: {
@@ -91,9 +90,8 @@ export default {
     }),
     // Messages get no round subtitle: in a majority vote only an outside observer counts rounds.
   },
-  diagram: () => diagram.mount,
+  views: { toolbar: toolbar.mount, diagram: () => diagram.mount },
   figures: () => ({ diagram: diagram.figure }),
   exam,
-  toolbar: toolbar.mount,
   actions,
 };

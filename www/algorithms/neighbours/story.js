@@ -15,6 +15,7 @@ import {
 } from '../../views/story/decisions.js';
 import { firstEventEntries, defineStory } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
+import { hasLocalRounds } from './stage-choice.js';
 import { lastVoteText, observerText, rarerWinnerText, ringText } from './story-ending.js';
 import { countFinishedRounds } from './turns.js';
 
@@ -52,7 +53,7 @@ export const story = defineStory((run) => {
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),
       ...firstEventEntries(run, kinds.events('toss')),
-      ...(run.ui.hasPerNodeRounds ? [] : roundEntries(run)),
+      ...(hasLocalRounds(run) ? [] : roundEntries(run)),
       // The observer notices unanimity one tick after the round ends, so move the entry back to
       // that end.
       ...firstEventEntries(run, unanimous, momentNames).map((entry) => ({

@@ -12,7 +12,6 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
 import { nodesPhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
-import { hasLocalRounds } from './stage-choice.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -54,11 +53,11 @@ export function countFinishedRounds({ index: { votes }, report: { limit } }, tic
 /**
  * Describes a moment by its round and turn. If the vote has faults scheduled at specific times,
  * returns null so that the moment is shown in milliseconds too.
- * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['timeText']>}
+ * @type {NonNullable<import('../../store/algorithm-ui.js').Clock['timeText']>}
  */
 export function turnText(run, tick) {
   const { n, turn_ticks: turnTicks, has_timed_faults: hasTimedFaults } = run.trace.header;
-  if (hasTimedFaults || hasLocalRounds(run)) return null;
+  if (hasTimedFaults) return null;
   const round = run.index.votes.roundContaining(tick);
   if (!turnTicks) return t('story-moment', { round });
   if (tick < turnTicks) return t('story-moment', { round: 0 });

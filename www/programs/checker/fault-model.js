@@ -65,7 +65,7 @@ export function scenarioToCheck(state) {
  * the faulty nodes that the user chose, and opens any counterexample as an ordinary run.
  * @param {State} state
  */
-export const keepsExperiment = (state) => Boolean(state.ui?.searchKeeps) && !programSource(state);
+export const keepsExperiment = (state) => Boolean(state.ui?.search) && !programSource(state);
 
 /**
  * The settings of the displayed run that the search must not choose.
@@ -74,14 +74,15 @@ export const keepsExperiment = (state) => Boolean(state.ui?.searchKeeps) && !pro
  */
 function keptSettings(state) {
   const parsed = state.preview?.parsed;
-  if (!parsed || !keepsExperiment(state)) return {};
+  const search = state.ui?.search;
+  if (!parsed || !search || programSource(state)) return {};
   const { values, schedule } = parsed;
   const corruptions = schedule.filter(({ text }) => text.startsWith('corrupt-'));
   const laterFaulty = corruptions.flatMap((entry) => entry.changes_side ?? []);
   const faulty = sort(union(parsed.faulty, laterFaulty));
   if (state.check.triesOtherFaulty)
     return { m: values.m, messengers: values.messengers, t_max: faulty.length || 1 };
-  const kept = state.ui?.searchKeeps?.map((key) => [key, values[key]]) ?? [];
+  const kept = search.keeps.map((key) => [key, values[key]]);
   return { ...Object.fromEntries(kept), faulty, faults: 'byzantine', t_max: faulty.length };
 }
 

@@ -181,5 +181,5 @@ export function stageFigure(scene, size) {
  * @type {import('../../store/algorithm-ui.js').View}
  */
 export const toolbar = switchView(({ rules, ui }) =>
-  rules.parts.includes('tools') && rules.view !== 'spacetime' ? ui?.toolbar : null,
+  rules.parts.includes('tools') && rules.view !== 'spacetime' ? ui?.views?.toolbar : null,
 );

@@ -55,7 +55,7 @@ export function displayedStory(state, run) {
     hasRemarks && rules.remarks,
     followed,
     // An algorithm that follows a node by itself says on the stage what it leaves out.
-    run.ui.followedNode?.(state, run) == null,
+    run.ui.viewpoint?.node(state, run) == null,
     state.ticks,
   );
   return rules.hidesFailures ? withoutFailures(story) : story;

@@ -134,7 +134,7 @@ function violationEntries(run) {
   const { header } = run.trace;
   const violations = sort(
     run.report.violations.filter((violation) => !neutralLabel(header, violation)),
-    ({ property }) => run.ui.propertyRelevance?.(run)[property] !== 'main',
+    ({ property }) => run.ui.verdicts?.relevance(run)[property] !== 'main',
     ({ ms }) => -ms,
   );
   const byTick = group(violations, (violation) => Math.min(tickOf(violation), header.ticks));
@@ -302,7 +302,7 @@ function firstLossOrOutageEntries(run, kind, momentNames) {
  * @param {number} round 0 if none was recorded
  */
 export const recordedRound = ({ trace, index, ui }, round) =>
-  (ui.hasPerNodeRounds || trace.header.program) && index.votes.hasRounds && round > 0
+  (ui.clock?.isLocal || trace.header.program) && index.votes.hasRounds && round > 0
     ? round
     : undefined;
 
@@ -314,7 +314,7 @@ export const recordedRound = ({ trace, index, ui }, round) =>
  */
 export const eventEntry = (run, event, text = eventText(run, event)) => ({
   tick: run.trace.events.time[event],
-  round: run.ui.roundOf?.(run, event) ?? recordedRound(run, run.trace.events.round[event]),
+  round: run.ui.clock?.roundOf?.(run, event) ?? recordedRound(run, run.trace.events.round[event]),
   text,
 });
 

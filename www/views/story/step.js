@@ -58,7 +58,7 @@ function roundStops({ trace, index, ui }) {
     ];
   const { n, ticks, turn_ticks: turnTicks } = trace.header;
   const turns = turnTicks && n <= TURN_STOPS_MAX ? range(1, n + 1).map((i) => i * turnTicks) : [];
-  const hasRoundStops = roundCount <= ROUND_STOPS_MAX && !ui.roundOf;
+  const hasRoundStops = roundCount <= ROUND_STOPS_MAX && !ui.clock?.roundOf;
   const rounds = hasRoundStops ? range(1, roundCount + 1).map(roundEndTick) : [];
   return [...turns.filter((tick) => tick < ticks), ...rounds];
 }

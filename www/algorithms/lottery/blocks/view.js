@@ -193,11 +193,11 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
   const announce = () => copyChangeEvents.dispatchEvent(new Event('change'));
   const copyOf = memoize(() => new BlockCopy(commands, announce), editableCopies);
   copyChangeEvents.addEventListener('change', update, { signal });
-  /** @param {boolean} isCopyEdited */
-  function reportEdits(isCopyEdited) {
+  /** @param {string} [excerpt] */
+  function setExcerpt(excerpt) {
     const { stage } = store.state();
-    if (isCopyEdited !== Boolean(stage.isCopyEdited))
-      store.dispatch({ type: 'stage', options: { ...stage, isCopyEdited } });
+    if (excerpt !== stage.excerpt)
+      store.dispatch({ type: 'stage', options: { ...stage, excerpt } });
   }
   return {
     reads: [
@@ -209,8 +209,10 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
     ],
     render: (state, run) =>
       run ? blocksView(store, run, copyOf(run.report.digest)) : noRunNote(state),
-    updated: () =>
-      reportEdits(Boolean(editableCopies.get(store.run()?.report.digest ?? '')?.edits.size)),
-    dispose: () => reportEdits(false),
+    updated() {
+      const isEdited = editableCopies.get(store.run()?.report.digest ?? '')?.edits.size;
+      setExcerpt(isEdited ? 'hashes-editing' : undefined);
+    },
+    dispose: () => setExcerpt(),
   };
 });
