@@ -107,22 +107,14 @@ enum Command {
 ///
 /// # Errors
 ///
-/// If a scenario key is written as an option, such as `--n 7` instead of `n=7`, or if an option
-/// of `check` has been removed.
+/// If a scenario key is written as an option, such as `--n 7` instead of `n=7`.
 fn parse(words: Vec<OsString>) -> Result<Command> {
-    let is_check = words.get(1).is_some_and(|word| word == "check");
     let error = match CommandLine::try_parse_from(words) {
         Ok(line) => return Ok(line.command),
         Err(error) => error,
     };
     let option = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
     let key = option.trim_start_matches('-');
-    if is_check && ["exhaustive", "timers", "repeats", "memory"].contains(&key) {
-        return Err(Error::Usage(format!(
-            "{option} was removed along with the exhaustive search. To try more random runs, use \
-             `--runs`."
-        )));
-    }
     if error.kind() != clap::error::ErrorKind::UnknownArgument
         || bivouac::REGISTRY.params.role(key).is_none()
     {

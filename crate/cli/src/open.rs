@@ -8,6 +8,7 @@ use crate::input::{self, InputArguments};
 use crate::texts;
 use bivouac::scenario::Pairs;
 use bivouac::{REGISTRY, Source, preview};
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use std::borrow::Cow;
 use std::io::{self, Write};
 use std::net::{Ipv4Addr, TcpListener};
@@ -168,11 +169,9 @@ fn header(name: &str, value: &str) -> Header {
 /// Percent-encodes the bytes of a scenario that an HTTP header cannot contain, and the brackets and
 /// quotes at which Markdown and chat programs would cut a link.
 fn escape_for_link(scenario: &str) -> String {
-    let escaped = |byte: u8| {
-        let is_safe = byte.is_ascii_graphic() && !b"()[]'\"".contains(&byte);
-        if is_safe { char::from(byte).into() } else { format!("%{byte:02X}") }
-    };
-    scenario.bytes().map(escaped).collect()
+    const ESCAPED: &AsciiSet =
+        &CONTROLS.add(b' ').add(b'(').add(b')').add(b'[').add(b']').add(b'\'').add(b'"');
+    utf8_percent_encode(scenario, ESCAPED).to_string()
 }
 
 impl Site {

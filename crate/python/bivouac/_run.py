@@ -206,11 +206,6 @@ def check(scenario=None, /, *, runs=None, threads=None, progress=True, **setting
     Returns a `CheckResult`. Pass it to `run` to repeat its counterexample. Raises `BivouacError` if
     the settings are invalid.
     """
-    for name in ("exhaustive", "timers", "repeats", "memory"):
-        if name in settings:
-            raise TypeError(
-                f"{name} was removed with the exhaustive search. To try more random runs, set runs."
-            )
     arguments = [
         *words(scenario, settings),
         "--format",

@@ -66,11 +66,6 @@ class Check(unittest.TestCase):
         with self.assertRaisesRegex(bivouac.BivouacError, "first line"):
             bivouac.check(scenario)
 
-    def test_a_removed_option_says_what_to_use_instead(self):
-        for name, value in {"exhaustive": True, "timers": 3, "repeats": 2, "memory": 10}.items():
-            with self.assertRaisesRegex(TypeError, f"^{name} was removed.*set runs"):
-                bivouac.check("floodset", **{name: value})
-
     def test_files_are_read_as_the_command_reads_them(self):
         program = "# Zählen\n# bivouac: problem=election\ndef start(me): me.send(1, kind='@ä;=1')\n"
         with tempfile.TemporaryDirectory() as folder:

@@ -132,16 +132,6 @@ fn a_check_that_finds_nothing_names_its_runs_and_claims_no_proof() {
     assert!(answer.code == 0 && answer.out.contains(headline), "{answer:?}");
 }
 
-#[test]
-#[ignore = "slow"]
-fn a_removed_option_says_what_to_use_instead() {
-    for option in ["--exhaustive", "--timers=3", "--repeats=2", "--memory=10"] {
-        let answer = call(&["check", "floodset", option], "");
-        let says = ["was removed", "use `--runs`"].map(|part| answer.err.contains(part));
-        assert_eq!((answer.code, says), (2, [true; 2]), "{answer:?}");
-    }
-}
-
 /// Two of these three traitors would be enough, and so would other generals.
 #[test]
 #[ignore = "slow"]
