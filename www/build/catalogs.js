@@ -1,6 +1,6 @@
 // Defines the Vite plugin that delivers the UI texts to browsers. It replaces www/i18n/catalogs.js,
 // which reads the texts from disk. Each language is split into groups that are downloaded
-// separately. The `Part` type in i18n/catalogs.js lists the groups.
+// separately. The `Part` type in i18n/catalogs.js describes the groups.
 
 import { dirname, join } from 'node:path';
 import { catalogFiles, LANGUAGES, readCatalog } from '../i18n/catalogs.js';
@@ -9,7 +9,7 @@ const PREFIX = 'virtual:catalog/';
 
 /**
  * The folders of www/ that contain the translations of each group. These groups are downloaded
- * together with the code that uses them.
+ * together with the code that uses them. An algorithm's group has the name of its family.
  */
 export const FOLDERS_BY_PART = {
   generals: ['algorithms/generals'],

@@ -16,8 +16,10 @@ const EXAMPLES = new URL('../crate/core/examples/', WWW);
 function readAlgorithm(name) {
   const read = (/** @type {string} */ file) =>
     readFileSync(new URL(`${name}/${file}`, LIBRARY), 'utf8').replaceAll('\r\n', '\n');
-  const { sources, defaults, scenarios } = JSON.parse(read('algorithm.json'));
-  return { name, program: read('program.py'), sources, defaults, scenarios };
+  const { sources, defaults, nodes_per_fault, menu, scenarios } = JSON.parse(
+    read('algorithm.json'),
+  );
+  return { name, program: read('program.py'), sources, defaults, nodes_per_fault, menu, scenarios };
 }
 
 /**
@@ -64,6 +66,7 @@ function collectTables() {
 /**
  * Collects the example scenarios from crate/core/examples and from the library of Python programs.
  * Each gets its algorithm and its `family`, the group of algorithms by which the page chooses a UI.
+ * Those of the library also get their algorithm's place in the header's `menu`.
  * @param {ReturnType<typeof readAlgorithm>[]} library
  */
 function collectExamples(library) {
@@ -79,7 +82,9 @@ function collectExamples(library) {
   return [...files, ...programs].map(([name, text]) => {
     const { parsed } = call({ parse: { text, file: true } });
     if (!parsed) throw new Error(`the scenario ${name} is not valid: ${text}`);
-    return { name, text, algorithm: parsed.algorithm, family: parsed.family };
+    const { algorithm, family } = parsed;
+    const menu = library.find((one) => one.name === algorithm)?.menu;
+    return { name, text, algorithm, family, menu };
   });
 }
 

@@ -8,6 +8,7 @@ import {
   sizeControls,
   integerStrings,
 } from '../store/controls.js';
+import { libraryAlgorithm } from './library.js';
 import { statedStrategy } from './settings.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -70,13 +71,14 @@ export const controls = (parsed) => [
 ];
 
 /**
- * Returns the settings that must change along with the number of nodes. For PBFT, `f` is set to the
- * largest number of faults that the nodes can tolerate, as in the paper. For an election, adding
- * nodes resets the inputs, because no two nodes may have the same input.
+ * Returns the settings that must change along with the number of nodes. If the algorithm states its
+ * `nodes_per_fault`, `f` is set to the largest number of faults that the nodes can tolerate. For an
+ * election, adding nodes resets the inputs, because no two nodes may have the same input.
  * @type {NonNullable<import('../store/algorithm-ui.js').AlgorithmUi['changesWithSize']>}
  */
 export function changesWithSize({ algorithm, n, values }, newSize) {
-  if (algorithm === 'pbft' && newSize !== n) return { f: Math.floor((newSize - 1) / 3) };
+  const nodesPerFault = libraryAlgorithm(algorithm)?.nodes_per_fault;
+  if (nodesPerFault && newSize !== n) return { f: Math.floor((newSize - 1) / nodesPerFault) };
   const repeatsInputs =
     values.problem === 'election' && values.inputs !== 'shuffled' && newSize > n;
   return repeatsInputs ? { inputs: null } : {};

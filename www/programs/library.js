@@ -12,6 +12,8 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {string[]} sources
  * @property {Record<string, string>} defaults the settings whose defaults differ from those of a
  *   user's program
+ * @property {number} [nodes_per_fault] k, if the algorithm needs k · f + 1 nodes, and `f` should
+ *   follow the number of nodes
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  */
 

@@ -9,11 +9,17 @@ import { memoizeLast } from '../trace/memoize.js';
 import { isSameRunScenario, withParams } from '../trace/scenario.js';
 
 /**
+ * Where the header lists an algorithm. Within a group, lower positions come first.
+ * @typedef {{ group: string, position?: number }} MenuPlace
+ */
+
+/**
  * @typedef {object} Example
  * @property {string} name
  * @property {string} algorithm
  * @property {string} family the group to which the core assigns the algorithm, such as `generals`
  *   or `programs`; used to choose the algorithm's UI
+ * @property {MenuPlace} [menu] the place of its algorithm, if that is in the library of programs
  * @property {string} title
  * @property {string} description a sentence that says what to look for in the run
  * @property {string} [ending] replaces the Story's last sentence, where that would miss the point
