@@ -97,6 +97,8 @@ test('a presenter has the keys M, B, F and Page Up', async ({ page }) => {
   await expect(narration).not.toContainText('entry reaches only node 1');
   await page.keyboard.press('f');
   await expect(page.locator(':fullscreen')).toHaveCount(1);
+  // The event of entering full screen comes with the next frame, and would end the blanking.
+  await page.evaluate(() => new Promise(requestAnimationFrame));
   await page.keyboard.press('b');
   await expect(page.locator('body')).toContainClass('blank');
   await page.keyboard.press('PageUp');
