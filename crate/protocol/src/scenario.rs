@@ -482,6 +482,7 @@ impl Scenario {
             observer: None,
             source: self.fault_source.as_ref().map(|factory| factory.0()),
             supervisor: None,
+            find_miner: None,
         }
     }
 

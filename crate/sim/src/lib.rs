@@ -76,6 +76,7 @@
 //!     observer: None,
 //!     source: None,
 //!     supervisor: None,
+//!     find_miner: None,
 //! };
 //! let mut engine = Engine::new(setup, vec![Member(0), Member(1)]);
 //! while !engine.advance(100) {}

@@ -46,7 +46,7 @@ use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::{Engine, Setup, Supervisor};
 use bivouac_sim::trace::{Record, Trace};
 use ending::EndCondition;
-use miner::{Miner, SharedLottery};
+use miner::{Miner, SharedLottery, find_miner};
 use params::{LotteryConfig, MinerPolicy};
 use serde::Serialize;
 use std::rc::Rc;
@@ -108,8 +108,11 @@ impl Protocol for Lottery {
         let miner = |me| Some(Box::new(Miner::new(scenario, &lottery, me)) as _);
         let supervisor =
             LotterySupervisor { lottery: Rc::clone(&lottery), ending: EndCondition::new(config) };
-        let setup =
-            Setup { supervisor: Some(Box::new(supervisor)), ..scenario.engine_setup(record) };
+        let setup = Setup {
+            supervisor: Some(Box::new(supervisor)),
+            find_miner: Some(find_miner),
+            ..scenario.engine_setup(record)
+        };
         let mut engine = Engine::new(setup, gossip::create_nodes(scenario, &config.gossip, &miner));
         engine.end_at_message_limit();
         let columns = |scenario: &Scenario, engine: &Engine| {
