@@ -90,9 +90,9 @@ const PROMISES = [
   ],
   [/^Make it an? /, (it) => it.after.followsStrategy(Infinity, idIn(it))],
   [/^Make it (loyal|honest)/, (it) => !it.after.followsStrategy(Infinity, idIn(it))],
-  [/^Lose it/, (it) => sameMessage(it).faults.includes('drop')],
-  [/^Delay/, (it) => sameMessage(it).faults.includes('delay')],
-  [/^Change to/, (it) => sameMessage(it).value === it.markup.match(/alter-(\w)/)[1]],
+  [/^Lose it/, (it) => sameMessage(it)?.faults.includes('drop')],
+  [/^Delay/, (it) => sameMessage(it)?.faults.includes('delay')],
+  [/^Change to/, (it) => sameMessage(it)?.value === it.markup.match(/alter-(\w)/)[1]],
   [
     /^Duplicate it/,
     ({ before, after, id }) =>
@@ -128,6 +128,20 @@ async function pressAndCheck(page, action, group = []) {
   assert.ok(isKept, `no promise for ${where}`);
   assert.notEqual(after.scenario, scenario, `nothing changed after ${where}`);
   const press = { ...action, before, after, now, id: selection.id, group };
+  // A later fault may have kept a lottery going until the message. The page must then say why the
+  // press, which removes later faults, has had no effect.
+  if (selection.kind === 'message' && !sameMessage(press) && action.label.endsWith('when sent')) {
+    assert.equal(after.report.schedule.at(-1).missed, 'no_message', where);
+    assert.match(
+      page.store
+        .state()
+        .notices.map(({ message }) => message)
+        .join(),
+      /no effect/,
+      where,
+    );
+    return after.scenario;
+  }
   assert.ok(isKept(press), `no effect of ${where}\n    It led to ${after.scenario}`);
   return after.scenario;
 }
@@ -174,6 +188,18 @@ for (const [name, starts] of Object.entries(STARTS))
     failures.push(...checker.takeFailures());
     assert.ok(failures.length === 0, `\n${failures.join('\n')}`);
   });
+
+test('a cut from the start does not bring back a partition that had healed', async () => {
+  const page = await pageWith('v=2&alg=om&n=5&m=1&schedule=isolate-4-at-0ms,heal-at-5ms');
+  pauseAndSelect(page, 1, 'node', 0);
+  const action = offeredActions(page, [0]).find(({ label }) => label.startsWith('Cut'));
+  const after = cachedRecordOf(await pressAndCheck(page, action));
+  assert.deepEqual(
+    after.nodes.filter((node) => node !== 0 && after.areSeparated(Infinity, 0, node)),
+    [+action.value],
+  );
+  assert.equal(after.all('partition').length, 0);
+});
 
 /** Runs that end in different ways: at rest, by agreement, in a cycle, and at each kind of limit. */
 const ENDINGS = [

@@ -12,16 +12,18 @@ import { lessonPage } from './support/lesson-page.js';
 import { lessonOf } from './support/lessons.js';
 import { load } from './support/store.js';
 
-test('a parsed schedule entry has its kind, its tick, and the node that changes sides or lies', () => {
+test('a parsed schedule entry has its kind, its tick, its nodes, its messages and its lie', () => {
   const lie = (/** @type {string} */ target) => ({ from: 3, target });
   const expected = {
-    'corrupt-2-at-5ms': ['corrupt', 5000, 2, null],
-    'restore-2-at-6ms': ['restore', 6000, 2, null],
-    'crash-1-at-7ms': ['crash', 7000, null, null],
-    'alter-3-to-1-round-2-says-a': ['alter', null, null, lie('3-to-1-round-2')],
-    'drop-3-to-1-via-0-2-3': ['drop', null, null, lie('3-to-1-via-0-2-3')],
-    'drop-3-to-2-msg-1': ['drop', null, null, null],
-    'delay-3-to-2-round-2-by-1ms': ['delay', null, null, null],
+    'corrupt-2-at-5ms': ['corrupt', 5000, [2], null, null],
+    'isolate-1-4-at-6ms': ['isolate', 6000, [1, 4], null, null],
+    'cut-1-from-2-at-7ms': ['cut', 7000, [1, 2], null, null],
+    'heal-at-8ms': ['heal', 8000, [], null, null],
+    'inject-3-to-1-round-2-says-a-at-9ms': ['inject', 9000, [3, 1], null, null],
+    'alter-3-to-1-round-2-says-a': ['alter', null, [3, 1], '3-to-1-round-2', lie('3-to-1-round-2')],
+    'drop-3-to-1-via-0-2-3': ['drop', null, [3, 1], '3-to-1-via-0-2-3', lie('3-to-1-via-0-2-3')],
+    'drop-3-to-2-msg-1': ['drop', null, [3, 2], '3-to-2-msg-1', null],
+    'delay-3-to-2-round-2-by-1ms': ['delay', null, [3, 2], '3-to-2-round-2', null],
   };
   const text = `v=2&alg=om&n=5&m=2&faulty=3&schedule=${Object.keys(expected)}`;
   const { schedule } = /** @type {import('../../www/pkg/types.js').ParsedScenario} */ (
@@ -31,7 +33,7 @@ test('a parsed schedule entry has its kind, its tick, and the node that changes 
     Object.fromEntries(
       schedule.map((one) => [
         one.text,
-        [one.kind, one.tick, one.changes_side ?? null, one.lie ?? null],
+        [one.kind, one.tick, one.nodes, one.target ?? null, one.lie ?? null],
       ]),
     ),
     expected,

@@ -168,7 +168,7 @@ export function createSteps(session, tellTask) {
       phase: needsExercise ? 'checking' : firstPhase(next),
     });
     progress.save(state(), lesson);
-    store.dispatch({ type: 'stage', options: {} });
+    store.dispatch({ type: 'stage' });
     const last = lastStates.get(key);
     // A task that was only revealed is asked again.
     if (last?.lesson?.seed === seed && hasUserResponded(last) && !last.lesson.isRevealed)

@@ -74,7 +74,7 @@ export const controls = (parsed) => [
  * Returns the settings that must change along with the number of nodes. If the algorithm states its
  * `nodes_per_fault`, `f` is set to the largest number of faults that the nodes can tolerate. For an
  * election, adding nodes resets the inputs, because no two nodes may have the same input.
- * @type {NonNullable<import('../store/algorithm-ui.js').AlgorithmUi['changesWithSize']>}
+ * @type {NonNullable<import('../store/algorithm-ui.js').Editing['changesWithSize']>}
  */
 export function changesWithSize({ algorithm, n, values }, newSize) {
   const nodesPerFault = libraryAlgorithm(algorithm)?.nodes_per_fault;

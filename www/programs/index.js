@@ -29,7 +29,7 @@ export default {
   ],
   manyRuns,
   controls,
-  changesWithSize,
+  editing: { changesWithSize },
   renderer: ({ trace }) => (trace.header.n <= CARDS_MAX ? cardsRenderer : dotsRenderer),
   describeNode: (scene, node) =>
     isClient(scene.trace.header, node)

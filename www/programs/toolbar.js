@@ -18,7 +18,7 @@ export const mount = defineView(({ store }) => ({
     const choose = (/** @type {string} */ name) =>
       store.dispatch({
         type: 'stage',
-        options: { ...stage, layout: name === defaultLayout ? undefined : name },
+        options: { layout: name === defaultLayout ? undefined : name },
       });
     const nameOf = (/** @type {string} */ name) =>
       html`<span title=${t(`stage-layout-${name}.title`)}>${t(`stage-layout-${name}`)}</span>`;

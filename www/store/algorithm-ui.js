@@ -15,6 +15,7 @@
 /** @import { Details } from '../views/details/parts.js' */
 /** @import { Exam, Figure } from '../views/figures.js' */
 /** @import { SpacetimeParts } from '../views/spacetime/scene.js' */
+/** @import { ActionMenu } from '../views/stage/actions.js' */
 /** @import { Entry } from '../views/story/entries.js' */
 /** @import { Scene, Renderer } from '../views/stage/scene.js' */
 /** @import { WorldParts } from '../views/worlds.js' */
@@ -54,24 +55,7 @@
  * @property {(run: Run, block: number) => string} [blockName] the label of a mined block there
  * @property {(run: Run) => Record<string, Figure>} [figures] its own printable figures, by name
  * @property {Exam} [exam] which figures can be saved without answers
- * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
- *   [actions] renders additional buttons for a selected node. In a lesson they replace the standard
- *   buttons, such as the one that crashes the node
- * @property {(menu: Menu, node: number) => unknown} [nodeMoveButtons] renders the buttons that a
- *   running node has in place of "Time out"; false if it has none
- * @property {(parsed: ParsedScenario, count: number) => Changes}
- *   [changesWithFaulty] the settings that must follow when the user changes the number of faulty
- *   nodes on the stage
- * @property {(parsed: ParsedScenario, n: number) => Changes} [changesWithSize] the settings that
- *   must follow when a control changes the number of nodes
- * @property {(parsed: ParsedScenario) => { reason: string, label: string, changes: Changes } | null}
- *   [offer] settings that would tolerate the faulty nodes. The page offers them when the number of
- *   faulty nodes has changed
- * @property {string[]} [continuingKinds] the kinds of schedule entry with which the user builds a
- *   run move by move. At the end of a run, they continue it instead of applying from the start
- * @property {boolean} [skipsReplay] true if a change at the end of a run shows the new end at once
- * @property {(run: Run, edit: import('./fault-schedule.js').FaultEdit) => number | null}
- *   [pauseAfter] the tick at which playback pauses after an edit; null to play on
+ * @property {Editing} [editing] what differs when the user edits one of its runs
  * @property {LessonParts} [lesson] what only lessons need
  */
 
@@ -110,6 +94,28 @@
  *   why a property that holds means less than its name. `unjudged`: there is nothing to judge, so
  *   its badge is hollow. `unseen`: the node that it is about has not seen the failure, so its badge
  *   has the label `verdict-unseen.<property>`
+ */
+/**
+ * @typedef {object} Editing
+ * @property {(menu: ActionMenu, node: number) => unknown}
+ *   [actions] renders additional buttons for a selected node. If the user cannot edit freely,
+ *   they replace the standard
+ *   buttons, such as the one that crashes the node
+ * @property {(menu: Menu, node: number) => unknown} [nodeMoveButtons] renders the buttons that a
+ *   running node has in place of "Time out"; false if it has none
+ * @property {(parsed: ParsedScenario, count: number) => Changes}
+ *   [changesWithFaulty] the settings that must follow when the user changes the number of faulty
+ *   nodes on the stage
+ * @property {(parsed: ParsedScenario, n: number) => Changes} [changesWithSize] the settings that
+ *   must follow when a control changes the number of nodes
+ * @property {(parsed: ParsedScenario) => { reason: string, label: string, changes: Changes } | null}
+ *   [offer] settings that would tolerate the faulty nodes. The page offers them when the number of
+ *   faulty nodes has changed
+ * @property {string[]} [continuingKinds] the kinds of schedule entry with which the user builds a
+ *   run move by move. At the end of a run, they continue it instead of applying from the start
+ * @property {boolean} [skipsReplay] true if a change at the end of a run shows the new end at once
+ * @property {(run: Run, edit: import('./fault-schedule.js').FaultEdit) => number | null}
+ *   [pauseAfter] the tick at which playback pauses after an edit; null to play on
  */
 /**
  * @typedef {object} Views

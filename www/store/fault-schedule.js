@@ -14,7 +14,7 @@ import { withParams } from '../trace/scenario.js';
 import { MS, tickOf, formatScenarioTime } from '../trace/time.js';
 import { literalOf, sentValue, scheduleValueCode } from '../trace/votes.js';
 
-/** @import { ParsedScenario } from '../pkg/types.js' */
+/** @import { ParsedEntry, ParsedScenario } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Changes } from '../trace/scenario.js' */
 
@@ -100,12 +100,9 @@ const entryTexts = (entries) => entries.map(({ text }) => text);
  * @returns {Changes} empty if the schedule has no such lie
  */
 export function changesRemovingLies({ schedule, values, faulty }, node) {
-  /** @param {ParsedScenario['schedule'][number]} entry */
-  function liarOf({ lie, text }) {
-    // The checker writes its lies as faults of numbered messages.
-    const sender = Number(/^(?:alter|drop|inject)-(\d+)-/.exec(text)?.[1]);
-    return lie || faulty.includes(sender) ? sender : null;
-  }
+  // The checker writes its lies as faults of numbered messages.
+  const liarOf = (/** @type {ParsedEntry} */ { lie, kind, nodes: [sender] }) =>
+    lie || (['alter', 'drop', 'inject'].includes(kind) && faulty.includes(sender)) ? sender : null;
   const remainingEntries = schedule.filter(
     (entry) => liarOf(entry) === null || (node !== undefined && liarOf(entry) !== node),
   );
@@ -142,7 +139,7 @@ const RUN_EXTENDING_KINDS = ['heal', 'restart', 'request'];
  * @param {FaultTiming} fault
  */
 const extendsRun = ({ ui }, { kind }) =>
-  RUN_EXTENDING_KINDS.includes(kind) || ui.continuingKinds?.includes(kind);
+  RUN_EXTENDING_KINDS.includes(kind) || ui.editing?.continuingKinds?.includes(kind);
 
 /**
  * Whether the playhead is at the end of the run.
@@ -172,7 +169,7 @@ export function effectiveTick(moment, fault) {
  */
 function continuationTick({ run, now }, fault) {
   // A move takes effect 1 ms later, so that consecutive moves get different ticks.
-  if (run.ui.continuingKinds?.includes(fault.kind)) return now + MS;
+  if (run.ui.editing?.continuingKinds?.includes(fault.kind)) return now + MS;
   if (fault.kind === 'request') return now;
   // The engine applies an entry after the other events of its tick. That is too late if the run was
   // stopped in its last tick, for example because the nodes had agreed.
@@ -197,14 +194,24 @@ function raisedLimit({ run, now }, tick) {
 }
 
 /**
- * Returns how the schedule entries begin that would undo or repeat a fault from the start.
+ * Returns the entries that must give way to a fault from the start: those that would undo or repeat
+ * it. Without its `heal`, an earlier partition would last for ever, so that goes too.
+ * @param {ParsedEntry[]} schedule
  * @param {Fault} fault
- * @param {string} entry the fault's own entry
- * @returns {string[]}
  */
-function rivalEntryPrefixes(fault, entry) {
-  if (fault.kind === 'crash') return [`crash-${fault.node}-`, `restart-${fault.node}-`];
-  return ['isolate', 'cut'].includes(fault.kind) ? ['heal-', entry.replace(/(?<=-at-).*/, '')] : [];
+function rivalEntries(schedule, fault) {
+  if (fault.kind === 'crash')
+    return schedule.filter(
+      ({ kind, nodes }) => ['crash', 'restart'].includes(kind) && nodes[0] === fault.node,
+    );
+  if (fault.kind !== 'isolate' && fault.kind !== 'cut') return [];
+  const side = String(fault.kind === 'cut' ? sort([fault.node, fault.peer]) : fault.nodes);
+  const lastHeal = schedule.findLastIndex(({ kind }) => kind === 'heal');
+  return schedule.filter(({ kind, nodes }, i) =>
+    i <= lastHeal
+      ? ['heal', 'isolate', 'cut'].includes(kind)
+      : kind === fault.kind && String(nodes) === side,
+  );
 }
 
 /**
@@ -214,16 +221,16 @@ function rivalEntryPrefixes(fault, entry) {
  * @returns {EditedRun}
  */
 export function addFault(moment, fault) {
-  const { run, scenario, now } = moment;
+  const { run, scenario, parsed, now } = moment;
   const { from, to } = run.trace.messages;
   const senderAndReceiver =
     'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
   const isContinued = isAtEnd(moment) && extendsRun(run, fault);
   const tick = isContinued ? continuationTick(moment, fault) : effectiveTick(moment, fault);
   const entry = formatEntry({ ...moment, now: tick }, fault);
-  const rivals = tick < now ? rivalEntryPrefixes(fault, entry) : [];
+  const rivals = tick < now ? entryTexts(rivalEntries(parsed.schedule, fault)) : [];
   const entries = survivingEntries({ ...moment, now: Math.max(now, tick) });
-  const keptEntries = entries.filter((kept) => !rivals.some((prefix) => kept.startsWith(prefix)));
+  const keptEntries = entries.filter((kept) => !rivals.includes(kept));
   const isAddedAgain = entries.includes(entry) && !keptEntries.includes(entry);
   return {
     text: withParams(scenario, {
@@ -325,7 +332,9 @@ export function toggleFaulty({ run, scenario, parsed, now }, node) {
   const wasFaulty = run.index.faults.isFaulty(now, node);
   const others = parsed.faulty.filter((id) => id !== node);
   const faulty = wasFaulty ? others : sort([...others, node]);
-  const schedule = parsed.schedule.filter((entry) => entry.changes_side !== node);
+  const schedule = parsed.schedule.filter(
+    ({ kind, nodes }) => !['corrupt', 'restore'].includes(kind) || nodes[0] !== node,
+  );
   const { m, f } = parsed.values;
   return {
     text: withParams(scenario, {
@@ -335,7 +344,7 @@ export function toggleFaulty({ run, scenario, parsed, now }, node) {
       t: null,
       schedule: entryTexts(schedule),
       ...changesRemovingLies({ ...parsed, schedule }, node),
-      ...run.ui.changesWithFaulty?.(parsed, faulty.length),
+      ...run.ui.editing?.changesWithFaulty?.(parsed, faulty.length),
     }),
     edit: { kind: wasFaulty ? 'restore' : 'corrupt', node, tick: 0 },
   };
@@ -433,9 +442,9 @@ export function flipLie({ run, scenario, parsed }, message) {
   const next = (messages.value[message] + 1) % header.values.length;
   const value = header.values[next];
   // An entry that alters the message on its way would override the lie, so it is removed too.
-  const alteration = `alter-${messageScheduleName(run, message)}-`;
+  const name = messageScheduleName(run, message);
   const others = parsed.schedule.filter(
-    ({ lie, text }) => lie?.target !== target && !text.startsWith(alteration),
+    (entry) => entry.lie?.target !== target && !(entry.kind === 'alter' && entry.target === name),
   );
   const needsEntry = parsed.values.strategy !== 'honest' || next !== messages.held[message];
   const lies = needsEntry ? [lieEntry(target, scheduleValueCode(header, value))] : [];

@@ -92,7 +92,7 @@ function hasSeenEnd(state) {
  * @param {State} state
  * @param {Extract<Action, { type: 'open' }>} request
  */
-function showsEndAtOnce(state, { from, skipsReplay = state.ui?.skipsReplay }) {
+function showsEndAtOnce(state, { from, skipsReplay = state.ui?.editing?.skipsReplay }) {
   return (
     state.rules.canEditFreely && skipsReplay && SOURCES[from].fastForwards && hasSeenEnd(state)
   );
@@ -218,7 +218,7 @@ const REDUCERS = {
     return { picked: [...new Set([first, ...toggledNodes])], now: editTick(state), playing: false };
   },
   hover: (state, { target }) => (isSameTarget(state.hover, target) ? {} : { hover: target }),
-  stage: (_, { options }) => ({ stage: options }),
+  stage: ({ stage }, { options }) => ({ stage: options ? { ...stage, ...options } : {} }),
   brush: (_, { brush }) => ({ brush }),
   previewEdit: (_, { editPreview }) => ({ editPreview }),
   view: (_, { view }) => ({ view }),

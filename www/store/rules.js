@@ -49,7 +49,12 @@ import { splitList, parseParams } from '../trace/scenario.js';
  * @property {boolean} [pausesAtRemarks] whether playback waits while a remark is read
  */
 
-/** @typedef {import('../views/stage/targets.js').GestureKind} GestureKind */
+/**
+ * What a gesture changes: what a faulty node says, who is faulty and what the commander orders, the
+ * moves of miners, the network and its inputs, or a vote's edges. A lesson allows only some of these.
+ * With `inputs` and `faulty`, which only some lessons allow, a press on a node is a move.
+ * @typedef {'lies' | 'roles' | 'winners' | 'network' | 'edges' | 'inputs' | 'faulty'} GestureKind
+ */
 
 /**
  * One of several variants of a run that a lesson step shows side by side.

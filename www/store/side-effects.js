@@ -105,7 +105,7 @@ const countRemovedEntries = ({ before, after }) =>
 /**
  * Returns a single notice that lists all side effects of a change. If the number of faulty nodes
  * has changed, the notice may also suggest settings that can tolerate the new number
- * (`AlgorithmUi.offer`).
+ * (`Editing.offer`).
  * @param {AlgorithmUi} ui
  * @param {Change} change
  * @param {number} [count] the number of schedule entries that were removed as a side effect
@@ -118,7 +118,7 @@ export function sideEffectNotice(ui, change, count = countRemovedEntries(change)
     t('control-removed.setting', { label: settingLabel(before, key) }),
   );
   if (count > 0) removed.push(t('control-removed.schedule', { count }));
-  const offer = before.faulty.length === after.faulty.length ? null : ui.offer?.(after);
+  const offer = before.faulty.length === after.faulty.length ? null : ui.editing?.offer?.(after);
   const sentences = [
     removed.length > 0 && t('control-removed', { what: removed.join(', ') }),
     ...controlTexts(ui, change),

@@ -62,7 +62,7 @@ import { clamp } from '../trace/clamp.js';
  */
 /**
  * @typedef {{ code: string, key?: string | null, message: string, detail?: string,
- *   offerLabel?: string }} Notice `offerLabel` names the button that accepts `AlgorithmUi.offer`
+ *   offerLabel?: string }} Notice `offerLabel` names the button that accepts `Editing.offer`
  */
 
 /**
@@ -202,7 +202,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'select', target: Target | null, isOnStage?: boolean }
  *   | { type: 'pick', node: number | null }
  *   | { type: 'hover', target: Target | null }
- *   | { type: 'stage', options: StageOptions } | { type: 'brush', brush: State['brush'] }
+ *   | { type: 'stage', options?: StageOptions } | { type: 'brush', brush: State['brush'] }
  *   | { type: 'previewEdit', editPreview: State['editPreview'] }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName }

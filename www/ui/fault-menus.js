@@ -313,7 +313,7 @@ export function nodeFaultMenu(store, run, node, commands) {
   if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
   // For a Python program, the timeout button is already among the main actions on the stage.
   const hasTimer =
-    !header.program && !run.ui.nodeMoveButtons?.(menu, node) && canTimeOut(menu, node);
+    !header.program && !run.ui.editing?.nodeMoveButtons?.(menu, node) && canTimeOut(menu, node);
   const body = html`${requestForm(menu, node)}${messagesInTransit(menu, node)}
     <details class="more-faults"><summary>${t('fault-more')}</summary>
       ${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}${cutForm(menu, node)}</details>`;

@@ -55,7 +55,7 @@ function noticeActions(notice, store, { stopEngine, keepWaitingForEngine, change
   if (notice.offerLabel) {
     const { ui } = store.state();
     const accept = () =>
-      changeControl((parsed) => ui?.offer?.(parsed)?.changes ?? null, { name: 'offer' });
+      changeControl((parsed) => ui?.editing?.offer?.(parsed)?.changes ?? null, { name: 'offer' });
     return linkButton('accept-offer', notice.offerLabel, accept);
   }
   if (notice.code === 'QUIET') {

@@ -2,7 +2,7 @@
 //! editor and the CLI's help are built from it.
 
 use crate::REGISTRY;
-use bivouac_algorithms::generals::{SIGNED_DEPTH_MAX, SIGNED_GENERALS_MAX};
+use bivouac_algorithms::generals::{REPORTS_GENERALS_MAX, SIGNED_DEPTH_MAX, SIGNED_GENERALS_MAX};
 use bivouac_algorithms::lottery::proof_of_work::HEIGHT_MAX;
 use bivouac_protocol::report::Measure;
 use bivouac_protocol::{Algorithm, Registry};
@@ -36,6 +36,8 @@ pub struct DeclaredLimits {
     pub signed_generals: u64,
     /// The greatest m of SM(m).
     pub signed_depth: u64,
+    /// The most generals whose trace has the table `reports`.
+    pub reported_generals: u32,
     /// The greatest height at which a block of a lottery gets a hash.
     pub hashed_height: u32,
 }
@@ -54,6 +56,7 @@ impl Description {
             measures: &registry.measures,
             limits: DeclaredLimits {
                 signed_generals: SIGNED_GENERALS_MAX,
+                reported_generals: REPORTS_GENERALS_MAX,
                 signed_depth: SIGNED_DEPTH_MAX,
                 hashed_height: HEIGHT_MAX,
             },

@@ -365,8 +365,10 @@ pub struct ParsedEntry {
     /// The tick at which the entry applies, or `None` if it applies to messages.
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub tick: Option<Tick>,
-    /// The node that the entry makes Byzantine or honest, if it does.
-    pub changes_side: Option<NodeId>,
+    /// The nodes that the entry names. For a message, these are its sender and its receiver.
+    pub nodes: Vec<NodeId>,
+    /// The name of the messages that the entry selects, such as `0-to-1-msg-3`, if it selects any.
+    pub target: Option<String>,
     /// The message in which a node lies, if the entry is a lie.
     pub lie: Option<Lie>,
 }
@@ -375,15 +377,28 @@ impl ParsedEntry {
     /// Describes `entry`, whose values are written in `alphabet`.
     pub fn new(entry: &ScheduleEntry, alphabet: Alphabet) -> Self {
         let text = format_entry(entry, alphabet);
-        let (tick, changes_side) = match *entry {
-            ScheduleEntry::At(tick, Action::Corrupt(node) | Action::Restore(node)) => {
-                (Some(tick), Some(node))
-            }
-            ScheduleEntry::At(tick, _) => (Some(tick), None),
-            ScheduleEntry::On(..) => (None, None),
+        let (tick, nodes, target) = match entry {
+            ScheduleEntry::At(tick, action) => (Some(*tick), named_nodes(action), None),
+            ScheduleEntry::On(it, _) => (None, vec![it.from, it.to], Some(link(*it).split_off(1))),
         };
         let kind = text.split('-').next().unwrap_or_default().into();
-        Self { text, kind, tick, changes_side, lie: Lie::in_entry(entry) }
+        Self { text, kind, tick, nodes, target, lie: Lie::in_entry(entry) }
+    }
+}
+
+fn named_nodes(action: &Action) -> Vec<NodeId> {
+    match *action {
+        Action::Crash(node)
+        | Action::Restart(node)
+        | Action::Corrupt(node)
+        | Action::Restore(node)
+        | Action::Timeout(node, _)
+        | Action::Request(node, _)
+        | Action::Miner(node, _) => vec![node],
+        Action::Isolate(ref side) => side.clone(),
+        Action::Cut(one, other) => vec![one, other],
+        Action::Inject(key, to, ..) => vec![key.sender(), to],
+        Action::Heal => Vec::new(),
     }
 }
 

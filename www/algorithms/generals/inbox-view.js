@@ -200,8 +200,7 @@ export const mount = defineView((host, { commands }) => {
   let treeToDraw = null;
   trackHover(host);
   /** @param {string} branch */
-  const chooseBranch = (branch) =>
-    store.dispatch({ type: 'stage', options: { ...store.state().stage, branch } });
+  const chooseBranch = (branch) => store.dispatch({ type: 'stage', options: { branch } });
 
   /**
    * Selects the clicked branch or message. A click on the selected branch goes up one level.

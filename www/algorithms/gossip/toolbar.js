@@ -18,7 +18,7 @@ export const mount = defineView(({ store }) => ({
     const choose = (/** @type {string} */ id) =>
       store.dispatch({
         type: 'stage',
-        options: { ...stage, follow: id || undefined },
+        options: { follow: id || undefined },
       });
     const items = selectOptions(['', ...names.keys()], stage.follow ?? '', nameOf);
     return dropDown('follow', t('stage-follow'), items, choose, 'stage-tools follow');

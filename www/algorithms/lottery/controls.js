@@ -50,7 +50,7 @@ const listsPowers = ({ power }) => splitList(power).length > 1;
 /**
  * Clears the attackers' share of the hash power when the last attacker is removed. If the `power`
  * setting lists a value for each miner, it is kept.
- * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithFaulty']>}
+ * @type {NonNullable<import('../../store/algorithm-ui.js').Editing['changesWithFaulty']>}
  */
 export const changesWithFaulty = ({ values }, count) =>
   count === 0 && !listsPowers(values) ? { power: null } : {};

@@ -79,7 +79,7 @@ export function valueChoice({ trace }, label, selectedValue, choose) {
   return html`<span>${label}</span>${choiceButtons(label, names, names[selectedValue], letterLabel, pick)}`;
 }
 
-/** @type {import('../../store/algorithm-ui.js').AlgorithmUi['actions']} */
+/** @type {import('../../store/algorithm-ui.js').Editing['actions']} */
 export const actions = ({ run, editRun, pickButton, onlyKey }, node) => {
   const { algorithm, inputs, values } = run.trace.header;
   if (algorithm !== 'neighbours') return null;

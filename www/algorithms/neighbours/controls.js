@@ -138,7 +138,7 @@ export const strategyControl = (parsed) => ({
  * Adjusts the strategy when the number of liars among neighbours changes. When the first liars are
  * added, the strategy defaults to `split`, which sends different values to different neighbours.
  * Removing the last liar removes the strategy.
- * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithFaulty']>}
+ * @type {NonNullable<import('../../store/algorithm-ui.js').Editing['changesWithFaulty']>}
  */
 export function changesWithFaulty({ algorithm, faulty, given }, count) {
   if (algorithm !== 'neighbours') return {};

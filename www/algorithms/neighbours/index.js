@@ -63,9 +63,8 @@ export default {
   ],
   manyRuns,
   controls,
+  editing: { changesWithFaulty, changesWithSize, actions },
   search: false,
-  changesWithFaulty,
-  changesWithSize,
   renderer(scene) {
     if (isDrawnAsField(scene)) return isDrawnAsNetwork(scene) ? networkRenderer : fieldRenderer;
     if (!isSmallVote(scene)) return discRenderer;
@@ -93,5 +92,4 @@ export default {
   views: { toolbar: toolbar.mount, diagram: () => diagram.mount },
   figures: () => ({ diagram: diagram.figure }),
   exam,
-  actions,
 };

@@ -33,7 +33,7 @@ function resizedPositions(positions, n) {
   return points.slice(0, n).flatMap(({ x, y }) => [x, y]);
 }
 
-/** @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithSize']>} */
+/** @type {NonNullable<import('../../store/algorithm-ui.js').Editing['changesWithSize']>} */
 export function changesWithSize(parsed, n) {
   const { inputs, positions } = parsed.values;
   const oldInputs = splitList(inputs);

@@ -174,7 +174,7 @@ export function createCheckerCommands(
     // violation, so `story.length` is the index of that entry.
     const entry = state().preview?.parsed?.has_program ? story.length : undefined;
     // At the end of a run of generals, the user's next change shows its result at once.
-    const showsEnd = keepsExperiment(state()) && state().ui?.skipsReplay;
+    const showsEnd = keepsExperiment(state()) && state().ui?.editing?.skipsReplay;
     dispatch({ type: 'seek', now: showsEnd ? Infinity : tickOf(violation), entry });
     // In the tab "Code", also select the violating node, so that the editor shows its lines and
     // variables.

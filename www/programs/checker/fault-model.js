@@ -77,8 +77,7 @@ function keptSettings(state) {
   const search = state.ui?.search;
   if (!parsed || !search || programSource(state)) return {};
   const { values, schedule } = parsed;
-  const corruptions = schedule.filter(({ text }) => text.startsWith('corrupt-'));
-  const laterFaulty = corruptions.flatMap((entry) => entry.changes_side ?? []);
+  const laterFaulty = schedule.flatMap(({ kind, nodes }) => (kind === 'corrupt' ? nodes : []));
   const faulty = sort(union(parsed.faulty, laterFaulty));
   if (state.check.triesOtherFaulty)
     return { m: values.m, messengers: values.messengers, t_max: faulty.length || 1 };

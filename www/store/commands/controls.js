@@ -118,7 +118,7 @@ export function createChangeControl(store, client, { afterEdits }, loadUi) {
     const changed = withParams(parsed.scenario, {
       ...(KEYS_THAT_RESET_LIES.some((key) => key in requested) && changesRemovingLies(parsed)),
       ...resizedLists(parsed, n),
-      ...ui.changesWithSize?.(parsed, n),
+      ...ui.editing?.changesWithSize?.(parsed, n),
       ...requested,
     });
     const edited = withoutStaleDigestAndTitle(history, changed);
@@ -153,7 +153,7 @@ export function createChangeControl(store, client, { afterEdits }, loadUi) {
       const result = await apply(base, computeChanges).catch(() => unchanged);
       if (!result && !continuesDrag) return;
       const { text, notice } = result ?? unchanged;
-      const skipsReplay = Boolean(drag || (name !== 'seed' && state.ui?.skipsReplay));
+      const skipsReplay = Boolean(drag || (name !== 'seed' && state.ui?.editing?.skipsReplay));
       await open(text, { from: 'controls', confirmed: true, baseHistory, skipsReplay, notice });
     });
 }

@@ -279,7 +279,8 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
     const runs = comparison?.runs ?? [run];
     const start = moment ? findMomentTick(run, moment) : startTick(request, parsedAction.preview);
     const skipsReplay = request.isReplay && (prefersReducedMotion?.() || runs.some(wouldFlash));
-    const pause = request.edit && start < Infinity ? run.ui.pauseAfter?.(run, request.edit) : null;
+    const pause =
+      request.edit && start < Infinity ? run.ui.editing?.pauseAfter?.(run, request.edit) : null;
     // Without playback, as with reduced motion, the playhead goes directly to that pause.
     const at = request.play ? start : (pause ?? start);
     dispatch({

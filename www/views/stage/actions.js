@@ -84,7 +84,7 @@ function roleButton(menu, node) {
 function nodeButtons(menu, node, canEditFreely) {
   const { run, now } = menu;
   const { header } = run.trace;
-  const algorithmButtons = run.ui.actions?.(menu, node);
+  const algorithmButtons = run.ui.editing?.actions?.(menu, node);
   // Offer no fault buttons in a trace without messages, or for the clients of a Python program,
   // which never fail.
   const canFail = header.has_messages && !(header.program && isClient(header, node));
@@ -111,7 +111,7 @@ function nodeButtons(menu, node, canEditFreely) {
     canEditFreely && !isClient(header, node) && roleButton(menu, node),
     // These buttons appear and disappear during playback, so they come last to keep the others in
     // place.
-    isUp && canEditFreely && run.ui.nodeMoveButtons?.(menu, node),
+    isUp && canEditFreely && run.ui.editing?.nodeMoveButtons?.(menu, node),
   ];
 }
 

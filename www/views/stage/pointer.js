@@ -34,7 +34,7 @@ const DRAG_DISTANCE_MIN = 10;
  */
 export function chooseOnStage({ state, dispatch }, target) {
   if (target?.block && state().view === 'blocks' && state().rules.hasTabs)
-    dispatch({ type: 'stage', options: { ...state().stage, around: target.block } });
+    dispatch({ type: 'stage', options: { around: target.block } });
   else if (!state().picked) dispatch({ type: 'select', target, isOnStage: true });
   else if (target?.kind === 'node') dispatch({ type: 'pick', node: target.id });
 }

@@ -7,12 +7,13 @@ import { customNames } from '../../ui/names.js';
 import { shownEntry } from '../story/displayed.js';
 
 /** @import { Box, Pen, Point, Size } from '../../draw/pen.js' */
+/** @import { GestureKind } from '../../store/rules.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { LegendItem } from './legend.js' */
 /** @import { Messages } from './messages.js' */
 /** @import { Route } from './route.js' */
-/** @import { GestureKind, StageTarget } from './targets.js' */
+/** @import { StageTarget } from './targets.js' */
 
 /** @typedef {ReturnType<typeof buildScene>} Scene */
 /**

@@ -10,15 +10,10 @@ import { fromLayers } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
 /** @import { Edit } from '../../store/fault-schedule.js' */
+/** @import { GestureKind } from '../../store/rules.js' */
 /** @import { EditPreview, State } from '../../store/state.js' */
 /** @import { NodeFrame } from './scene.js' */
 
-/**
- * What a gesture changes: what a faulty node says, who is faulty and what the commander orders, the
- * moves of miners, the network and its inputs, or a vote's edges. A lesson allows only some of these.
- * With `inputs` and `faulty`, which only some lessons allow, a press on a node is a move.
- * @typedef {'lies' | 'roles' | 'winners' | 'network' | 'edges' | 'inputs' | 'faulty'} GestureKind
- */
 /**
  * @typedef {object} StageTarget
  * @property {Box} box in the picture's px

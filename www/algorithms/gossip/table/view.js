@@ -257,7 +257,7 @@ export const paymentTable = (hasConfirmations) =>
       const node = nodeAt(event);
       const id = clicked.getAttribute('data-payment') ?? '';
       const follow = node === null && stage.follow === id ? undefined : id;
-      store.dispatch({ type: 'stage', options: { ...stage, follow } });
+      store.dispatch({ type: 'stage', options: { follow } });
       change({ cell: node === null ? null : { node, payment: Number(id) } });
     }
     return {

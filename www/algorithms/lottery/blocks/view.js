@@ -116,7 +116,7 @@ function toolbar({ store, run, copy, flaws }, mined) {
     (name) => name || t('hashes-newest'),
   );
   /** @param {string} around */
-  const choose = (around) => store.dispatch({ type: 'stage', options: { ...stage, around } });
+  const choose = (around) => store.dispatch({ type: 'stage', options: { around } });
   function reset() {
     copy.edits.clear();
     copy.onChange();
@@ -195,9 +195,8 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
   copyChangeEvents.addEventListener('change', update, { signal });
   /** @param {string} [excerpt] */
   function setExcerpt(excerpt) {
-    const { stage } = store.state();
-    if (excerpt !== stage.excerpt)
-      store.dispatch({ type: 'stage', options: { ...stage, excerpt } });
+    if (excerpt !== store.state().stage.excerpt)
+      store.dispatch({ type: 'stage', options: { excerpt } });
   }
   return {
     reads: [
