@@ -176,7 +176,6 @@ function legend(frame) {
    */
   const tally = (count, isReached) => (/** @type {Pen} */ pen) =>
     drawTally(pen, { text: `${count}`, value: 'u', isReached }, boxAround(ORIGIN, 11, 9));
-  const epochSymbol = (/** @type {Pen} */ pen) => pen.text('… 1', 0, 4, 'label-strong');
   const bar = (/** @type {'answered' | 'violated'} */ state) => (/** @type {Pen} */ pen) =>
     drawBar(pen, boxAround(ORIGIN, 12, 6), state);
   const lateKey = lateArrivals(trace).size > 0 ? 'spacetime-late' : 'stage-lost';
@@ -199,6 +198,10 @@ function legend(frame) {
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
     hasSeveralEpochs(run) &&
       epochName !== undefined &&
-      legendEntry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),
+      legendEntry(
+        t('spacetime-epoch', { epoch: epochName }),
+        (pen) => pen.text('… 1', 0, 4, 'label-strong'),
+        { short: epochName },
+      ),
   ];
 }

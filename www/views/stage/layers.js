@@ -84,7 +84,7 @@ export function drawHalo(pen, { layout: { nodes, centers = nodes, outline } }, n
 }
 
 /** @type {Layer<NodeFrame>} */
-export const followedHalo = {
+const followedHalo = {
   draw(pen, frame) {
     if (frame.followedNode !== null) drawHalo(pen, frame, frame.followedNode, 'followed');
   },
@@ -148,8 +148,12 @@ export const targetOutlines = {
   legend(frame) {
     const controls = targetsOf(frame).filter(({ edit, isUnmarked }) => edit && !isUnmarked);
     const text = controls.find(({ legend }) => legend)?.legend ?? t('stage-target');
-    const outline = (/** @type {Pen} */ pen) => drawOutline(pen, boxAround(ORIGIN, 9, 7));
-    return [controls.length > 0 && legendEntry(text, outline, { rank: RANK.target })];
+    return [
+      controls.length > 0 &&
+        legendEntry(text, (pen) => drawOutline(pen, boxAround(ORIGIN, 9, 7)), {
+          rank: RANK.target,
+        }),
+    ];
   },
 };
 
