@@ -116,11 +116,10 @@ export const essential = (item) =>
  * @param {NodeFrame} frame
  * @returns {Entry[]}
  */
-export const stageLegend = (frame) =>
-  sort(
-    fromLayers(frame, 'legend').flatMap((item) => (item ? toEntry(item) : [])),
-    ({ rank = 0 }) => rank,
-  );
+export function stageLegend(frame) {
+  const items = fromLayers(frame, 'legend').filter((item) => !!item);
+  return items.map(toEntry).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+}
 
 /**
  * Draws a legend on the screen. If not all entries fit, the last ones are omitted.

@@ -96,8 +96,12 @@ export const onlyIf = (condition, layer) => ({
  * @param {K} member
  * @returns {K extends 'describe' ? unknown[] : ReturnType<NonNullable<Layer[K]>>}
  */
-export const fromLayers = (frame, member) =>
-  /** @type {any} */ (frame.layers.flatMap((layer) => layer[member]?.(frame) ?? []));
+export function fromLayers(frame, member) {
+  /** @type {any} */
+  const items = [];
+  // `flatMap` would take several times as long, in every frame.
+  return items.concat(...frame.layers.map((layer) => layer[member]?.(frame) ?? []));
+}
 
 /**
  * Whether the stage shows the space-time diagram instead of the nodes. The rules can ask for it, and
