@@ -117,7 +117,7 @@ export const essential = (item) =>
  * @returns {Entry[]}
  */
 export function stageLegend(frame) {
-  const items = fromLayers(frame, 'legend').filter((item) => !!item);
+  const items = /** @type {(Entry | string)[]} */ (fromLayers(frame, 'legend').filter(Boolean));
   return items.map(toEntry).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
 }
 
