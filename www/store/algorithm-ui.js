@@ -97,10 +97,8 @@
  */
 /**
  * @typedef {object} Editing
- * @property {(menu: ActionMenu, node: number) => unknown}
- *   [actions] renders additional buttons for a selected node. If the user cannot edit freely,
- *   they replace the standard
- *   buttons, such as the one that crashes the node
+ * @property {(menu: ActionMenu, node: number) => unknown} [actions] renders additional buttons for a
+ *   selected node. If the user cannot edit freely, they replace the standard ones, such as "Crash"
  * @property {(menu: Menu, node: number) => unknown} [nodeMoveButtons] renders the buttons that a
  *   running node has in place of "Time out"; false if it has none
  * @property {(parsed: ParsedScenario, count: number) => Changes}
@@ -133,11 +131,29 @@
  *   the stage, if any. Its title has the key `lesson-picture-<family>`
  * @property {(menu: Menu) => unknown} [winnerButtons] renders the buttons of the step's part
  *   `winners`
- * @property {(scene: Scene, node: number) => import('../lessons/tasks/tree.js').TreeExercise |
- *   string} [treeExercise] the blanks in a lieutenant's tree, or why they are not a fair question
+ * @property {(scene: Scene, node: number) => TreeExercise | string} [treeExercise] the blanks in a
+ *   lieutenant's tree, or why they are not a fair question
  * @property {WorldParts} [world] how a lesson shows runs side by side
  * @property {number} [extraPlayTime] how long a lesson keeps playing after the run ends, as a
  *   fraction of the run's duration
+ */
+/**
+ * The texts of a blank may have the markup of `coloredText`.
+ * @typedef {object} Blank
+ * @property {string} label its short name in the list of values
+ * @property {string} question
+ * @property {string} facts what the picture shows about it, for screen readers
+ * @property {string} answer the `value` of the right choice
+ * @property {string} reason one sentence with this run's numbers
+ */
+/**
+ * @typedef {object} TreeExercise
+ * @property {{ value: string, label: string, short: string }[]} choices the same for all blanks
+ * @property {Pick<Blank, 'label' | 'answer'>[]} given values that are listed before the blanks
+ * @property {Blank[]} blanks
+ * @property {(scene: Scene, position: number, size: Size,
+ *   query: ReturnType<Commands['createCachedQuery']>) => Picture | null} picture for the blank at
+ *   `position`. After the last one, `scene.hasAnswers` is true
  */
 
 /**

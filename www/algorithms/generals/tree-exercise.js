@@ -15,7 +15,7 @@ import { COMMANDER } from './orders.js';
 import { hideMajorities, treePicture } from './report-tree.js';
 import { votesOf } from './votes.js';
 
-/** @import { Blank, TreeExercise } from '../../lessons/tasks/tree.js' */
+/** @import { Blank, TreeExercise } from '../../store/algorithm-ui.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
 /** @typedef {{ from: number, order: string }} Vote `order` is `a`, `r` or `lost` */

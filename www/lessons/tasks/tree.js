@@ -17,7 +17,7 @@ import { answerButton, taskFeedback, taskText } from './templates.js';
 import { startOverButton } from './worksheet.js';
 
 /** @import { Size } from '../../draw/pen.js' */
-/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { TreeExercise } from '../../store/algorithm-ui.js' */
 /** @import { LessonState } from '../../store/lesson-state.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
@@ -25,24 +25,6 @@ import { startOverButton } from './worksheet.js';
 /** @import { LessonController } from '../controller.js' */
 /** @import { Task, TaskKind } from './kind.js' */
 
-/**
- * The texts of a blank may have the markup of `coloredText`.
- * @typedef {object} Blank
- * @property {string} label its short name in the list of values
- * @property {string} question
- * @property {string} facts what the picture shows about it, for screen readers
- * @property {string} answer the `value` of the right choice
- * @property {string} reason one sentence with this run's numbers
- */
-/**
- * @typedef {object} TreeExercise
- * @property {{ value: string, label: string, short: string }[]} choices the same for all blanks
- * @property {Pick<Blank, 'label' | 'answer'>[]} given values that are listed before the blanks
- * @property {Blank[]} blanks
- * @property {(scene: Scene, position: number, size: Size,
- *   query: ReturnType<Commands['createCachedQuery']>) => Picture | null} picture for the blank at
- *   `position`. After the last one, `scene.hasAnswers` is true
- */
 /** @typedef {Task & { node: number }} TreeTask `node` is the lieutenant whose tree is shown */
 
 /** With more generals, a phone has no room for the letters of all messages. */
