@@ -52,11 +52,11 @@ const TERMS = [
  * @param {Run} run
  */
 function wordsAt(state, run) {
-  const { phase, show } = state.lesson ?? assert.fail('no lesson is open');
+  const { view, worlds } = state.rules;
   const { n, faulty } = run.trace.header;
-  const isAsking = phase === 'asking';
-  const isStage = show.view === 'stage' || (isAsking && show.view !== 'none');
-  const hasStage = isStage && show.worlds.length === 0;
+  const isAsking = state.lesson.phase === 'asking';
+  const isStage = view === 'stage' || (isAsking && view !== 'none');
+  const hasStage = isStage && worlds.length === 0;
   const svg = hasStage && n <= DRAWN_NODES_MAX ? draw(buildScene(run, state)).text : '';
   return [
     isAsking ? '' : sentenceIn({ state: () => state, run: () => run }),
