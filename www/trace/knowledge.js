@@ -13,7 +13,7 @@ import { bisectRightBy, groupItems, itemsUpTo, indexPrefixSums } from './binary-
  * @property {(tick: number, node: number) => number[]} receivedCounts how many messages with each
  *   value a node has received up to the tick, indexed like `header.values`
  * @property {(tick: number, node: number) => Uint32Array} arrivals the events in which a node
- *   received something up to the tick, in order
+ *   accepted a message up to the tick, in order. Late and rejected messages are not among them
  * @property {(tick: number, node: number) => number | null} decision the value that a node has
  *   decided by the tick, as an index into `header.values`; null before its decision
  * @property {(node: number) => number | null} decisionTick the tick at which a node decides; null
