@@ -37,7 +37,7 @@ jobs:
   lints-and-all-browsers:
     runs-on: ubuntu-latest
     # A Debian where the build driver may install the browsers.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
@@ -55,7 +55,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: EmbarkStudios/cargo-deny-action@v2
         with:
-          rust-version: "1.95.0"
+          rust-version: "1.100.1"
           arguments: --workspace
           command: check bans licenses sources
 
@@ -81,7 +81,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: EmbarkStudios/cargo-deny-action@v2
         with:
-          rust-version: "1.95.0"
+          rust-version: "1.100.1"
           arguments: --workspace
           command: check advisories
       - if: ${{ !cancelled() }}
