@@ -14,6 +14,9 @@ updates:
     directories: [/]
     schedule:
       interval: monthly
+    ignore:
+      # CONTRIBUTING.md says why.
+      - dependency-name: "@playwright/test"
     groups:
       npm-packages:
         patterns: ["*"]

@@ -3,8 +3,8 @@ description: Installs the Rust of rust-toolchain.toml and Node, each with a cach
 
 inputs:
   node-version:
-    description: The version of Node, as actions/setup-node takes it. The default is the newest with long-term support.
-    default: lts/*
+    description: The version of Node, as actions/setup-node takes it. The default is the oldest that we support.
+    default: "26"
 
 runs:
   using: composite
