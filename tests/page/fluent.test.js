@@ -105,8 +105,8 @@ const scripts = readdirSync(WWW, { recursive: true, encoding: 'utf8' })
   .map((file) => ({ file, nodes: nodesOf(parseAst(read(file))) }));
 const code = scripts.flatMap(({ nodes }) => nodes);
 const calls = code
-  .filter(({ callee }) => ['t', 'tFor'].includes(callee?.name))
-  .map(({ callee, arguments: all }) => all.slice(callee.name === 't' ? 0 : 1));
+  .filter(({ callee }) => ['t', 'tIfDefined', 'tFor'].includes(callee?.name))
+  .map(({ callee, arguments: all }) => all.slice(callee.name === 'tFor' ? 1 : 0));
 const inMarkup = [...read('index.html').matchAll(/data-(?:text|label)="(.*?)"/g)].map(
   ([, id]) => id,
 );

@@ -2,7 +2,14 @@
 // in the user's language. The UI texts are in crate/core/translations. A text's variables are
 // filled from the other fields of the object that holds the code.
 
-import { formatNumber, hasTranslation, inEnglish, translationKeySuffixes, t } from './index.js';
+import {
+  formatNumber,
+  hasTranslation,
+  inEnglish,
+  tIfDefined,
+  translationKeySuffixes,
+  t,
+} from './index.js';
 
 /** @import { Allowed, InputError, FaultReport, Limit, Notice } from '../pkg/types.js' */
 /** @import { StoryStep, Violation } from '../pkg/types.js' */
@@ -93,9 +100,8 @@ const LISTED_NODES_MAX = 8;
  * @param {string} name
  */
 export const propertyTitle = (name) =>
-  hasTranslation(`core-property.${name}`)
-    ? t(`core-property.${name}`)
-    : name.replace(/^(invariant|eventually)_(?=.)/, '').replaceAll('_', ' ');
+  tIfDefined(`core-property.${name}`) ??
+  name.replace(/^(invariant|eventually)_(?=.)/, '').replaceAll('_', ' ');
 
 /**
  * Describes one step of the checker's counterexample in the user's language.
@@ -165,10 +171,8 @@ export const helpKeyPrefix = (algorithm) =>
  * @param {string} key
  * @returns {string}
  */
-export function settingHelp(algorithm, key) {
-  const specificId = `${helpKeyPrefix(algorithm)}-help.${key}`;
-  return t(hasTranslation(specificId) ? specificId : `core-help.${key}`);
-}
+export const settingHelp = (algorithm, key) =>
+  tIfDefined(`${helpKeyPrefix(algorithm)}-help.${key}`) ?? t(`core-help.${key}`);
 
 /**
  * The translated title of an algorithm.

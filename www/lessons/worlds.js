@@ -2,7 +2,7 @@
 // supply its own drawing.
 
 import { propertyTitle } from '../i18n/core-texts.js';
-import { hasTranslation, t } from '../i18n/index.js';
+import { t, tIfDefined } from '../i18n/index.js';
 import { switchView } from '../ui/view.js';
 import { lazyView } from '../views/index.js';
 import { definitionText, reasonText, shownVerdict } from '../views/verdicts.js';
@@ -46,7 +46,7 @@ function caption({ rules }, i, world) {
     ...heading,
     verdict,
     label,
-    text: hasTranslation(specificId) ? t(specificId, { verdict }) : explanation,
+    text: tIfDefined(specificId, { verdict }) ?? explanation,
   };
 }
 

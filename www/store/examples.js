@@ -3,7 +3,7 @@
 // text with the key `example-<name>`. The examples appear in the same order as these keys in the
 // English file.
 
-import { hasTranslation, inEnglish, translationKeySuffixes, t } from '../i18n/index.js';
+import { inEnglish, tIfDefined, translationKeySuffixes, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
 import { memoizeLast } from '../trace/memoize.js';
 import { isSameRunScenario, withParams } from '../trace/scenario.js';
@@ -35,7 +35,7 @@ export const EXAMPLES = translationKeySuffixes('example-').flatMap((name) =>
     ...scenario,
     title: t(`example-${name}`),
     description: t(`example-${name}.text`),
-    ending: hasTranslation(`example-${name}.end`) ? t(`example-${name}.end`) : undefined,
+    ending: tIfDefined(`example-${name}.end`),
     text: withParams(scenario.text, { title: inEnglish(`example-${name}`) }),
   })),
 );

@@ -3,7 +3,7 @@
 // here are pure.
 
 import { errorText, unappliedFaultText, noticeText } from '../i18n/core-texts.js';
-import { hasTranslation, t } from '../i18n/index.js';
+import { t, tIfDefined } from '../i18n/index.js';
 import { decodeValue } from '../trace/scenario.js';
 import { EngineError } from '../worker/supervised-worker.js';
 import { isScenarioError } from './state.js';
@@ -120,8 +120,7 @@ export function missingMomentNotice(moment, story) {
 export function failureNotice(cause) {
   const code = cause instanceof EngineError ? cause.code : 'FAILED';
   const detail = cause instanceof Error ? cause.message : String(cause);
-  const message = t(`notice-failure.${hasTranslation(`notice-failure.${code}`) ? code : 'other'}`, {
-    detail,
-  });
+  const message =
+    tIfDefined(`notice-failure.${code}`, { detail }) ?? t('notice-failure.other', { detail });
   return { code, detail, message };
 }

@@ -6,9 +6,9 @@ import {
   capitalize,
   formatNumber,
   formatPercent,
-  hasTranslation,
   roundKeepingExtremes,
   t,
+  tIfDefined,
 } from '../../i18n/index.js';
 import { settingLabel, optionLabel } from '../../store/setting-labels.js';
 import { joinSentences } from '../../ui/events.js';
@@ -27,8 +27,7 @@ const formatDecimal = (value) =>
  * The translated name of a property or measure.
  * @param {string} fact
  */
-export const factName = (fact) =>
-  hasTranslation(`runs-fact-${fact}`) ? t(`runs-fact-${fact}`) : propertyTitle(fact);
+export const factName = (fact) => tIfDefined(`runs-fact-${fact}`) ?? propertyTitle(fact);
 
 /**
  * Returns the capital letter for a result that is a node's value, such as A for `a`.
@@ -44,11 +43,11 @@ export const resultLetter = (value) => (/^[a-z]$/.test(value) ? value.toUpperCas
  * @returns {string}
  */
 export function resultText(fact, value) {
-  const specificId = `runs-fact-${fact}.is-${value}`;
-  if (hasTranslation(specificId)) return t(specificId);
+  const specificText = tIfDefined(`runs-fact-${fact}.is-${value}`);
+  if (specificText) return specificText;
   if (resultLetter(value)) return t(`runs-fact-${fact}.is`, { value: resultLetter(value) });
-  const id = hasTranslation(`runs-value.${value}`) ? `runs-value.${value}` : 'runs-result';
-  return t(id, { fact: factName(fact), value });
+  const args = { fact: factName(fact), value };
+  return tIfDefined(`runs-value.${value}`, args) ?? t('runs-result', args);
 }
 
 /**
@@ -186,10 +185,8 @@ export function expectedText({ formula, statistic }) {
  * @param {RunSet} runs
  * @returns {string} empty if no bound is exceeded, or if the bound has no translation
  */
-export function boundText({ beyond }) {
-  const id = `runs-bound-${beyond?.replace(/\W+/g, '-')}`;
-  return hasTranslation(id) ? t(id) : '';
-}
+export const boundText = ({ beyond }) =>
+  tIfDefined(`runs-bound-${beyond?.replace(/\W+/g, '-')}`) ?? '';
 
 /**
  * The text of a point or cell of the chart, for screen readers.

@@ -7,7 +7,7 @@ import { sort, sum } from 'd3-array';
 import { drawMask } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
 import { FONT_SIZE_MIN, wrapText } from '../../draw/text-layout.js';
-import { hasTranslation, t, tFor } from '../../i18n/index.js';
+import { tFor, tIfDefined } from '../../i18n/index.js';
 import { fromLayers } from './scene.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
@@ -72,10 +72,8 @@ export const legendEntry = (text, draw, options) => ({ text, draw, ...options })
  * @param {Entry['draw']} draw
  * @param {Partial<Entry>} [options]
  */
-export function translatedEntry(header, id, draw, options) {
-  const short = hasTranslation(`${id}.short`) ? t(`${id}.short`) : undefined;
-  return legendEntry(tFor(header, id), draw, { short, ...options });
-}
+export const translatedEntry = (header, id, draw, options) =>
+  legendEntry(tFor(header, id), draw, { short: tIfDefined(`${id}.short`), ...options });
 
 /**
  * Returns a function that draws a horizontal line in the given style, for use as a legend symbol.

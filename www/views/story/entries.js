@@ -7,7 +7,7 @@
 
 import { group, pairs, sort } from 'd3-array';
 import { errorText, limitText, violationText } from '../../i18n/core-texts.js';
-import { hasTranslation, mostSpecificKey, t, tFor } from '../../i18n/index.js';
+import { mostSpecificKey, t, tFor, tIfDefined } from '../../i18n/index.js';
 import { nonClientCount } from '../../trace/client-commands.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoize, memoizeWeak } from '../../trace/memoize.js';
@@ -160,17 +160,13 @@ function violationEntries(run) {
  */
 export function violationTexts({ trace: { header } }, violation) {
   const { property, reason, error, end, item } = violation;
-  const specificId = mostSpecificKey(header, `story-wrong.${property}`);
   const args = { rounds: Number(header.settings.rounds), end: end?.code ?? '', item };
-  const failure = hasTranslation(specificId)
-    ? t(specificId, args)
-    : `${verdictLabel(header, property, 'violated')}.`;
+  const specificText = tIfDefined(mostSpecificKey(header, `story-wrong.${property}`), args);
+  const failure = specificText ?? `${verdictLabel(header, property, 'violated')}.`;
   // For a Python property that returned false, the reason would only repeat the label.
   if (reason === 'false') return { failure, text: error ? errorText(error) : '' };
   // Omit why the run has ended where that is obvious, or where `failure` has counted the rounds.
-  const isObvious = ['stop', 'rest', hasTranslation(specificId) && 'rounds'].includes(
-    end?.code ?? '',
-  );
+  const isObvious = ['stop', 'rest', specificText && 'rounds'].includes(end?.code ?? '');
   return {
     failure,
     text: reasonText(header, { ...violation, end: isObvious ? null : end }),
