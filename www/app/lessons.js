@@ -1,9 +1,8 @@
 // A lazy-loading facade for lessons/, which is downloaded only when a lesson or the list of lessons
 // is opened.
 
-import { loadTranslations } from '../i18n/index.js';
+import { loadWithTranslations } from '../i18n/index.js';
 import { isFramed } from '../platform/browser.js';
-import { withRetry } from '../platform/loading.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { LessonAddress } from '../store/address.js' */
@@ -21,9 +20,6 @@ const FIRST_LESSON = 'three-generals';
  */
 export const lessonToResume = (documents) =>
   (documents.read('visit', 'last') ?? { open: FIRST_LESSON }).open;
-
-const loadLessonModules = () =>
-  withRetry(() => Promise.all([import('../lessons/index.js'), loadTranslations('lessons')]));
 
 /**
  * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets. `data-still` marks
@@ -52,7 +48,10 @@ export function createLessons(el, store, services) {
   /** @type {ReturnType<typeof import('../lessons/index.js').startLessons> | undefined} */
   let lessons;
   async function load() {
-    const [{ startLessons }] = await loadLessonModules();
+    const { startLessons } = await loadWithTranslations(
+      () => import('../lessons/index.js'),
+      'lessons',
+    );
     return (lessons ??= startLessons(el, store, services));
   }
 

@@ -1,8 +1,7 @@
 // Lists all views of the side panel, and the five tabs that contain them. The panel, the embedding
 // parameters, lessons and the keyboard shortcuts all look up views here.
 
-import { loadTranslations, tFor } from '../i18n/index.js';
-import { withRetry } from '../platform/loading.js';
+import { loadWithTranslations, tFor } from '../i18n/index.js';
 import { programSource } from '../store/state.js';
 import { switchView } from '../ui/view.js';
 import * as story from './story/list.js';
@@ -27,8 +26,8 @@ export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
 export const lazyView = (load) => (el, store, services) => {
   /** @type {(() => void) | null} */
   let unmount = () => {};
-  withRetry(() => Promise.all([load(store.state()), loadTranslations('later')])).then(
-    ([{ mount }]) => unmount && (unmount = mount(el, store, services)),
+  loadWithTranslations(() => load(store.state()), 'later').then(
+    ({ mount }) => unmount && (unmount = mount(el, store, services)),
   );
   return () => {
     unmount?.();

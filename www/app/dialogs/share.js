@@ -5,9 +5,8 @@
 import { generate } from 'lean-qr';
 import { toSvgDataURL } from 'lean-qr/extras/svg';
 import { html, nothing } from 'lit';
-import { loadTranslations, t } from '../../i18n/index.js';
+import { loadWithTranslations, t } from '../../i18n/index.js';
 import { copyText, hasAddress } from '../../platform/browser.js';
-import { withRetry } from '../../platform/loading.js';
 import { isLocalLink, LINK_LENGTH_MAX, linkTo } from '../../store/address.js';
 import { shareFragment } from '../../store/share-link.js';
 import { createSaveStatus } from '../../ui/save-status.js';
@@ -62,9 +61,10 @@ export function createShareDialog(store, { href, commands }, redraw) {
   let homeworkSection;
 
   async function loadHomework() {
-    [{ homeworkSection }] = await withRetry(() =>
-      Promise.all([import('../../lessons/homework/section.js'), loadTranslations('homework')]),
-    );
+    ({ homeworkSection } = await loadWithTranslations(
+      () => import('../../lessons/homework/section.js'),
+      'homework',
+    ));
     redraw();
   }
 
