@@ -7,7 +7,7 @@ import { t } from '../i18n/index.js';
 import { renderMarkdown, problemList } from '../markdown/render.js';
 import { withRetry } from '../platform/loading.js';
 import { programIn } from '../programs/library.js';
-import { linkButton } from '../ui/buttons.js';
+import { disclosure, linkButton } from '../ui/buttons.js';
 import { createMenuContext, timeoutButtons } from '../ui/fault-menus.js';
 import { defineView } from '../ui/view.js';
 import { lessonFooter, lessonHeader, stepLinks } from './navigation.js';
@@ -29,7 +29,7 @@ function programListing(program) {
   const listing = html`<pre class="lesson-program">${program}</pre>`;
   return program.split('\n').length <= EXPANDED_LINES_MAX
     ? listing
-    : html`<details><summary>${t('lesson-program')}</summary>${listing}</details>`;
+    : disclosure(t('lesson-program'), listing);
 }
 
 /**

@@ -1,5 +1,5 @@
-// Renders the buttons that most views use. Each button has a name in its `data-action` attribute,
-// which style sheets and tests use to find it.
+// Renders the buttons and folded parts that most views use. Each button has a name in its
+// `data-action` attribute, which style sheets and tests use to find it.
 
 import { html, nothing } from 'lit';
 
@@ -37,3 +37,12 @@ export const iconButton = (
 ) =>
   html`<button type="button" class=${className} data-action=${action} aria-label=${label} title=${label}
     aria-keyshortcuts=${keys ?? nothing} ?disabled=${disabled} @click=${onClick}>${icon}</button>`;
+
+/**
+ * Renders a part that is folded until the user clicks its summary.
+ * @param {unknown} summary
+ * @param {unknown} body
+ * @param {string} [classes]
+ */
+export const disclosure = (summary, body, classes = '') =>
+  html`<details class="${classes}"><summary>${summary}</summary>${body}</details>`;

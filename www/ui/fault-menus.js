@@ -28,7 +28,7 @@ import { eventText } from './events.js';
 import { withSubmittedValue, withInputValue } from './view.js';
 import { hasOnlyRounds } from '../trace/lockstep.js';
 import { MS, tickOf } from '../trace/time.js';
-import { linkButton } from './buttons.js';
+import { disclosure, linkButton } from './buttons.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Fault, FaultEdit, FaultTiming, RunAtPlayhead } from '../store/fault-schedule.js' */
@@ -314,9 +314,15 @@ export function nodeFaultMenu(store, run, node, commands) {
   // For a Python program, the timeout button is already among the main actions on the stage.
   const hasTimer =
     !header.program && !run.ui.editing?.nodeMoveButtons?.(menu, node) && canTimeOut(menu, node);
-  const body = html`${requestForm(menu, node)}${messagesInTransit(menu, node)}
-    <details class="more-faults"><summary>${t('fault-more')}</summary>
-      ${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}${cutForm(menu, node)}</details>`;
+  const rareFaults = [
+    hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing,
+    cutForm(menu, node),
+  ];
+  const body = [
+    requestForm(menu, node),
+    messagesInTransit(menu, node),
+    disclosure(t('fault-more'), rareFaults, 'more-faults'),
+  ];
   return faultSection('node', t('fault-title'), body);
 }
 

@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { copyText } from '../platform/browser.js';
 import { noticeAction } from '../store/state.js';
 import { withCodeElided } from '../trace/scenario.js';
-import { linkButton } from '../ui/buttons.js';
+import { disclosure, linkButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { withKeyAsCode } from '../ui/values.js';
 import { defineView } from '../ui/view.js';
@@ -67,8 +67,8 @@ function noticeActions(notice, store, { stopEngine, keepWaitingForEngine, change
   const copy = async () => {
     if (await copyText(text)) store.dispatch(noticeAction('COPIED', t('notice-report-copied')));
   };
-  return html`<details class="report"><summary>${t('notice-report')}</summary>
-    <pre>${text}</pre>${linkButton('copy-report', t('notice-copy-report'), copy)}</details>`;
+  const report = html`<pre>${text}</pre>${linkButton('copy-report', t('notice-copy-report'), copy)}`;
+  return disclosure(t('notice-report'), report, 'report');
 }
 
 /** @type {Mount<{ commands: Commands }>} */

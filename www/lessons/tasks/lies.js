@@ -7,6 +7,7 @@ import { t } from '../../i18n/index.js';
 import { lieEntry, faultyMessageGroups } from '../../store/fault-schedule.js';
 import { parseParams, splitList } from '../../trace/scenario.js';
 import { scheduleValueCode } from '../../trace/votes.js';
+import { disclosure } from '../../ui/buttons.js';
 import { lieToggles, roundHeading, groupSubject } from '../../ui/lies.js';
 import { nodeHeading } from '../../ui/names.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
@@ -162,7 +163,7 @@ function lieButtons(task, control) {
     return lieToggles(run, legend, group, ([line]) => toggleLie(task, control, run, line));
   };
   const list = html`<div class="lies">${choosableGroups(run, task).map(messages)}</div>`;
-  const foldedList = html`<details class="more-faults"><summary>${t('lesson-lies-list')}</summary>${list}</details>`;
+  const foldedList = disclosure(t('lesson-lies-list'), list, 'more-faults');
   return html`${state.rules.gestures.includes('lies') ? foldedList : list}
     <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: splitList(settings.schedule).length })}</p>`;
 }

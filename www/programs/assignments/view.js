@@ -10,7 +10,7 @@ import { renderMarkdown, problemList } from '../../markdown/render.js';
 import { sourceLine, parseMarkdown, typesetFormulas } from '../../markdown/parse.js';
 import { preprocessSource } from '../../markdown/source.js';
 import { copyText } from '../../platform/browser.js';
-import { linkButton } from '../../ui/buttons.js';
+import { disclosure, linkButton } from '../../ui/buttons.js';
 import { inUserLanguage } from './address.js';
 import { isCheckResultCurrent } from '../checker/fault-model.js';
 import { noticeAction } from '../../store/state.js';
@@ -136,8 +136,10 @@ export function assignmentCases({ content }, { state, dispatch }, { showCountere
     const verdict = grade ? (grade.result === 'passed' ? 'held' : 'violated') : 'open';
     return html`<li data-result=${grade?.result ?? 'unknown'}>
       <span class="check-${verdict}">${icons.verdict[verdict]}</span>
-      <details><summary><bdi>${inUserLanguage(testCase.name)}</bdi></summary>
-        <pre>${testCase.model}\n${testCase.properties}</pre></details>
+      ${disclosure(
+        html`<bdi>${inUserLanguage(testCase.name)}</bdi>`,
+        html`<pre>${testCase.model}\n${testCase.properties}</pre>`,
+      )}
       <span>${grade && result(grade, testCase)}</span>
       <b>${grade?.points ?? '–'} / ${testCase.points}</b></li>`;
   }

@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit';
 import { toTranslationArguments, propertyTitle } from '../../i18n/core-texts.js';
 import { t, tFor } from '../../i18n/index.js';
+import { disclosure } from '../../ui/buttons.js';
 import { isCheckResultCurrent, keepsExperiment, nextSearchRunNumber } from './fault-model.js';
 import { showsCounterexample } from '../../store/counterexample.js';
 import { joinSentences } from '../../ui/events.js';
@@ -113,10 +114,10 @@ export function result({ report, message }) {
   if (!report) return message;
   const isGood = !report.violation && report.unjudged < report.runs;
   const scope = t('check-searched.scope', { scope: scopeText(report.model) });
-  return html`<details><summary>${resultLine(isGood, headline(report))}
+  const summary = html`${resultLine(isGood, headline(report))}
     <span class="small">${joinSentences(scope, warningsText(report))}</span>
-    <span class="link small">${t('check-searched')}</span></summary>
-    <p class="small">${searchedText(report)}</p></details>`;
+    <span class="link small">${t('check-searched')}</span>`;
+  return disclosure(summary, html`<p class="small">${searchedText(report)}</p>`);
 }
 
 /**

@@ -3,6 +3,7 @@
 
 import { html } from 'lit';
 import { translationKeySuffixes, t } from '../../i18n/index.js';
+import { disclosure } from '../../ui/buttons.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { API, membersOf } from './api.js';
 
@@ -37,12 +38,20 @@ const settingValuesHelp = (key) =>
   );
 
 /** Renders the two collapsible references: the API for programs, and the fault model. */
-export const help = () => html`<details class="program-help">
-  <summary>${t('editor-help.title')}</summary><p>${t('editor-keys')}</p>
-  ${/** @type {Group[]} */ (Object.keys(API)).map(members)}<p>${t('editor-help.own')}</p>
-  <p><a href="#lesson=own-rule">${t('editor-help.lesson')}</a></p>
-  <p>${guideLink('programs', t('editor-help.guide'))}</p></details>
-  <details class="program-help"><summary>${t('check-meaning')}</summary>
-  <p>${t('check-meaning.counts')}</p>
-  ${['faults', 'timing', 'channels', 'problem', 'signatures'].map(settingValuesHelp)}
-  <p>${guideLink('check', t('check-meaning.guide'))}</p></details>`;
+export const help = () => [
+  disclosure(
+    t('editor-help.title'),
+    html`<p>${t('editor-keys')}</p>
+      ${/** @type {Group[]} */ (Object.keys(API)).map(members)}<p>${t('editor-help.own')}</p>
+      <p><a href="#lesson=own-rule">${t('editor-help.lesson')}</a></p>
+      <p>${guideLink('programs', t('editor-help.guide'))}</p>`,
+    'program-help',
+  ),
+  disclosure(
+    t('check-meaning'),
+    html`<p>${t('check-meaning.counts')}</p>
+      ${['faults', 'timing', 'channels', 'problem', 'signatures'].map(settingValuesHelp)}
+      <p>${guideLink('check', t('check-meaning.guide'))}</p>`,
+    'program-help',
+  ),
+];

@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { algorithmTitle } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import ASSIGNMENT_TITLES from '../../pkg/assignments.json' with { type: 'json' };
-import { button } from '../../ui/buttons.js';
+import { button, disclosure } from '../../ui/buttons.js';
 import { currentAssignment, inUserLanguage } from '../assignments/address.js';
 import { INTRO_EXERCISE_SCENARIO, isIntroExercise } from './commands.js';
 import { isCheckResultCurrent } from '../checker/fault-model.js';
@@ -49,8 +49,7 @@ function task(store, services, programs) {
     return html`<details class="task" open><summary>${algorithmTitle('missing-line')}</summary>
       <p>${t('editor-exercise')}</p></details>`;
   }
-  return html`<details class="task"><summary>${t('algorithm-page')}</summary>
-    ${howItWorks(store, services)}</details>`;
+  return disclosure(t('algorithm-page'), howItWorks(store, services), 'task');
 }
 
 /**

@@ -4,7 +4,7 @@
 import { html, nothing } from 'lit';
 import { translationKeySuffixes, t } from '../../i18n/index.js';
 import { EXAMPLES } from '../../store/examples.js';
-import { button } from '../../ui/buttons.js';
+import { button, disclosure } from '../../ui/buttons.js';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
 import { defineView } from '../../ui/view.js';
@@ -60,10 +60,10 @@ const questions = ({ ui }, { commands }) =>
   (ui?.questions ?? []).map(({ id, file, change }) => {
     const text = EXAMPLES.find(({ name }) => name === file)?.text ?? '';
     const scenario = change ? withParams(text, { ...change, title: null }) : text;
-    return html`<details class="question"><summary>${t(`question-${id}`)}</summary>
-      <p>${t(`question-${id}.answer`)}</p>
+    const answer = html`<p>${t(`question-${id}.answer`)}</p>
       <button data-see=${file} @click=${() =>
-        commands.openRun(scenario, { play: true })}>${t(`question-${id}.see`)}</button></details>`;
+        commands.openRun(scenario, { play: true })}>${t(`question-${id}.see`)}</button>`;
+    return disclosure(t(`question-${id}`), answer, 'question');
   });
 
 /**

@@ -7,6 +7,7 @@ import { counterexampleStepText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { shownCounterexample } from '../../store/counterexample.js';
 import { cachedTimeScale } from '../../trace/time-scale.js';
+import { disclosure } from '../../ui/buttons.js';
 import { entryText, storyList } from '../story/list.js';
 import { currentEntryIndex, displayedStory } from '../story/displayed.js';
 
@@ -52,8 +53,11 @@ export const counterexampleHeading = (
       html`<p class="small">${t('core-violation.state', { node, fields: fields.join(', ') })}</p>`,
   )}${
     omittedSteps.length > 0
-      ? html`<details class="small"><summary>${t('check-folded')}</summary>
-        ${omittedSteps.map((step) => html`<p>${counterexampleStepText(step)}</p>`)}</details>`
+      ? disclosure(
+          t('check-folded'),
+          omittedSteps.map((step) => html`<p>${counterexampleStepText(step)}</p>`),
+          'small',
+        )
       : nothing
   }</div>`;
 

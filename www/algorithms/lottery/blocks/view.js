@@ -7,7 +7,7 @@ import { t } from '../../../i18n/index.js';
 import { copyText } from '../../../platform/browser.js';
 import { noticeAction } from '../../../store/state.js';
 import { memoize } from '../../../trace/memoize.js';
-import { button } from '../../../ui/buttons.js';
+import { button, disclosure } from '../../../ui/buttons.js';
 import { dropDown, selectOptions } from '../../../ui/setting-fields.js';
 import { defineView, withInputValue } from '../../../ui/view.js';
 import { noRunNote } from '../../../views/placeholder.js';
@@ -55,8 +55,11 @@ function hashCommandHint(store, { line, hash }) {
     store.dispatch(
       noticeAction('COPIED', t('hashes-copied', { isCopied: await copyText(command) })),
     );
-  return html`<details><summary>${t('hashes-verify')}</summary><kbd>${command}</kbd>
-    <samp>${hash}</samp>${button('copy-command', t('hashes-copy'), copy)}</details>`;
+  return disclosure(
+    t('hashes-verify'),
+    html`<kbd>${command}</kbd>
+    <samp>${hash}</samp>${button('copy-command', t('hashes-copy'), copy)}`,
+  );
 }
 
 /**
