@@ -4,10 +4,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT_PALETTE } from '../../www/draw/palette.js';
+import { pointBetween } from '../../www/draw/points.js';
 import { serializeSvg, svgPen } from '../../www/draw/svg.js';
 import { LIBRARY } from '../../www/programs/library.js';
 import { TIME_SCALES, cachedTimeScale } from '../../www/trace/time-scale.js';
-import { messageLine, visibleMessages, pointOn } from '../../www/views/spacetime/arrows.js';
+import { messageLine, visibleMessages } from '../../www/views/spacetime/arrows.js';
 import { drawSpacetime, hitTest, nodePoint } from '../../www/views/spacetime/draw.js';
 import { layOutSpacetime, zoomToFit } from '../../www/views/spacetime/layout.js';
 import { findPhases } from '../../www/views/spacetime/phases.js';
@@ -125,7 +126,8 @@ for (const { size, time, lanes } of /** @type {const} */ ([
     const scene = sceneOf(SEVEN);
     const layout = whole(scene, 'events', size, 1);
     for (const id of (visibleMessages(scene, layout) ?? []).slice(0, 8)) {
-      const points = [0.3, 0.5, 0.7].map((share) => pointOn(messageLine(scene, layout, id), share));
+      const line = messageLine(scene, layout, id);
+      const points = [0.3, 0.5, 0.7].map((share) => pointBetween(line.from, line.to, share));
       assert.ok(
         points.some((point) => hitTest(scene, layout, point)?.id === id),
         String(id),

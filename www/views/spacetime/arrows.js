@@ -3,7 +3,7 @@
 // are dotted.
 
 import { sort } from 'd3-array';
-import { drawArrow } from '../../draw/arrow.js';
+import { addPath, drawArrow } from '../../draw/arrow.js';
 import { addShape, addRoundedRect } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
 import { pointBetween } from '../../draw/points.js';
@@ -118,22 +118,6 @@ export function messageLine({ trace }, layout, id) {
     to: pointAt(layout, end, across(messages.to[id])),
   };
 }
-
-/**
- * The point at a fraction of a line's length.
- * @param {Line} line
- * @param {number} fraction
- * @returns {Point}
- */
-export const pointOn = ({ from, to }, fraction) => pointBetween(from, to, fraction);
-
-/**
- * Adds a straight segment to the pen's path.
- * @param {Pen} pen
- * @param {Point} start
- * @param {Point} end
- */
-export const addSegment = (pen, start, end) => pen.move(start.x, start.y).line(end.x, end.y);
 
 /**
  * Whether a message is in flight when the run ends.
@@ -287,10 +271,15 @@ function drawMessage(pen, scene, layout, { id, width, tallies }) {
   const hasArrived = scene.now >= arrived[id] && !isUnfinished(scene.trace, id);
   const elapsed = hasArrived ? 1 : elapsedFraction(scene, layout, line);
   const isInFlight = departed[id] <= scene.now && elapsed < endFraction;
-  const end = pointOn(line, scene.isOnStage ? clamp(elapsed, 0, endFraction) : endFraction);
+  const end = pointBetween(
+    line.from,
+    line.to,
+    scene.isOnStage ? clamp(elapsed, 0, endFraction) : endFraction,
+  );
+  const drawnLine = { from: line.from, to: end };
   const { shape } = valueStyle(value ?? 'u');
 
-  if (isSelected(scene, id)) addSegment(pen, line.from, end).paint('relay-path', { width: 7 });
+  if (isSelected(scene, id)) addPath(pen, drawnLine).paint('relay-path', { width: 7 });
   const carriesFalseValue = scene.index.carriesFalseValue(id);
   const isHighlighted = isSelected(scene, id) || scene.counterexampleMessages?.has(id);
   const minWidth = isHighlighted
@@ -301,18 +290,13 @@ function drawMessage(pen, scene, layout, { id, width, tallies }) {
   const hasTip = !(isInFlight && scene.isOnStage) && !isUnfinished(scene.trace, id);
   const tip = failure ? 'lost' : shape;
   pen.group({ opacity: failure && !isInFlight && !isHighlighted ? ARROW_OPACITY.failed : 1 }, () =>
-    drawArrow(
-      pen,
-      { from: line.from, to: end },
-      `${carriesFalseValue ? 'ride-lie' : 'ride'}.${hue}`,
-      {
-        width: Math.max(width, minWidth),
-        tip: hasTip ? tip : null,
-        r,
-      },
-    ),
+    drawArrow(pen, drawnLine, `${carriesFalseValue ? 'ride-lie' : 'ride'}.${hue}`, {
+      width: Math.max(width, minWidth),
+      tip: hasTip ? tip : null,
+      r,
+    }),
   );
-  const { x, y } = pointOn(line, elapsed);
+  const { x, y } = pointBetween(line.from, line.to, elapsed);
   if (isInFlight && elapsed > 0) addShape(pen, shape, x, y, r).paint(`dot.${hue}`);
 }
 
@@ -365,7 +349,7 @@ export function drawLabels(pen, scene, layout, ids) {
     if (occupiedBoxes.length === LABELS_MAX) break;
     const line = messageLine(scene, layout, id);
     const drawnFraction = scene.isOnStage ? clamp(elapsedFraction(scene, layout, line), 0, 1) : 1;
-    const middle = pointOn(line, drawnFraction / 2);
+    const middle = pointBetween(line.from, line.to, drawnFraction / 2);
     if (!overlaps(area, boxAround(middle, 1)) && !isSelected(scene, id)) continue;
     const text = arrowLabel(scene, id, isSelected(scene, id));
     if (!text) continue;
@@ -407,7 +391,9 @@ export function drawKeyLabels(pen, scene, layout, occupiedBoxes) {
     const line = messageLine(scene, layout, id);
     const places = LABEL_FRACTIONS.filter(
       (fraction) => fraction < elapsedFraction(scene, layout, line),
-    ).map((fraction) => labelBox(text, pointOn(line, fraction), layout, layout.scale));
+    ).map((fraction) =>
+      labelBox(text, pointBetween(line.from, line.to, fraction), layout, layout.scale),
+    );
     const box = !drawnTexts.has(text) && placeLabel(places, occupiedBoxes);
     if (!box) continue;
     drawnTexts.add(text);

@@ -2,7 +2,7 @@
 // and an arrow for each message. This module also finds the node or message under the pointer.
 
 import { least, range } from 'd3-array';
-import { distanceToSegment } from '../../draw/arrow.js';
+import { addPath, distanceToSegment } from '../../draw/arrow.js';
 import { drawCrown, drawCross, drawMask, addRect, addRoundedRect } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
 import {
@@ -33,7 +33,6 @@ import {
   LANE_WIDTH_MIN,
   messageLine,
   visibleMessages,
-  addSegment,
 } from './arrows.js';
 import { drawHistory } from './history.js';
 import { boxAt, NAME_ROW, NAME_ROWS, toDiagramCoordinates, pointAt } from './layout.js';
@@ -228,13 +227,13 @@ function drawLifeline(pen, scene, layout, node, { start, end }) {
   )) {
     const tick = events.time[event];
     const along = clamp(layout.along(tick), start, end);
-    if (along > from) addSegment(pen, at(from), at(along)).paint(style);
+    if (along > from) addPath(pen, { from: at(from), to: at(along) }).paint(style);
     if (eventKind(scene.trace, event) === 'crash' && tick >= layout.from)
       pen.group(at(along), () => drawCross(pen, 6 * layout.scale, 'crashed'));
     from = along;
     style = faults.isOffline(tick, node) ? 'link-closed' : 'lifeline';
   }
-  addSegment(pen, at(from), at(end)).paint(style);
+  addPath(pen, { from: at(from), to: at(end) }).paint(style);
 }
 
 /**
@@ -250,7 +249,9 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
   const breadth = layout.isSideways ? lanes : crossSpan(layout);
   const start = pointAt(layout, along, breadth.start);
   const end = pointAt(layout, along, breadth.end);
-  pen.group({ opacity: isOnStage ? 0.35 : 1 }, () => addSegment(pen, start, end).paint('playhead'));
+  pen.group({ opacity: isOnStage ? 0.35 : 1 }, () =>
+    addPath(pen, { from: start, to: end }).paint('playhead'),
+  );
   // On the stage, omit the time label, because the timeline below already shows it.
   if (isOnStage) return;
   const fitsBefore = along > time.start + (layout.isSideways ? 60 : 24);

@@ -1,6 +1,7 @@
 // Builds the space-time diagram as a printable figure, with a time axis and a legend. The figure is
 // laid out for the whole run, but drawn only up to the playhead.
 
+import { addPath } from '../../draw/arrow.js';
 import { drawValueSymbol } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
 import { boxAround, placeLabel, FONT_SIZE_MIN } from '../../draw/text-layout.js';
@@ -14,7 +15,6 @@ import { legendEntry, stageLegend, lineSymbol, withLegend } from '../stage/legen
 import { pointAt } from './layout.js';
 import { drawBlockName } from './marks.js';
 import { layOutWholeRun, spacetimeRenderer } from './renderer.js';
-import { addSegment } from './arrows.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
@@ -53,11 +53,11 @@ function drawAxis(pen, { index, now }, layout) {
       return;
     drawnTexts.add(text);
     const [from, to] = [across, across + 5].map((side) => pointAt(layout, along, side));
-    addSegment(pen, from, to).paint('route-strong');
+    addPath(pen, { from, to }).paint('route-strong');
     pen.text(text, at.x, at.y + 4, 'axis-text');
   }
   const [from, to] = [0, now].map((tick) => pointAt(layout, layout.along(tick), across));
-  addSegment(pen, from, to).paint('route-strong');
+  addPath(pen, { from, to }).paint('route-strong');
   drawTick(0);
   drawTick(now);
   for (let along = layout.along(0); along < layout.along(now); along += LABEL_GAP)
