@@ -114,6 +114,12 @@ function initialTimeline({ rules, ui }, { ticks, at, moment }) {
 const NO_LESSON = { lesson: null, rules: FREE_PLAY };
 
 /**
+ * Reduces an action whose fields are simply the new values of the state's fields.
+ * @type {<A extends Action>(state: State, action: A) => Omit<A, 'type'>}
+ */
+const copyFields = (_, { type: _type, ...fields }) => fields;
+
+/**
  * One function for each type of action. It returns the parts of the state that change.
  * @type {{ [K in Action['type']]:
  *   (state: State, action: Extract<Action, { type: K }>) => Partial<State> }}
@@ -182,7 +188,7 @@ const REDUCERS = {
     playing: false,
     notices: [...state.notices.filter(({ code }) => code !== notice.code), notice],
   }),
-  descriptionLoaded: (_, { description }) => ({ description }),
+  descriptionLoaded: copyFields,
   tick: (state, action) => {
     const now = clampTick(state, action.now);
     const pauseTick = nextActionTick(state);
@@ -201,7 +207,7 @@ const REDUCERS = {
     const rewind = state.now >= state.ticks ? { now: 0, entry: null } : {};
     return { playing: true, stop, headline: null, ...rewind };
   },
-  speed: (_, { speed }) => ({ speed }),
+  speed: copyFields,
   select: (state, { target, isOnStage }) => ({
     selection: isSameTarget(state.selection, target) ? state.selection : target,
     picked: target && state.picked,
@@ -219,16 +225,16 @@ const REDUCERS = {
   },
   hover: (state, { target }) => (isSameTarget(state.hover, target) ? {} : { hover: target }),
   stage: ({ stage }, { options }) => ({ stage: options ? { ...stage, ...options } : {} }),
-  brush: (_, { brush }) => ({ brush }),
-  previewEdit: (_, { editPreview }) => ({ editPreview }),
-  view: (_, { view }) => ({ view }),
-  theme: (_, { theme }) => ({ theme }),
+  brush: copyFields,
+  previewEdit: copyFields,
+  view: copyFields,
+  theme: copyFields,
   dialog: (_, { dialog }) => ({ dialog, playing: false }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),
-  lesson: (_, { lesson, rules }) => ({ lesson, rules }),
+  lesson: copyFields,
   freePlay: () => NO_LESSON,
   refuseMove: ({ lesson }, { problem }) => ({ lesson: lesson && { ...lesson, problem } }),
-  programsLoaded: (_, { programs }) => ({ programs }),
+  programsLoaded: copyFields,
   editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),
   notice: (state, { notice }) => ({
     notices: [...state.notices.filter((other) => other.message !== notice.message), notice],
