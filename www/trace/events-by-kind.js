@@ -11,6 +11,7 @@ import { memoizeWeak } from './memoize.js';
  * @typedef {Object} EventsByKind
  * @property {(...kinds: EventName[]) => Uint32Array} events the events of any of the given kinds,
  *   in order
+ * @property {(...kinds: EventName[]) => boolean} has whether there is an event of any of the kinds
  * @property {(kind: EventName) => Uint32Array} messages the message ids of the events of one kind,
  *   in order
  */
@@ -29,6 +30,7 @@ export const eventsByKind = memoizeWeak(({ header, events }) => {
   };
   return {
     events: (...names) => names.map((name) => sliceForKind(items, name)).reduce(merge),
+    has: (...names) => names.some((name) => sliceForKind(items, name).length > 0),
     messages: (name) => sliceForKind(messages, name),
   };
 });

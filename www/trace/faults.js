@@ -116,7 +116,7 @@ export function indexFaults(trace, kinds) {
     isFaulty,
     isByzantine: (tick, node) => isFaulty(tick, node) && (crashStrategyLiars?.has(node) ?? true),
     isEverFaulty: (node) => initiallyByzantine.has(node) || lastCorruption(Infinity, node) !== null,
-    hasCrash: kinds.events('crash').length > 0,
+    hasCrash: kinds.has('crash'),
     isCrashed,
     isOffline: (tick, node) => lastOutage(tick, node) === 'offline' || isCrashed(tick, node),
     ...indexCuts(trace, all),

@@ -54,5 +54,5 @@ export const observerText = ({ trace: { header }, report }) =>
  */
 export const lastVoteText = ({ trace }) =>
   trace.header.turn_ticks !== undefined &&
-  eventsByKind(trace).events('crash', 'offline', 'lose', 'withhold').length > 0 &&
+  eventsByKind(trace).has('crash', 'offline', 'lose', 'withhold') &&
   t('story-last-vote');

@@ -179,7 +179,7 @@ function legend(frame) {
   const bar = (/** @type {'answered' | 'violated'} */ state) => (/** @type {Pen} */ pen) =>
     drawBar(pen, boxAround(ORIGIN, 12, 6), state);
   const lateKey = lateArrivals(trace).size > 0 ? 'spacetime-late' : 'stage-lost';
-  const lostKey = eventsByKind(trace).events('reject').length > 0 ? 'spacetime-rejected' : lateKey;
+  const lostKey = eventsByKind(trace).has('reject') ? 'spacetime-rejected' : lateKey;
   const history = commandHistory(run);
   const window = layOutWindow(frame);
   const isDrawn = visibleMessages(stageScene(frame), window) !== null;

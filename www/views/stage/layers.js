@@ -168,7 +168,7 @@ function strikeSize({ outline }) {
 
 /** @type {Layer<NodeFrame>} */
 export const offlineStrokes = {
-  isShown: ({ trace }) => eventsByKind(trace).events('offline').length > 0,
+  isShown: ({ trace }) => eventsByKind(trace).has('offline'),
   draw(pen, frame) {
     const { nodes, centers = nodes } = frame.layout;
     const { r, width } = strikeSize(frame.layout);
