@@ -24,14 +24,13 @@ import { tickOf } from './time.js';
 const OPEN_VERDICT = { verdict: 'open' };
 
 /**
- * Returns true if `tick` has reached a time given in the run's report. Some times, such as
- * deadlines, lie after the last event. These count as reached at the end of the run, because the
- * playhead can go no further.
+ * Converts a time given in the run's report to a tick of the run. Some times, such as deadlines,
+ * lie after the last event. These count as the end of the run, because the playhead can go no
+ * further.
  * @param {{ ticks: number }} header
  * @param {{ ms: number }} moment
- * @param {number} tick
  */
-export const isReached = ({ ticks }, moment, tick) => Math.min(tickOf(moment), ticks) <= tick;
+export const tickInRun = ({ ticks }, moment) => Math.min(tickOf(moment), ticks);
 
 /**
  * Builds the part of `run.index` that answers queries about ticks, rounds and verdicts.

@@ -10,7 +10,7 @@ import { linkButton } from '../../ui/buttons.js';
 import { nodePhrase, timeText } from '../../ui/names.js';
 import { API } from './api.js';
 import { tickOf } from '../../trace/time.js';
-import { isReached } from '../../trace/timeline.js';
+import { tickInRun } from '../../trace/timeline.js';
 
 /** @import { InputError, ProgramCall, RunError } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
@@ -106,7 +106,9 @@ export function variableList({ node, variables: all }, run) {
  * @param {Run} run
  */
 export function printedOutput({ now }, run) {
-  const lines = run.report.output?.printed.filter((line) => isReached(run.trace.header, line, now));
+  const lines = run.report.output?.printed.filter(
+    (line) => tickInRun(run.trace.header, line) <= now,
+  );
   if (!lines?.length) return nothing;
   const items = () =>
     lines.map(

@@ -10,7 +10,8 @@ import { followedNode, showsOnlyFollowedNode } from '../../store/followed-node.j
 import { sideBySideRuns } from '../../store/state.js';
 import { maxEndTick } from '../../trace/run.js';
 import { memoizeLast } from '../../trace/memoize.js';
-import { earlierFirst, tickOf } from '../../trace/time.js';
+import { earlierFirst } from '../../trace/time.js';
+import { tickInRun } from '../../trace/timeline.js';
 import { nodePhrase } from '../../ui/names.js';
 import { verdictLabel } from '../verdicts.js';
 import { violationTexts } from './entries.js';
@@ -107,17 +108,15 @@ function followedText({ trace }, node) {
  */
 function counterexampleStory(run, { story, violation }) {
   const { header, events } = run.trace;
-  const clampedTick = (/** @type {{ ms: number }} */ moment) =>
-    Math.min(tickOf(moment), header.ticks);
   const steps = story.map((step) => ({
-    tick: clampedTick(step),
+    tick: tickInRun(header, step),
     text: counterexampleStepText(step),
     node: GLOBAL_STEP_CODES.includes(step.code) ? null : step.node,
     event: step.event,
     message: step.message && step.event !== null ? events.message[step.event] : null,
   }));
   if (!violation) return steps;
-  return [...steps, { tick: clampedTick(violation), ...violationTexts(run, violation) }];
+  return [...steps, { tick: tickInRun(header, violation), ...violationTexts(run, violation) }];
 }
 
 /**
@@ -129,7 +128,7 @@ function worldsStory(worlds) {
   const end = maxEndTick(worlds);
   const violations = worlds.flatMap(({ trace: { header }, report }, i) =>
     report.violations.slice(0, 1).map((violation) => ({
-      tick: Math.min(tickOf(violation), header.ticks),
+      tick: tickInRun(header, violation),
       text: '',
       failure: t('worlds-violated', {
         world: i + 1,

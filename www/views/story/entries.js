@@ -11,7 +11,8 @@ import { mostSpecificKey, t, tFor, tIfDefined } from '../../i18n/index.js';
 import { nonClientCount } from '../../trace/client-commands.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoize, memoizeWeak } from '../../trace/memoize.js';
-import { earlierFirst, tickOf } from '../../trace/time.js';
+import { earlierFirst } from '../../trace/time.js';
+import { tickInRun } from '../../trace/timeline.js';
 import { eventText, programFailureText, joinSentences } from '../../ui/events.js';
 import { nodesPhrase } from '../../ui/names.js';
 import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
@@ -137,7 +138,7 @@ function violationEntries(run) {
     ({ property }) => run.ui.verdicts?.relevance(run)[property] !== 'main',
     ({ ms }) => -ms,
   );
-  const byTick = group(violations, (violation) => Math.min(tickOf(violation), header.ticks));
+  const byTick = group(violations, (violation) => tickInRun(header, violation));
   return Array.from(byTick, ([tick, [main, ...others]]) => {
     const { failure, text } = violationTexts(run, main);
     const otherFailures = others.map((violation) => violationTexts(run, violation).failure);
