@@ -6,7 +6,7 @@ import { formatList, t } from '../../i18n/index.js';
 import { listNeighbours } from '../../trace/run.js';
 import { runningHonestNodes } from '../../trace/votes.js';
 import { joinSentences } from '../../ui/events.js';
-import { nodesPhrase } from '../../ui/names.js';
+import { nodesPhrase, sentenceAbout } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { votesText } from '../../views/details/reason.js';
 import { lastTurn, turnNotes, countDraws, votesToCount } from './turns.js';
@@ -59,9 +59,7 @@ function countedText(run, node, turn) {
       ...args,
       votes: votesText(header, votes),
     }),
-    votes.length > 0 &&
-      silentNeighbours.length > 0 &&
-      t('reason-vote.silent', { who: nodesPhrase(header, silentNeighbours) }),
+    votes.length > 0 && sentenceAbout(header, 'reason-vote.silent', silentNeighbours),
   );
 }
 
@@ -104,7 +102,7 @@ export function surroundingsText(run, tick, node) {
   const isVoter =
     runningHonestNodes(run, tick).includes(node) && run.index.decision(tick, node) === null;
   return joinSentences(
-    neighbours.length > 0 && t('reason-neighbours', { who: nodesPhrase(header, neighbours) }),
+    sentenceAbout(header, 'reason-neighbours', neighbours),
     isVoter &&
       votes.length > 0 &&
       t('reason-neighbours.votes', { votes: votesText(header, votes) }),

@@ -10,7 +10,7 @@ import { emptyCellValue } from '../../trace/decode.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
-import { nodesPhrase } from '../../ui/names.js';
+import { sentenceAbout } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -159,8 +159,7 @@ export function turnNotes(run, turn) {
   const { tie, rule, own_vote } = header.settings;
   const flaws = [...group(turn.heard, (id) => findFlaw(run, turn, id))].map(([flaw, ids]) => {
     const senders = ids.map((id) => messages.from[id]);
-    const args = { who: nodesPhrase(header, senders), count: ids.length };
-    return flaw && t(`neighbours-flaw.${flaw}`, args);
+    return flaw && sentenceAbout(header, `neighbours-flaw.${flaw}`, senders);
   });
   // Look for senders that were down one tick before the node counted the votes. At the end of the
   // run use the recorded tick itself, because later counts are recorded with the tick of the last
@@ -173,11 +172,7 @@ export function turnNotes(run, turn) {
     // The majority among all has no such setting, and always counts the own vote.
     own_vote !== 'off' && t('reason-vote.own', { value: valueText(header, turn.before) }),
     ...flaws,
-    offlineSenders.length > 0 &&
-      t('neighbours-down', {
-        who: nodesPhrase(header, offlineSenders),
-        count: offlineSenders.length,
-      }),
+    sentenceAbout(header, 'neighbours-down', offlineSenders),
     turn.outcome === 'tie' && t(`neighbours-tie.${tie}`),
     turn.outcome === 'too-few' && t('neighbours-too-few', { rule }),
   ].flatMap((note) => note || []);

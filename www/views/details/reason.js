@@ -8,7 +8,7 @@ import { eventKind, readCell } from '../../trace/decode.js';
 import { truncate } from '../../trace/fields.js';
 import { changesUpTo } from '../../trace/node-state.js';
 import { readEvent, eventText, joinSentences } from '../../ui/events.js';
-import { nodesPhrase, timeText } from '../../ui/names.js';
+import { nodesPhrase, sentenceAbout, timeText } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 
 /** @import { Header } from '../../pkg/types.js' */
@@ -59,9 +59,7 @@ export function liesText({ trace: { header, messages }, index }, ids) {
    */
   function sendersText(key, messageIds) {
     const senders = [...new Set(messageIds.map((id) => messages.from[id]))];
-    return (
-      messageIds.length > 0 && t(key, { who: nodesPhrase(header, senders), count: senders.length })
-    );
+    return sentenceAbout(header, key, senders);
   }
   const alteredIds = ids.filter(index.isAltered);
   return joinSentences(
