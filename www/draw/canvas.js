@@ -122,17 +122,14 @@ function cssFont({ italic, weight = 400, size = 12, face = 'sans' }, palette, ov
  */
 function drawText(context, palette, style, { text, x, y }) {
   context.textAlign = style.anchor === 'middle' ? 'center' : (style.anchor ?? 'start');
-  const alpha = context.globalAlpha;
   if (style.halo) {
     context.strokeStyle = palette[style.halo];
     context.lineWidth = 3.5;
     context.setLineDash([]);
     context.strokeText(text, x, y);
   }
-  context.globalAlpha = alpha * (style.opacity ?? 1);
   context.fillStyle = palette[style.fill ?? 'ink'];
   context.fillText(text, x, y);
-  context.globalAlpha = alpha;
 }
 
 /**

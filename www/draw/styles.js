@@ -13,7 +13,7 @@ import { valueStyle } from './values.js';
  * @property {string} [stroke] the name of a colour token
  * @property {number} [width]    the width of the stroke; 1 by default
  * @property {number[]} [dash]
- * @property {number} [opacity]
+ * @property {number} [opacity] of a path. To fade a text, put it into a group
  * @property {number} [size] the font size in px; 12 by default
  * @property {number} [weight] the font weight
  * @property {'sans' | 'serif'} [face]

@@ -157,7 +157,6 @@ function textAttributes(style, palette, overrides) {
   };
   if (style.weight) attributes['font-weight'] = String(style.weight);
   if (style.italic) attributes['font-style'] = 'italic';
-  if (style.opacity !== undefined) attributes.opacity = String(style.opacity);
   if (!style.halo) return attributes;
   return {
     ...attributes,
