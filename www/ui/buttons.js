@@ -7,7 +7,7 @@ import { html, nothing } from 'lit';
  * Renders a button with a visible label.
  * @param {string} action the button's name
  * @param {unknown} label
- * @param {() => unknown} onClick
+ * @param {(event: Event) => unknown} onClick
  * @param {string} [classes] classes of style/components.css, such as `primary` or `ghost`
  */
 export const button = (action, label, onClick, classes = '') =>

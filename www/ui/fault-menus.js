@@ -222,14 +222,22 @@ export const acceptsFreeTextRequests = ({ trace: { header } }) =>
   Boolean(header.program?.request) && header.clients === 0;
 
 /**
+ * Renders the text field of a fault's form, with what the user last typed into it.
+ * @param {'request' | 'alter'} kind
+ * @param {string} label
+ * @param {number} maxLength
+ */
+const textField = (kind, label, maxLength) => html`<label for="${kind}-value">${label}</label>
+  <input id="${kind}-value" name="value" class="field" required maxlength=${maxLength} size="8"
+    .value=${typedValues.get(kind) ?? ''}>`;
+
+/**
  * @param {Menu} menu
  * @param {number} node
  */
 function requestForm(menu, node) {
   if (!acceptsFreeTextRequests(menu.run)) return nothing;
-  const field = html`<label for="request-command">${t('fault-label.request')}</label>
-    <input id="request-command" name="value" class="field" required maxlength="40" size="8"
-      .value=${typedValues.get('request') ?? ''}>`;
+  const field = textField('request', t('fault-label.request'), 40);
   return faultForm(menu, field, (value) => ({ kind: 'request', node, value }));
 }
 
@@ -344,9 +352,7 @@ export const canApplyFaultTo = (run, message) =>
  */
 function alterForm(menu, message) {
   if (!valueNames(menu.run.trace.header).some(literalOf)) return nothing;
-  const field = html`<label for="alter-value">${t('fault-label.literal')}</label>
-    <input id="alter-value" name="value" class="field" required maxlength="200" size="8"
-      .value=${typedValues.get('alter') ?? ''}>`;
+  const field = textField('alter', t('fault-label.literal'), 200);
   return faultForm(menu, field, (text) => ({
     kind: 'alter',
     message,

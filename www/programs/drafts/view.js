@@ -71,16 +71,18 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
     openDraft(draft);
   }
   /** @param {Draft} draft */
-  const row = (draft) => html`<li class="buttons">
-    <button class="draft-open" data-action="open-draft" @click=${() => open(draft)}>
-      <b>${draftTitle(draft)}</b><span class="quiet small">${savedTimeText(draft)}
-        ${draft.isFromLink ? t('drafts-from-link') : nothing}</span></button>
-    <button class="ghost" data-action="save-draft"
-      aria-label="${t('drafts-save-file')}: ${draftTitle(draft)}"
-      @click=${() => saveFile(draft)}>${t('drafts-save-file')}</button>
-    <button class="ghost" data-action="delete-draft"
-      aria-label="${t('drafts-remove')}: ${draftTitle(draft)}"
-      @click=${() => remove(draft)}>${t('drafts-remove')}</button></li>`;
+  function row(draft) {
+    const title = draftTitle(draft);
+    const label = html`<b>${title}</b><span class="quiet small">${savedTimeText(draft)}
+      ${draft.isFromLink ? t('drafts-from-link') : nothing}</span>`;
+    /** @type {(action: string, text: string, use: (draft: Draft) => void) => unknown} */
+    const tool = (action, text, use) =>
+      html`<button class="ghost" data-action=${action} aria-label="${text}: ${title}"
+        @click=${() => use(draft)}>${text}</button>`;
+    return html`<li class="buttons">${button('open-draft', label, () => open(draft), 'draft-open')}
+      ${tool('save-draft', t('drafts-save-file'), saveFile)}
+      ${tool('delete-draft', t('drafts-remove'), remove)}</li>`;
+  }
 
   documents.subscribe(() => {
     if (store.state().dialog === 'drafts') redraw();

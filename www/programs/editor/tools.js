@@ -132,8 +132,7 @@ export function tools(store, services, programs, run) {
     <div class="buttons workbench-row">
       <button type="button" data-action="run-program"
         @click=${run}>${icons.play}${t('editor-run')}</button>
-      <button class="primary" data-action="check"
-        @click=${check}>${buttonText(state, 'check-start')}</button>
+      ${button('check', buttonText(state, 'check-start'), check, 'primary')}
       <div class="workbench-status">${progress(state.check)}
         <div class="check-result" role="status">${status(state)}</div></div></div></form>
     ${solvedBanner(state, programs)}`;

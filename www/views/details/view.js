@@ -22,6 +22,7 @@ import {
 } from '../../trace/fields.js';
 import { hasRecordedStates, stateAt } from '../../trace/node-state.js';
 import { listNeighbours } from '../../trace/run.js';
+import { selectOptions } from '../../ui/setting-fields.js';
 import { noRunNote } from '../placeholder.js';
 import { sentValue, valueName } from '../../trace/votes.js';
 import { MS } from '../../trace/time.js';
@@ -94,11 +95,8 @@ function nodeChoice({ store, run }, node) {
       <input class="field" type="number" min="0" max=${header.n - 1} .value=${String(node)}
         @change=${choose}></label>`;
   }
-  /** @param {number} id */
-  const option = (id) =>
-    html`<option value=${id} .selected=${id === node}>${capitalize(name(id))}</option>`;
   return html`<select class="node-choice" aria-label=${t('details-choice')} @change=${choose}>
-    ${guard([run, node], () => range(header.n).map(option))}</select>`;
+    ${guard([run, node], () => selectOptions(range(header.n), node, (id) => capitalize(name(id))))}</select>`;
 }
 
 /**
