@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { LIGHT_PALETTE } from '../../www/draw/palette.js';
 import { svgPen } from '../../www/draw/svg.js';
 import { decode } from '../../www/trace/decode.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { run } from './support/core.js';
 import { byLevel } from './support/level.js';
 import { scenarios } from './support/scenarios.js';
@@ -13,6 +12,7 @@ import { slowTest } from './support/slow-test.js';
 import { endingOf, storeAt, stagePicture } from './support/store.js';
 import { parseParams, withParams } from '../../www/trace/scenario.js';
 import { gossipQueries } from '../../www/algorithms/gossip/queries.js';
+import { indexTrace } from './support/trace-index.js';
 
 /** @import { GeneralsExtension, RunReport } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */

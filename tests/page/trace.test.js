@@ -4,12 +4,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import EXAMPLES from '../../www/pkg/examples.json' with { type: 'json' };
-import { indexInSlices, indexTrace } from '../../www/trace/trace-index.js';
+import { indexInSlices } from '../../www/trace/trace-index.js';
 import { emptyCellValue, decode } from '../../www/trace/decode.js';
 import { parse, run } from './support/core.js';
 import { handMadeTrace } from './support/hand-made-trace.js';
 import { runOf } from './support/store.js';
 import { slowTest } from './support/slow-test.js';
+import { indexTrace } from './support/trace-index.js';
 
 /** @import { Trace } from '../../www/trace/decode.js' */
 

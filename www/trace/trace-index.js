@@ -22,18 +22,6 @@ import { indexVotes } from './votes.js';
  */
 
 /**
- * Builds the index of a trace synchronously. See also `indexInSlices`.
- * @param {Trace} trace
- * @returns {Index}
- */
-export function indexTrace(trace) {
-  const steps = indexingSteps(trace);
-  let step = steps.next();
-  while (!step.done) step = steps.next();
-  return step.value;
-}
-
-/**
  * A trace with fewer events is indexed in one go, because yielding would take longer than the work.
  */
 const SLICING_EVENTS_MIN = 20_000;
@@ -46,11 +34,10 @@ const SLICING_EVENTS_MIN = 20_000;
  * @returns {Promise<Index>}
  */
 export async function indexInSlices(trace, pause) {
-  if (trace.events.length < SLICING_EVENTS_MIN) return indexTrace(trace);
   const steps = indexingSteps(trace);
   let step = steps.next();
   while (!step.done) {
-    await pause();
+    if (trace.events.length >= SLICING_EVENTS_MIN) await pause();
     step = steps.next();
   }
   return step.value;
@@ -60,7 +47,7 @@ export async function indexInSlices(trace, pause) {
  * @param {Trace} trace
  * @returns {Generator<void, Index, void>}  yields between two steps
  */
-function* indexingSteps(trace) {
+export function* indexingSteps(trace) {
   const kinds = eventsByKind(trace);
   yield;
   const faults = indexFaults(trace, kinds);

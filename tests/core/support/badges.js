@@ -3,8 +3,8 @@
 
 import { readFileSync } from 'node:fs';
 import { decode } from '../../../www/trace/decode.js';
-import { indexTrace } from '../../../www/trace/trace-index.js';
 import { badges } from '../../../www/views/verdicts.js';
+import { indexTrace } from '../../page/support/trace-index.js';
 
 for (const file of process.argv.slice(2)) {
   const trace = decode(new Uint8Array(readFileSync(file)).buffer);

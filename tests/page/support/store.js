@@ -2,7 +2,6 @@
 
 import { nothing } from 'lit';
 import { UI_LOADERS } from '../../../www/app/algorithms.js';
-import { indexTrace } from '../../../www/trace/trace-index.js';
 import { decode } from '../../../www/trace/decode.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
@@ -14,6 +13,7 @@ import { currentHeadline } from '../../../www/views/story/headline.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
 import { stageFigure } from '../../../www/views/stage/view.js';
 import { joinSentences } from '../../../www/ui/events.js';
+import { indexTrace } from './trace-index.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
 /** @import { Store } from '../../../www/store/store.js' */
