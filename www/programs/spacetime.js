@@ -125,9 +125,6 @@ function noteAt({ trace, index }, node, tick) {
   };
 }
 
-/** @type {typeof messageContent} */
-const cachedMessageContent = (trace, id) => cachedContents(trace)(id);
-
 /**
  * Returns a label for a message that a lesson should point out, or null: one that carries a proof
  * (signed messages), or one that is outdated. A message is outdated if its receiver has already
@@ -136,7 +133,7 @@ const cachedMessageContent = (trace, id) => cachedContents(trace)(id);
  */
 function keyLabel({ trace, index }, id, tick) {
   const { from, to, departed, arrived } = trace.messages;
-  const { proven, epoch } = cachedMessageContent(trace, id);
+  const { proven, epoch } = cachedContents(trace)(id);
   if (proven)
     return `${programMessageKind(trace, id)} ${t('stage-proof', { value: valueStyle(proven).letter })}`;
   const name = cardFormat(trace).epochName;
@@ -144,7 +141,7 @@ function keyLabel({ trace, index }, id, tick) {
   const sent = index.inFlightDuring(0, arrived[id]).filter((other) => from[other] === to[id]);
   const newest = Math.max(
     epoch,
-    ...sent.map((other) => cachedMessageContent(trace, other).epoch ?? epoch),
+    ...sent.map((other) => cachedContents(trace)(other).epoch ?? epoch),
   );
   if (newest === epoch || sent.some((other) => departed[other] === arrived[id])) return null;
   return t('spacetime-outdated', { message: messageLabel(trace, id), name, epoch, newest });
@@ -152,7 +149,7 @@ function keyLabel({ trace, index }, id, tick) {
 
 /** @type {SpacetimeParts} */
 export const spacetime = {
-  messageOf: cachedMessageContent,
+  messageOf: (trace, id) => cachedContents(trace)(id),
   keyLabel,
   notesOf(run, node, from, until) {
     const { ticks, noteAt } = nodeHistories(run)[node];

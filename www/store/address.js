@@ -6,7 +6,8 @@
 // The page's parameters follow, such as `&view=diagram&node=2`.
 
 import { readLink, writeLink } from '../platform/link.js';
-import { withStartTick, parseParams, withoutParams, withParams } from '../trace/scenario.js';
+import { parseParams, withoutParams, withParams } from '../trace/scenario.js';
+import { formatScenarioTime } from '../trace/time.js';
 import { shownCounterexample } from './counterexample.js';
 import { INITIAL_STATE } from './state.js';
 
@@ -87,7 +88,9 @@ export function linkFragment(state, seal = (scenario) => scenario) {
   if (!scenario) return '';
   const defaultTick = defaultStartTick(state.view);
   const tick = phase === 'ready' ? state.now : (preview?.parsed?.at ?? defaultTick);
-  return withParams(seal(withStartTick(scenario, tick, defaultTick)), {
+  // Omit `at` if the scenario would open at this tick anyway.
+  const at = tick === defaultTick ? null : formatScenarioTime(tick);
+  return withParams(seal(withParams(scenario, { at })), {
     compare: comparison && seal(comparison.scenario),
     ...lookOptions(state),
   });

@@ -10,6 +10,7 @@ import {
   withoutSizeDependentParams,
 } from '../../trace/scenario.js';
 import { currentStepScenario } from '../history.js';
+import { noticeAction } from '../state.js';
 
 /**
  * Replaces the scenario's network with the one from an edge list, removes the settings that refer
@@ -22,10 +23,8 @@ import { currentStepScenario } from '../history.js';
  */
 export async function openEdgeList(list, store, client, open) {
   /** @param {string} reason */
-  function refuse(reason) {
-    const message = t('file-edges.refused', { reason });
-    store.dispatch({ type: 'notice', notice: { code: 'E_FILE', message } });
-  }
+  const refuse = (reason) =>
+    store.dispatch(noticeAction('E_FILE', t('file-edges.refused', { reason })));
   if ('Err' in list)
     return refuse(t(`core-edge-list.${list.Err.code}`, toTranslationArguments(list.Err)));
   const { settings, counts, quotes, notice } = list.Ok;

@@ -95,41 +95,34 @@ export function chooseMessageForm(count, { nodesOnly, figuresMax = Infinity }) {
  * @param {Placement<L>} placement
  * @returns {(scene: Scene, layout: L, all?: number[]) => Messages}
  */
-export const messageLocator = (placement) => (scene, layout, all) =>
-  locateMessages(scene, layout, placement, all);
-
-/**
- * @param {Scene} scene
- * @param {Layout} layout
- * @param {Placement} placement
- * @returns {Messages}
- */
-function locateMessages(scene, layout, placement, all = scene.index.inFlight(scene.now)) {
-  const filter = placement.filter?.(scene);
-  const isShown = (/** @type {number} */ id) => filter?.(id) ?? isMessageShown(scene, id);
-  const inFlight = filter || showsOnlyFollowedNode(scene) ? all.filter(isShown) : all;
-  if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
-    return {
-      inFlight,
-      form: chooseMessageForm(inFlight.length, layout),
-      messages: [],
-      withheld: [],
-    };
-  }
-  const shareOf = (/** @type {number} */ id) =>
-    placement.routeFraction?.(scene, layout, id) ??
-    Math.min(transitProgress(scene, id), reachedFraction(scene, id, layout));
-  const messages = inFlight.map((id) => locateMessage(scene, layout, placement, id, shareOf(id)));
-  const prominentMessages = messages.filter(({ content }) => content !== 'other');
-  const form = chooseMessageForm(prominentMessages.length, layout);
-  if (form === 'figures') assignBoxes(scene, layout, placement, prominentMessages);
-  const withheld = [...recentlyWithheld(scene)]
-    .filter(isShown)
-    .map((id) => locateMessage(scene, layout, placement, id, 0.35));
-  const isDetailed = placement.mayOverlap && form === 'figures';
-  if (isDetailed)
-    for (const message of withheld) message.box = placement.boxOf(scene, layout, message);
-  return { inFlight, form, messages, withheld, isDetailed, isFiltered: Boolean(filter) };
+export function messageLocator(placement) {
+  return (scene, layout, all = scene.index.inFlight(scene.now)) => {
+    const filter = placement.filter?.(scene);
+    const isShown = (/** @type {number} */ id) => filter?.(id) ?? isMessageShown(scene, id);
+    const inFlight = filter || showsOnlyFollowedNode(scene) ? all.filter(isShown) : all;
+    if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
+      return {
+        inFlight,
+        form: chooseMessageForm(inFlight.length, layout),
+        messages: [],
+        withheld: [],
+      };
+    }
+    const shareOf = (/** @type {number} */ id) =>
+      placement.routeFraction?.(scene, layout, id) ??
+      Math.min(transitProgress(scene, id), reachedFraction(scene, id, layout));
+    const messages = inFlight.map((id) => locateMessage(scene, layout, placement, id, shareOf(id)));
+    const prominentMessages = messages.filter(({ content }) => content !== 'other');
+    const form = chooseMessageForm(prominentMessages.length, layout);
+    if (form === 'figures') assignBoxes(scene, layout, placement, prominentMessages);
+    const withheld = [...recentlyWithheld(scene)]
+      .filter(isShown)
+      .map((id) => locateMessage(scene, layout, placement, id, 0.35));
+    const isDetailed = placement.mayOverlap && form === 'figures';
+    if (isDetailed)
+      for (const message of withheld) message.box = placement.boxOf(scene, layout, message);
+    return { inFlight, form, messages, withheld, isDetailed, isFiltered: Boolean(filter) };
+  };
 }
 
 /**
