@@ -270,16 +270,22 @@ export function paintCanvas(canvas, { size, draw }, scale = measurePictureArea(c
 }
 
 /**
+ * Returns an attribute of the closest element around an event's target that has it.
+ * @param {Pick<Event, 'target'>} event
+ * @param {string} name
+ */
+export const closestAttribute = ({ target }, name) =>
+  /** @type {Element} */ (target).closest(`[${name}]`)?.getAttribute(name);
+
+/**
  * Returns the node or message that a DOM event refers to. It looks for the closest element with a
  * `data-node` or `data-message` attribute.
  * @param {Pick<Event, 'target'>} event
  * @returns {Target | null}
  */
-export function targetOfEvent({ target }) {
+export function targetOfEvent(event) {
   for (const kind of /** @type {const} */ (['node', 'message'])) {
-    const id = /** @type {Element} */ (target)
-      .closest(`[data-${kind}]`)
-      ?.getAttribute(`data-${kind}`);
+    const id = closestAttribute(event, `data-${kind}`);
     if (id) return { kind, id: Number(id) };
   }
   return null;

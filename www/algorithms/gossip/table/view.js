@@ -7,13 +7,14 @@ import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
+import { isSameTarget } from '../../../store/state.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { gossipQueries } from '../queries.js';
 import { customNames, nodeLabel, nodePhrase, timeText } from '../../../ui/names.js';
 import { coloredText, shapeIcon } from '../../../ui/values.js';
 import { choiceButtons, dropDown, selectOptions } from '../../../ui/setting-fields.js';
 import * as icons from '../../../ui/icons.js';
-import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
+import { closestAttribute, defineView, selectClicked, trackHover } from '../../../ui/view.js';
 import {
   balanceAt,
   COLUMNS_MAX,
@@ -219,8 +220,8 @@ function contentKey({ now }, store, hasConfirmations) {
  * @param {Event} event
  * @returns {number | null} the node whose row is under the pointer
  */
-function nodeAt({ target }) {
-  const id = /** @type {Element} */ (target).closest('[data-row-of]')?.getAttribute('data-row-of');
+function nodeAt(event) {
+  const id = closestAttribute(event, 'data-row-of');
   return id ? Number(id) : null;
 }
 
@@ -251,11 +252,10 @@ export const paymentTable = (hasConfirmations) =>
      * @param {Event} event
      */
     function onClick(event) {
-      const clicked = /** @type {Element} */ (event.target).closest('[data-payment]');
-      if (!clicked) return selectClicked(store, event);
+      const id = closestAttribute(event, 'data-payment');
+      if (!id) return selectClicked(store, event);
       const { stage } = store.state();
       const node = nodeAt(event);
-      const id = clicked.getAttribute('data-payment') ?? '';
       const follow = node === null && stage.follow === id ? undefined : id;
       store.dispatch({ type: 'stage', options: { follow } });
       change({ cell: node === null ? null : { node, payment: Number(id) } });
@@ -328,14 +328,15 @@ function renderCell(state, { payment }, cell, node) {
  */
 function renderRow(state, header, model, { node, cells, wrongCount, byzantine, balance }) {
   const { selection, hover, names, table } = state;
-  const isThisNode = (/** @type {State['hover']} */ target) =>
-    target?.kind === 'node' && target.id === node;
-  const classes = classMap({ 'row-chosen': isThisNode(selection), 'row-near': isThisNode(hover) });
+  const [isSelected, isHovered] = [selection, hover].map((target) =>
+    isSameTarget(target, { kind: 'node', id: node }),
+  );
+  const classes = classMap({ 'row-chosen': isSelected, 'row-near': isHovered });
   const mark = html`<span class="faulty-mark">${icons.mask}</span>${screenReaderText(tFor(header, 'stage-byzantine'))}`;
   const balanceCell = html`<td class="sum ${classMap({ 'cell-short': balance < 0 })}"
     >${formatAmount(balance)}</td>`;
   return html`<tr data-row-of=${node} class=${classes}>
-    <th scope="row"><button class="plain" data-node=${node} aria-pressed=${isThisNode(selection)}
+    <th scope="row"><button class="plain" data-node=${node} aria-pressed=${isSelected}
       >${nodeLabel(names, node)}${byzantine ? mark : null}</button></th>
     <td class="sum" data-falses=${wrongCount}>${wrongCount}</td>
     ${table.show === 'balances' ? balanceCell : null}
@@ -458,7 +459,7 @@ function storeComparison(state, run) {
       <p>${t('table-balances', { one, other, left: formatAmount(leftBalance), right: formatAmount(rightBalance), same: leftBalance === rightBalance })}</p>`,
     body: html`<table class="cells pair">
     <caption class="unseen">${t('table-legend.stores')}</caption>
-    <thead><tr><th scope="col" rowspan="2">#</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: one })}</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: other })}</th></tr>
+    <thead><tr><th scope="col" rowspan="2">#</th>${[one, other].map((name) => html`<th colspan="4" scope="colgroup">${t('table-store-of', { name })}</th>`)}</tr>
       <tr>${[...titles, ...titles].map(columnTitle)}</tr></thead>
     <tbody>${lines.map(
       ([first, second], i) => html`<tr data-rank=${i + 1}>
