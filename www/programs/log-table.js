@@ -1,7 +1,7 @@
 // Renders the logs of all nodes as a table, with a row for each node and a column for each index.
 // Entries are styled as on the cards, and a line separates the groups of a partition.
 
-import { range } from 'd3-array';
+import { range, sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { nonClientCount } from '../trace/client-commands.js';
@@ -49,7 +49,7 @@ export function logTable(state, { trace, index }) {
     ${cards[node].isLeader ? icons.crown : nothing}</th>
     ${indexes.map((at) => cell(node, at))}</tr>`;
   const parts = index.faults.partitionGroups(state.now);
-  const groups = parts.length > 1 ? parts.toSorted(([a], [b]) => a - b) : [range(cards.length)];
+  const groups = parts.length > 1 ? sort(parts, ([first]) => first) : [range(cards.length)];
   const note = t(hasRecordedStates(trace, state.now) ? 'logs.key' : 'details-state.truncated');
   return html`<section class="replicated-logs"><h2>${t('logs')}</h2>
     <div tabindex="0"><table><thead><tr><th scope="col">${t('logs.index')}</th>

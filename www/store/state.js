@@ -4,6 +4,7 @@
 // The state holds only what a link contains and what several views read. Everything else is local
 // to one view.
 
+import { greatest } from 'd3-array';
 import { NO_HISTORY, withPlayhead } from './history.js';
 import { FREE_PLAY } from './rules.js';
 import { decodeValue } from '../trace/scenario.js';
@@ -290,10 +291,10 @@ export const sideBySideRuns = ({ rules, comparison }) =>
  * @returns
  */
 export const longestRun = (store) =>
-  sideBySideRuns(store.state()).reduce(
-    (longest, run) => (run.trace.header.ticks > (longest?.trace.header.ticks ?? 0) ? run : longest),
-    store.run(),
-  );
+  greatest(
+    [store.run(), ...sideBySideRuns(store.state())],
+    (run) => run?.trace.header.ticks ?? 0,
+  ) ?? null;
 
 /**
  * Returns true while a run is being fast-forwarded to its end after an edit.

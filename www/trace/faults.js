@@ -1,7 +1,7 @@
 // Answers queries about the faults in a run: which nodes are faulty or crashed, which links are
 // cut, and what happened to messages in transit. Each fault is an event of the trace.
 
-import { group } from 'd3-array';
+import { group, sort } from 'd3-array';
 import { eventKind, readCell, recordedOutcome } from './decode.js';
 import { memoizeLast } from './memoize.js';
 import { groupItems, lastUpTo, rowsByNode } from './binary-search.js';
@@ -160,7 +160,7 @@ function indexCuts({ header: { n }, groups: table }, all) {
   function partitionGroups(tick) {
     const byGroup = group(Array(n).keys(), (node) => groupOf(tick, node));
     byGroup.delete(null);
-    return [...byGroup.values()].sort((a, b) => b.length - a.length);
+    return sort(byGroup.values(), ({ length }) => -length);
   }
   /** @type {Faults['cutLinks']} */
   function cutLinks(tick) {

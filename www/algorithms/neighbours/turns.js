@@ -3,7 +3,7 @@
 // (crate/algorithms/src/neighbours/trace_tables.rs). A trace without messages omits the individual
 // votes, as well as the turns that change nothing.
 
-import { group, rollup } from 'd3-array';
+import { groups, rollup } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { groupItems, itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { emptyCellValue } from '../../trace/decode.js';
@@ -157,7 +157,7 @@ export function findFlaw({ trace: { messages }, index }, turn, id) {
 export function turnNotes(run, turn) {
   const { header, messages } = run.trace;
   const { tie, rule, own_vote } = header.settings;
-  const flaws = [...group(turn.heard, (id) => findFlaw(run, turn, id))].map(([flaw, ids]) => {
+  const flaws = groups(turn.heard, (id) => findFlaw(run, turn, id)).map(([flaw, ids]) => {
     const senders = ids.map((id) => messages.from[id]);
     return flaw && sentenceAbout(header, `neighbours-flaw.${flaw}`, senders);
   });

@@ -116,7 +116,7 @@ export const essential = (item) =>
  */
 export function stageLegend(frame) {
   const items = /** @type {(Entry | string)[]} */ (fromLayers(frame, 'legend').filter(Boolean));
-  return items.map(toEntry).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+  return sort(items.map(toEntry), ({ rank = 0 }) => rank);
 }
 
 /**

@@ -1,7 +1,7 @@
 // The panel that draws and describes one node's neighbours in a large vote. The trace of a large
 // vote has no messages, so the panel shows the neighbours' values instead of their votes.
 
-import { group } from 'd3-array';
+import { groups } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
 import { drawCross } from '../../../draw/glyphs.js';
 import { angleBetween, pointAround } from '../../../draw/points.js';
@@ -69,7 +69,7 @@ function shownNeighbours(run, now, node) {
 export function neighbourStatesText(run, now, node) {
   const { ids, tick, round } = shownNeighbours(run, now, node);
   const states = ids.map((id) => squareState(run, tick, id));
-  const parts = [...group(states.sort(), String)].map(([state, { length: count }]) =>
+  const parts = groups(states.sort(), String).map(([state, { length: count }]) =>
     t('field-neighbours.part', { state, count, letter: valueStyle(state).letter }),
   );
   const args = { parts: parts.join(', '), count: states.length, round };
