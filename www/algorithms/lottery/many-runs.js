@@ -97,26 +97,15 @@ export function manyRuns(parsed) {
     fixedSettings: { blocks, until: null },
     runsPerPoint: n <= 12 ? 100 : 20,
   };
-  if (faulty.length === 0 && values.client === 'conflicting') {
-    const blockTime = settingAxis('block_time', [100, 250, 500, 1000, 2000], {
-      unit: 'ms',
-    });
-    const initialChoice = { show: 'settled_blocks', keys: ['block_time'] };
-    return {
-      question: t('runs-question-settled'),
-      initialChoice,
-      measures,
-      axes: [blockTime, delay],
-      ...commonOptions,
-    };
-  }
   if (faulty.length === 0) {
-    const initialChoice = { show: 'stale', keys: ['delay'] };
+    const hasConflicts = values.client === 'conflicting';
+    const blockTime = settingAxis('block_time', [100, 250, 500, 1000, 2000], { unit: 'ms' });
+    const axes = hasConflicts ? [blockTime, delay] : [delay];
     return {
-      question: t('runs-question-forks'),
-      initialChoice,
+      question: t(hasConflicts ? 'runs-question-settled' : 'runs-question-forks'),
+      initialChoice: { show: hasConflicts ? 'settled_blocks' : 'stale', keys: [axes[0].key] },
       measures,
-      axes: [delay],
+      axes,
       ...commonOptions,
     };
   }
