@@ -143,7 +143,7 @@ test('by keyboard alone a node is made faulty, a link is cut, and both are undon
   // The node has already sent its last vote, so it becomes faulty from the start.
   await expect.poll(() => address(page)).toMatch(/faulty=2,5,6/);
   await page.locator('.more-faults summary').press('Enter');
-  await page.locator('#cut-peer').focus();
+  await page.locator('#cut-value').focus();
   await page.keyboard.press('ArrowDown');
   await act(page, 'cut').focus();
   await page.keyboard.press('Enter');

@@ -138,14 +138,16 @@ const typedValues = new Map();
 /**
  * A form for a fault that needs a value.
  * @param {Menu} menu
- * @param {unknown} field a form field named `value`
+ * @param {string} label
+ * @param {unknown} field a form field named `value`, whose id is the fault's kind plus `-value`
  * @param {(value: string) => Fault} faultWith
  */
-function faultForm(menu, field, faultWith) {
+function faultForm(menu, label, field, faultWith) {
   const fault = faultWith('');
   const submit = withSubmittedValue('value', (value) => applyFault(menu, faultWith(value)));
   const remember = withInputValue((value) => typedValues.set(fault.kind, value));
   return html`<form class="fault-form" @submit=${submit} @input=${remember}>
+    <label for="${fault.kind}-value">${label}</label>
     ${field}<button data-fault=${fault.kind}
       >${withNote(t(`fault-add.${fault.kind}`), timingNoteKey(menu, fault))}</button></form>`;
 }
@@ -207,9 +209,12 @@ function cutForm(menu, node) {
   if (others.length === 0) return nothing;
 
   const option = (/** @type {number} */ id) => html`<option value=${id}>${menu.name(id)}</option>`;
-  const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
-    <select id="cut-peer" name="value" class="field">${repeat(others, String, option)}</select>`;
-  return faultForm(menu, field, (peer) => ({ kind: 'cut', node, peer: Number(peer) }));
+  const field = html`<select id="cut-value" name="value" class="field">${repeat(others, String, option)}</select>`;
+  return faultForm(menu, t('fault-label.cut'), field, (peer) => ({
+    kind: 'cut',
+    node,
+    peer: Number(peer),
+  }));
 }
 
 /**
@@ -224,11 +229,12 @@ export const acceptsFreeTextRequests = ({ trace: { header } }) =>
 /**
  * Renders the text field of a fault's form, with what the user last typed into it.
  * @param {'request' | 'alter'} kind
- * @param {string} label
  * @param {number} maxLength
  */
-const textField = (kind, label, maxLength) => html`<label for="${kind}-value">${label}</label>
-  <input id="${kind}-value" name="value" class="field" required maxlength=${maxLength} size="8"
+const textField = (
+  kind,
+  maxLength,
+) => html`<input id="${kind}-value" name="value" class="field" required maxlength=${maxLength} size="8"
     .value=${typedValues.get(kind) ?? ''}>`;
 
 /**
@@ -237,8 +243,11 @@ const textField = (kind, label, maxLength) => html`<label for="${kind}-value">${
  */
 function requestForm(menu, node) {
   if (!acceptsFreeTextRequests(menu.run)) return nothing;
-  const field = textField('request', t('fault-label.request'), 40);
-  return faultForm(menu, field, (value) => ({ kind: 'request', node, value }));
+  return faultForm(menu, t('fault-label.request'), textField('request', 40), (value) => ({
+    kind: 'request',
+    node,
+    value,
+  }));
 }
 
 /**
@@ -352,8 +361,7 @@ export const canApplyFaultTo = (run, message) =>
  */
 function alterForm(menu, message) {
   if (!valueNames(menu.run.trace.header).some(literalOf)) return nothing;
-  const field = textField('alter', t('fault-label.literal'), 200);
-  return faultForm(menu, field, (text) => ({
+  return faultForm(menu, t('fault-label.literal'), textField('alter', 200), (text) => ({
     kind: 'alter',
     message,
     value: `u:${text}`,
@@ -375,13 +383,12 @@ function messageActions(menu, message) {
    */
   const delayBy = (ms) => ({ kind: 'delay', message, value: tickOf({ ms: Number(ms) }) });
   const latency = Math.max(1, arrived[message] - sentAt);
-  const field = html`<label for="delay-ms">${t('fault-label.delay')}</label>
-    <input id="delay-ms" name="value" class="field" type="number" inputmode="decimal" required
+  const field = html`<input id="delay-value" name="value" class="field" type="number" inputmode="decimal" required
       min="0.001" max="1000000000" step="0.001" .value=${typedValues.get('delay') ?? String(latency / MS)}>
     <span class="quiet">ms</span>`;
   return html`<div class="buttons">
       ${faultButton(menu, { kind: 'duplicate', message, value: latency })}</div>
-    ${faultForm(menu, field, delayBy)}
+    ${faultForm(menu, t('fault-label.delay'), field, delayBy)}
     ${alterForm(menu, message)}`;
 }
 
