@@ -22,16 +22,12 @@ const FAULTY_MAX = 3;
 const CLIENTS_MAX = 8;
 
 /**
- * The stepper for `f`, from which a program computes its quorums or its number of rounds. Until it
- * is set, it follows the number of faulty nodes.
  * @param {ParsedScenario} parsed
+ * @param {string} key
+ * @param {string[]} choices
  */
-const toleranceControl = (parsed) =>
-  settingControl(parsed, 'f', {
-    widget: 'stepper',
-    label: t('param-f'),
-    choices: integerStrings(0, Math.min(parsed.n - 1, FAULTY_MAX)),
-  });
+const stepper = (parsed, key, choices) =>
+  settingControl(parsed, key, { widget: 'stepper', label: t(`param-${key}`), choices });
 
 /**
  * The steppers for the numbers of nodes and of faulty nodes. The first faulty node fails in the way
@@ -50,22 +46,18 @@ function nodeControls(parsed) {
   return [nodes, { ...faulty, changesFor }];
 }
 
-/** @param {ParsedScenario} parsed */
-const clientsControl = (parsed) =>
-  settingControl(parsed, 'clients', {
-    widget: 'stepper',
-    label: t('param-clients'),
-    choices: integerStrings(1, CLIENTS_MAX),
-  });
-
 /**
  * Returns the controls that are shown above the stage for a Python program.
  * @param {ParsedScenario} parsed
  */
 export const controls = (parsed) => [
   ...nodeControls(parsed),
-  ...(parsed.reads_f ? [toleranceControl(parsed)] : []),
-  ...(parsed.clients > 0 ? [clientsControl(parsed)] : []),
+  // A program computes its quorums or its number of rounds from `f`. Until `f` is set, it follows
+  // the number of faulty nodes.
+  ...(parsed.reads_f
+    ? [stepper(parsed, 'f', integerStrings(0, Math.min(parsed.n - 1, FAULTY_MAX)))]
+    : []),
+  ...(parsed.clients > 0 ? [stepper(parsed, 'clients', integerStrings(1, CLIENTS_MAX))] : []),
   lossControl(parsed),
   delayControl(parsed),
 ];

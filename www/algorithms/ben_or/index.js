@@ -2,10 +2,10 @@
 // stage, the diagram and the Story from algorithms/neighbours.
 
 import { t } from '../../i18n/index.js';
-import { settingAxis, lossAxis, sizeControls } from '../../store/controls.js';
+import { settingAxis, lossAxis } from '../../store/controls.js';
 import { choiceControl } from '../../ui/setting-fields.js';
 import { messageRound } from '../../views/details/parts.js';
-import { strategyControl, withRoundLimit } from '../neighbours/controls.js';
+import { controlsAmongAll } from '../neighbours/controls.js';
 import neighbours, { describeVoter } from '../neighbours/index.js';
 import { faultyCounts, SWEEP_NODE_COUNTS } from '../neighbours/many-runs.js';
 import { explainValue } from './reason.js';
@@ -33,9 +33,7 @@ export default {
   search: undefined,
   clock: { isLocal: true },
   controls: (parsed) =>
-    withRoundLimit(parsed, [
-      ...sizeControls(parsed, { nodesMax: NODES_MAX }),
-      strategyControl(parsed),
+    controlsAmongAll(parsed, NODES_MAX, [
       choiceControl(parsed, 'variant', ['byzantine', 'crash']),
       choiceControl(parsed, 'coin', ['local', 'common']),
     ]),

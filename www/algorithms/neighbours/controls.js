@@ -125,7 +125,7 @@ function samplingControl({ values }) {
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-export const strategyControl = (parsed) => ({
+const strategyControl = (parsed) => ({
   ...strategyDropDown(parsed),
   label: t('control-strategy'),
   changesFor: (strategy) => ({
@@ -196,17 +196,21 @@ function controlsAmongNeighbours(parsed) {
 }
 
 /**
- * Wraps controls so that changing any of them also caps the `rounds` setting at `ROUNDS_MAX`.
+ * The controls of a vote among all nodes: its size, its strategy and the algorithm's own controls.
+ * Changing any of them also caps the `rounds` setting at `ROUNDS_MAX`.
  * @param {ParsedScenario} parsed
- * @param {Control[]} controls
+ * @param {number} nodesMax
+ * @param {Control[]} ownControls
  * @returns {Control[]}
  */
-export function withRoundLimit(parsed, controls) {
+export function controlsAmongAll(parsed, nodesMax, ownControls) {
   const rounds = Math.min(Number(parsed.values.rounds), ROUNDS_MAX);
-  return controls.map((control) => ({
-    ...control,
-    changesFor: (choice) => ({ ...control.changesFor(choice), rounds }),
-  }));
+  return [...sizeControls(parsed, { nodesMax }), strategyControl(parsed), ...ownControls].map(
+    (control) => ({
+      ...control,
+      changesFor: (choice) => ({ ...control.changesFor(choice), rounds }),
+    }),
+  );
 }
 
 /**
@@ -216,9 +220,7 @@ export function withRoundLimit(parsed, controls) {
 export const controls = (parsed) =>
   parsed.algorithm === 'neighbours'
     ? controlsAmongNeighbours(parsed)
-    : withRoundLimit(parsed, [
-        ...sizeControls(parsed, { nodesMax: NODES_MAX }),
-        strategyControl(parsed),
+    : controlsAmongAll(parsed, NODES_MAX, [
         valuesControl(parsed),
         choiceControl(parsed, 'rule', ['plurality', 'strict', 'two_thirds']),
       ]);
