@@ -135,4 +135,4 @@ export const titleKey = (state, name) =>
  * @param {string} name
  */
 export const viewTitle = (state, name) =>
-  tFor(state.preview?.parsed ?? { family: '' }, `view-${titleKey(state, name)}`);
+  tFor(state.preview?.parsed, `view-${titleKey(state, name)}`);

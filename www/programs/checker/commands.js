@@ -124,7 +124,7 @@ export function createCheckerCommands(
   const otherFaultyNotice = (changes) => ({
     code: 'OTHER_FAULTY',
     message: joinSentences(
-      tFor(state().preview?.parsed ?? { family: '' }, 'check-others', {
+      tFor(state().preview?.parsed, 'check-others', {
         count: state().preview?.parsed?.faulty.length ?? 0,
       }),
       changes,

@@ -100,7 +100,7 @@ const warningsText = ({ result, model, unjudged }, addsFaulty = false) =>
  * @param {{ family: string } | null} [subject] the algorithm, which may have its own words
  */
 const scopeText = ({ n, t: count, faults }, subject) =>
-  tFor(subject ?? { family: '' }, 'check-scope', { n, count, faults: faults ?? '' });
+  tFor(subject, 'check-scope', { n, count, faults: faults ?? '' });
 
 /** @param {CheckReport} report */
 const searchedText = ({ early_end, model }) =>
