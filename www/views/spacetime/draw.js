@@ -242,9 +242,8 @@ function drawLifeline(pen, scene, layout, node, { start, end }) {
  * @param {SpacetimeLayout} layout
  */
 function drawPlayhead(pen, { now, isOnStage }, layout) {
-  const { time, lanes, steps } = layout;
-  const along =
-    steps.find((step) => step.isCurrent && step.tick === now)?.along ?? layout.along(now);
+  const { time, lanes } = layout;
+  const along = layout.playheadAlong(now);
   if (along < time.start - 1 || along > time.end + 1) return;
   const breadth = layout.isSideways ? lanes : crossSpan(layout);
   const start = pointAt(layout, along, breadth.start);

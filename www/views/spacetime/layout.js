@@ -153,6 +153,13 @@ export function layOutSpacetime(
      */
     firstAlong: (/** @type {number} */ tick) =>
       placedSteps.find((step) => step.tick === tick)?.along ?? along(tick),
+    /**
+     * The position of the playhead. At the tick of a counterexample's current step, this is the
+     * position of that step.
+     * @param {number} tick
+     */
+    playheadAlong: (tick) =>
+      placedSteps.find((step) => step.isCurrent && step.tick === tick)?.along ?? along(tick),
     tickAt,
     /** The first visible tick and the last one. */
     from: tickAt(time.start),

@@ -138,8 +138,7 @@ function layOutViewport(box, run, state, scale) {
      *   diagram scrolls only when the tick is out of view
      */
     scrollTo(tick, position) {
-      const step = layout.steps.find((candidate) => candidate.isCurrent && candidate.tick === tick);
-      const fraction = ((step?.along ?? layout.along(tick)) - layout.time.start) / window;
+      const fraction = (layout.playheadAlong(tick) - layout.time.start) / window;
       if (position === undefined && fraction > VISIBLE_RANGE.start && fraction < VISIBLE_RANGE.end)
         return;
       box[offset] += ((fraction - (position ?? 0.5)) * window) / stretch;
