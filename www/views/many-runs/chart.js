@@ -78,6 +78,9 @@ export function axisScale(axis) {
   );
 }
 
+/** @param {Cell} cell */
+const hasOpenRuns = ({ runs }) => inconclusiveRunCount(runs) > 0;
+
 /**
  * @param {Plan} plan
  * @returns {(value: number) => string}
@@ -137,13 +140,12 @@ function pointChartOptions(plan, cells) {
   );
   const baselinePoints = baseline ? axes[0].values.map((value, x) => [x, baseline.at(value)]) : [];
   const isPartial = (/** @type {Cell} */ { runs }) => !sweep.marked && nonNumericCount(runs) > 0;
-  const withOpenRuns = cellsWithValue.filter(({ runs }) => inconclusiveRunCount(runs) > 0);
   const marks = [
     frame({ anchor: 'bottom' }),
     ruleX(boundSegments(cells), { x: 'x1', strokeWidth: 3 }),
     line(baselinePoints, { stroke: 'var(--ink-2)', strokeDasharray: '5 4' }),
     line(formulaPoints, { curve: 'monotone-x' }),
-    ruleX(withOpenRuns, {
+    ruleX(cellsWithValue.filter(hasOpenRuns), {
       x: 'x',
       ...(omitsInconclusiveRuns(sweep) ? OPEN_BARS.separate : OPEN_BARS.stacked),
       strokeOpacity: 0.25,
@@ -212,15 +214,13 @@ function heatMapOptions(plan, cells) {
   const [xAxis, yAxis] = plan.axes;
   const max = Math.max(...cells.map(({ value }) => value ?? 0));
   const openSign = omitsInconclusiveRuns(plan.sweep) ? '*' : '≥';
-  const figureText = (/** @type {Cell} */ { runs, value }) =>
-    (inconclusiveRunCount(runs) > 0 ? openSign : '') + shortFormat(plan)(Number(value));
   const x = axisScale(xAxis);
   /**
    * The text in a cell. It is empty if the cell is too narrow.
    * @param {Cell} cell
    */
   function label(cell) {
-    const cellFigure = figureText(cell);
+    const cellFigure = (hasOpenRuns(cell) ? openSign : '') + shortFormat(plan)(Number(cell.value));
     return (
       cellSymbol(cell) ??
       (labelWidth(cellFigure, xAxis.values.length) <= stepWidth(x, cell.x) ? cellFigure : '')
@@ -250,7 +250,6 @@ function heatMapOptions(plan, cells) {
 function legendEntries({ axes, baseline, sweep }, cells) {
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
   const bound = [...new Set(boundSegments(cells).map((border) => border.bound))].join('; ');
-  const hasOpenRuns = cells.some(({ runs }) => inconclusiveRunCount(runs) > 0);
   const isPartial = cells.some(({ runs, value }) => value !== null && nonNumericCount(runs) > 0);
   const signs = cells.map(cellSymbol);
   const isHeatMap = axes.length > 1;
@@ -260,7 +259,9 @@ function legendEntries({ axes, baseline, sweep }, cells) {
     unproven: isHeatMap && signs.includes('?') && t('runs-legend.unproven'),
     interval: !isHeatMap && sweep.marked && t('runs-legend.interval'),
     partial: !isHeatMap && !sweep.marked && isPartial && t('runs-legend.partial'),
-    open: hasOpenRuns && t(isHeatMap ? 'runs-legend.at-least' : 'runs-legend.open', { isOmitted }),
+    open:
+      cells.some(hasOpenRuns) &&
+      t(isHeatMap ? 'runs-legend.at-least' : 'runs-legend.open', { isOmitted }),
     endless: signs.includes('∞') && t('runs-legend.endless'),
     vacuous: signs.includes('–') && t('runs-legend.vacuous'),
     error: signs.includes('!') && t('runs-legend.error'),

@@ -95,15 +95,16 @@ export function settingsText(plan) {
     t('runs-result', { fact: settingLabel(plan, key), value: optionLabel(plan, key, value) });
   const strategyLabel = optionLabel(plan, 'strategy', strategy);
   const labels = leftOut.map((key) => settingLabel(plan, key));
+  /** @type {(id: string, items: string[]) => string | false} */
+  const listText = (id, items) => items.length > 0 && t(id, { settings: items.join('; ') });
   return joinSentences(
     ...adjusted.map((key) => t('runs-adjusted', { setting: settingLabel(plan, key), family })),
     strategy && t('runs-strategy', { who: settingLabel(plan, 'strategy'), does: strategyLabel }),
     placement && t(`runs-placement.${placement}`),
-    settings.length > 0 && t('runs-settings', { settings: settings.map(settingText).join('; ') }),
-    faultFreeSettings.length > 0 &&
-      t('runs-settings.fault-free', { settings: faultFreeSettings.map(settingText).join('; ') }),
+    listText('runs-settings', settings.map(settingText)),
+    listText('runs-settings.fault-free', faultFreeSettings.map(settingText)),
     plan.hasSchedule && t('runs-schedule'),
-    labels.length > 0 && t('runs-left-out', { settings: labels.join('; ') }),
+    listText('runs-left-out', labels),
   );
 }
 
