@@ -86,9 +86,10 @@ async function gradeAssignment({ pool, signal, update }, assignment, program) {
     grades = grades.with(index, result);
     update({ grades, report: grades.find((caseGrade) => caseGrade?.report)?.report ?? null });
   }
+  const gradings = cases.map((_, index) => gradeCase(index));
   // If a worker fails on one case, let the other cases finish before throwing.
-  const outcomes = await Promise.allSettled(cases.map((_, index) => gradeCase(index)));
-  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  await Promise.allSettled(gradings);
+  await Promise.all(gradings);
 }
 
 /**
