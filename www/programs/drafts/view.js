@@ -115,10 +115,10 @@ export function mountUnsavedWarning(el, { documents, drafts }) {
   const downloadedTexts = new Set();
   /** @param {Draft} draft */
   const saveButton = (draft) =>
-    html`<button @click=${() => {
+    button('save-unsaved', draftFileName(draft), () => {
       saveFile(draft);
       downloadedTexts.add(draft.text);
-    }}>${draftFileName(draft)}</button>`;
+    });
 
   documents.subscribe(() => {
     unsavedDrafts = drafts.unsaved();

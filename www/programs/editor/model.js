@@ -3,8 +3,8 @@
 
 import { range, union } from 'd3-array';
 import { html, nothing } from 'lit';
-import { live } from 'lit/directives/live.js';
 import { translationKeySuffixes, t } from '../../i18n/index.js';
+import { selectOptions } from '../../ui/setting-fields.js';
 import { editorScenario, faultModel } from '../settings.js';
 import { parseParams } from '../../trace/scenario.js';
 import { withInputValue } from '../../ui/view.js';
@@ -43,18 +43,14 @@ export function modelRow(state, change) {
    * @param {string} current the model's current settings for this menu, such as `n=3`
    * @param {Choice[]} choices
    */
-  const menu = (key, current, choices) => html`<select class="field" name="check-${key}" required
-    aria-label=${t(`check-model-${key}`)}
-    @change=${withInputValue((text) => change(parseParams(text)))}>
-    ${
-      choices.some(([pairs]) => pairs === current)
-        ? nothing
-        : html`<option value="" selected>${t(`check-model-${key}`)}?</option>`
-    }
-    ${choices.map(
-      ([pairs, label]) =>
-        html`<option value=${pairs} .selected=${live(pairs === current)}>${label}</option>`,
-    )}</select>`;
+  function menu(key, current, choices) {
+    const labels = new Map(choices);
+    return html`<select class="field" name="check-${key}" required
+      aria-label=${t(`check-model-${key}`)}
+      @change=${withInputValue((text) => change(parseParams(text)))}>
+      ${labels.has(current) ? nothing : html`<option value="" selected>${t(`check-model-${key}`)}?</option>`}
+      ${selectOptions([...labels.keys()], current, (pairs) => labels.get(pairs) ?? '')}</select>`;
+  }
   /** @param {string} key */
   const list = (key) =>
     menu(
