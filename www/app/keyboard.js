@@ -124,6 +124,8 @@ function shortcutHandlers(store, commands, lessons) {
    * @param {() => Action} createAction
    */
   const queuedDispatch = (createAction) => () => commands.afterRun(() => dispatch(createAction()));
+  /** @param {'settings' | 'share' | 'help'} dialog */
+  const dialogOpener = (dialog) => () => dispatch({ type: 'dialog', dialog });
   return {
     play: queuedDispatch(() => ({ type: 'play', on: !store.state().playing })),
     next: queuedDispatch(() => stepAction(store, 1)),
@@ -140,9 +142,9 @@ function shortcutHandlers(store, commands, lessons) {
     tab: (key) => dispatch({ type: 'view', view: firstView(state, TABS[Number(key) - 1]) }),
     undo: commands.undo,
     redo: commands.redo,
-    settings: () => dispatch({ type: 'dialog', dialog: 'settings' }),
-    share: () => dispatch({ type: 'dialog', dialog: 'share' }),
-    help: () => dispatch({ type: 'dialog', dialog: 'help' }),
+    settings: dialogOpener('settings'),
+    share: dialogOpener('share'),
+    help: dialogOpener('help'),
     escape: () => dispatch({ type: 'select', target: null }),
   };
 }
