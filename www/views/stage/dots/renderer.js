@@ -22,7 +22,7 @@ import { messageLocator } from '../messages.js';
 import { faultKind, hasByzantine, isCrashed } from '../scene.js';
 import { layOut } from './layout.js';
 import { drawCheck, drawMaskedDisc, drawNodes, heldValueName } from './nodes.js';
-import { countValues, drawTally, toSegments } from './tally.js';
+import { countValues, tallyLayer, toSegments } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
@@ -42,18 +42,14 @@ export const discBoxes = ({ layout: { nodes, names, r } }) => [
  * The bar that shows how many honest nodes hold each value.
  * @type {Layer<DotFrame>}
  */
-export const valueTally = {
-  draw(pen, frame) {
-    const { bar } = frame.layout.tally;
-    if (!bar) return;
-    const values = runningHonestNodes(frame, frame.now).map((id) => heldValueName(frame, id));
-    const title = t('stage-tally.honest', {
-      count: values.length,
-      hasCrash: frame.index.faults.hasCrash,
-    });
-    drawTally(pen, bar, title, toSegments(countValues(values), values.length));
-  },
-};
+export const valueTally = tallyLayer((frame) => {
+  const values = runningHonestNodes(frame, frame.now).map((id) => heldValueName(frame, id));
+  const title = t('stage-tally.honest', {
+    count: values.length,
+    hasCrash: frame.index.faults.hasCrash,
+  });
+  return { title, segments: toSegments(countValues(values), values.length) };
+});
 
 /** @type {Renderer<DotLayout>} */
 export const dotsRenderer = {

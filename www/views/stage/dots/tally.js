@@ -9,6 +9,8 @@ import { literalOf } from '../../../trace/votes.js';
 import { MARGIN } from '../legend.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
+/** @import { Layer } from '../scene.js' */
+/** @import { DotFrame } from './layout.js' */
 /**
  * @typedef {{style: string, text: string, count: number, value?: string}} Segment one coloured part
  *   of the bar
@@ -78,10 +80,9 @@ export function toSegments(counts, total) {
  * node holds a value.
  * @param {Pen} pen
  * @param {Box} box
- * @param {string} title
- * @param {Segment[]} segments
+ * @param {{ title: string, segments: Segment[] }} content
  */
-export function drawTally(pen, { x, y, width: barWidth, height }, title, segments) {
+function drawTally(pen, { x, y, width: barWidth, height }, { title, segments }) {
   if (!segments.some(({ value }) => value)) return;
   pen.text(title, x, y - 6, 'legend');
   const total = sum(segments, ({ count }) => count);
@@ -101,3 +102,15 @@ export function drawTally(pen, { x, y, width: barWidth, height }, title, segment
     x += width;
   }
 }
+
+/**
+ * Creates the layer that draws the bar, if the layout has room for it.
+ * @param {(frame: DotFrame) => { title: string, segments: Segment[] }} contentOf
+ * @returns {Layer<DotFrame>}
+ */
+export const tallyLayer = (contentOf) => ({
+  draw(pen, frame) {
+    const { bar } = frame.layout.tally;
+    if (bar) drawTally(pen, bar, contentOf(frame));
+  },
+});
