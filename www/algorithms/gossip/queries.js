@@ -38,3 +38,6 @@ export function followedPayment(scene) {
   const { list, spread } = gossipQueries(scene).payments;
   return selectedPayment(scene) ?? spread(list.length === 1 ? list[0].id : -1);
 }
+
+/** @param {{ trace: Trace }} run */
+export const hasPayments = (run) => gossipQueries(run).payments.list.length > 0;
