@@ -110,15 +110,32 @@ export function timingNoteKey(moment, fault) {
 }
 
 /**
+ * Renders the button for an edit, with a note below its label.
+ * @param {string} name the value of `data-fault`
+ * @param {unknown} label
+ * @param {Parameters<typeof withNote>[1]} note
+ * @param {() => unknown} apply
+ * @param {string} [tooltip]
+ */
+export const editButton = (name, label, note, apply, tooltip) =>
+  html`<button data-fault=${name} title=${tooltip ?? nothing} @click=${apply}
+    >${withNote(label, note)}</button>`;
+
+/**
  * Renders the button for a fault, with a note that says when the fault would take effect. Clicking
  * it calls `apply`.
  * @param {Menu} menu
  * @param {FaultTiming} fault
  * @param {() => unknown} apply
  */
-export const actionButton = (menu, fault, apply) => html`<button data-fault=${fault.kind}
-  title=${t(`fault-tooltip.${fault.kind}`)} @click=${apply}
-  >${withNote(t(`fault-action.${fault.kind}`), timingNoteKey(menu, fault))}</button>`;
+export const actionButton = (menu, fault, apply) =>
+  editButton(
+    fault.kind,
+    t(`fault-action.${fault.kind}`),
+    timingNoteKey(menu, fault),
+    apply,
+    t(`fault-tooltip.${fault.kind}`),
+  );
 
 /**
  * Renders a button that adds a fault.

@@ -22,6 +22,7 @@ import {
   actionButton,
   applyFault,
   canTimeOut,
+  editButton,
   faultButton,
   canApplyFaultTo,
   createMenuContext,
@@ -70,8 +71,7 @@ function roleButton(menu, node) {
   const isFaulty = menu.run.index.faults.isFaulty(menu.now, node);
   const label = tFor(menu.parsed, `fault-make.${isFaulty ? 'honest' : 'faulty'}`);
   const toggle = () => menu.editRun((moment) => toggleRole(moment, node));
-  return html`<button data-fault="turn" @click=${toggle}
-    >${withNote(label, roleChangesNow(menu, node) ? 'now' : 'start')}</button>`;
+  return editButton('turn', label, roleChangesNow(menu, node) ? 'now' : 'start', toggle);
 }
 
 /**
@@ -125,9 +125,10 @@ function messageButtons(menu, message) {
   const otherValues =
     currentValue === null ? [] : sendableValues(menu).filter((value) => value !== currentValue);
   const note = timingNoteKey(menu, { kind: 'alter', message });
-  const alter = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
-    @click=${() => applyFault(menu, { kind: 'alter', message, value })}
-    >${withNote(html`${t('fault-label.alter')} ${letterLabel(value)}`, note)}</button>`;
+  const alter = (/** @type {string} */ value) =>
+    editButton(`alter-${value}`, html`${t('fault-label.alter')} ${letterLabel(value)}`, note, () =>
+      applyFault(menu, { kind: 'alter', message, value }),
+    );
   return [
     faultButton(menu, { kind: 'drop', message }),
     ...otherValues.slice(0, VALUE_BUTTONS_MAX).map(alter),
