@@ -34,10 +34,8 @@ export function drawLinks(pen, frame, styleOf = linkStyle) {
       ? edges.filter((edge) => touchesHighlightedNode(frame, edge))
       : edges;
   const uncutEdges = visibleEdges.filter((edge) => !frame.index.faults.isCut(frame.now, ...edge));
-  for (const [style, links] of group(uncutEdges, (edge) => styleOf(frame, edge))) {
-    for (const ends of links) addPath(pen, linkPath(frame.layout, ends));
-    pen.paint(style);
-  }
+  for (const [style, links] of group(uncutEdges, (edge) => styleOf(frame, edge)))
+    paintLinks(pen, frame.layout, links, style);
   drawRoutes(pen, frame);
   for (const { route } of frame.withheld) addPath(pen, route).paint('silence');
 }
@@ -131,4 +129,16 @@ function drawRoutes(pen, frame) {
       drawArrow(pen, route, style, { tip: hasArrows ? 'head' : null });
     }
   }
+}
+
+/**
+ * Paints some links as one path.
+ * @param {Pen} pen
+ * @param {Parameters<typeof linkPath>[0]} layout
+ * @param {Parameters<typeof linkPath>[1][]} links
+ * @param {string} style
+ */
+export function paintLinks(pen, layout, links, style) {
+  for (const ends of links) addPath(pen, linkPath(layout, ends));
+  pen.paint(style);
 }

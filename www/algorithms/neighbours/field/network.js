@@ -10,7 +10,7 @@ import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { listNeighbours } from '../../../trace/run.js';
 import { ABOVE_NODES, HALOS, partitionTints } from '../../../views/stage/layers.js';
-import { linkPath } from '../../../views/stage/links.js';
+import { linkPath, paintLinks } from '../../../views/stage/links.js';
 import { forceLayout } from './force-layout.js';
 import { squareState } from './neighbour-panel.js';
 import {
@@ -110,9 +110,6 @@ function drawEdges(pen, { layout, trace }) {
   const { edges } = trace.header;
   const opacity = clamp(16 / Math.sqrt(edges.length), 0.08, 0.7);
   pen.cached(`edges ${layout.graphId} ${layout.square.width}`, layout.square, (pen) =>
-    pen.group({ opacity }, () => {
-      for (const ends of edges) addPath(pen, linkPath(layout, ends));
-      pen.paint('network-edge');
-    }),
+    pen.group({ opacity }, () => paintLinks(pen, layout, edges, 'network-edge')),
   );
 }
