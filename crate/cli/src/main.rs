@@ -41,6 +41,8 @@ use std::process::ExitCode;
 #[cfg(not(debug_assertions))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+#[cfg(debug_assertions)]
+use mimalloc as _;
 
 /// The meaning of the exit codes, for the help.
 const EXIT_CODES: &str = "\

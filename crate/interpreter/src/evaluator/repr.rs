@@ -257,10 +257,12 @@ pub(crate) fn str_repr(text: &str) -> String {
     out
 }
 
-/// Whether `repr` leaves `ch` unescaped. Outside ASCII, `escape_debug` agrees with Python except
-/// for the first character of a string, hence the leading space.
+/// Whether `repr` leaves `ch` unescaped. Python escapes Unicode's categories Other and Separator,
+/// apart from the space.
 fn is_printable(ch: char) -> bool {
-    matches!(ch, ' '..='~') || format!(" {ch}").escape_debug().count() == 2
+    use unicode_properties::GeneralCategoryGroup::{Other, Separator};
+    use unicode_properties::UnicodeGeneralCategory;
+    ch == ' ' || !matches!(ch.general_category_group(), Other | Separator)
 }
 
 /// Formats a float like Python's `repr`: with the fewest digits that identify it, and with an
