@@ -137,7 +137,7 @@ impl Schedule {
         assert_eq!(trace.messages().arrived.at(copy), due + 12);
         let id = trace.messages().value.iter().position(|&value| value < 2).unwrap();
         let other = 1 - trace.messages().value[id];
-        let letter = self.run.scenario().alphabet().names()[usize::from(other)];
+        let letter = self.run.scenario().alphabet().name(bivouac::Value(other));
         self.add(&format!("alter-{}-says-{letter}", name(trace, id)), "alter").unwrap();
         let trace = self.run.trace();
         assert_eq!(trace.messages().value[id], other);
@@ -167,7 +167,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         let base = match alg {
             "program" => program(BUSY),
             "om" => FOUR.into(),
-            "sm" => "alg=sm&n=4&m=1".into(),
+            "om-all" | "sm" => format!("alg={alg}&n=4&m=1"),
             "gossip" => "alg=gossip&n=5&gossip=push_pull&until=1s&payments=3".into(),
             "lottery" => {
                 "alg=lottery&n=5&client=honest&block_time=100ms&blocks=9&payments=3".into()
@@ -179,6 +179,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         schedule.change_nodes();
         let message = match alg {
             "om" => "3-to-1-round-2-says-r",
+            "om-all" => "3-to-1-says-a",
             "sm" => "0-to-1-says-a",
             _ => "3-to-1-says-b",
         };
@@ -204,7 +205,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         let fired = schedule
             .add("timeout-1-at-0.007ms", "fire_early")
             .map(|_| sent(&schedule.run) != before);
-        let no_timers = ["om", "sm", "ben-or"].contains(&alg);
+        let no_timers = ["om", "om-all", "sm", "ben-or"].contains(&alg);
         assert_eq!(fired, if no_timers { Err(NotAppliedReason::NoTimer) } else { Ok(true) });
         schedule.change_messages();
         let link = schedule.run.scenario().canonical_text();
@@ -844,7 +845,10 @@ fn invalid_entries_are_refused() {
         let allowed = refusal("om", entry);
         assert!(matches!(allowed, Allowed::Form { form } if form.contains(example)), "{entry}");
     }
-    assert_eq!(refusal("om", "drop-3-to-1-via-0-3"), Allowed::PathsUpTo { max: 3, hops: 1 });
+    assert_eq!(
+        refusal("om", "drop-3-to-1-via-0-3"),
+        Allowed::PathsUpTo { origin: "commander", max: 3, hops: 1 }
+    );
     for (entry, allowed) in [
         ("drop-3-to-1-via-0-3", Allowed::NoPath),
         ("alter-0-to-1-msg-1-says-c", Allowed::ValuesUpTo { last: "b" }),

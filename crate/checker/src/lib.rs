@@ -50,7 +50,7 @@ use bivouac_protocol::scenario::{FaultSourceFactory, build_scenario};
 use bivouac_protocol::violation::{RunEnd, Violation};
 use bivouac_protocol::{Scenario, SimulatedRun};
 use bivouac_scenario::model::{Model, ProblemKind};
-use bivouac_scenario::{InputError, ParamValue, Settings, format_entry};
+use bivouac_scenario::{Alphabet, InputError, ParamValue, Settings, format_entry};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
@@ -290,7 +290,7 @@ impl Checker {
             settings.set("strategy", ParamValue::Word(case.strategy));
             settings.set("faulty", ParamValue::Ids(case.byzantine.clone()));
         }
-        if self.base.literals.is_some() {
+        if self.is_program() && self.base.named_values.is_some() {
             let table = bivouac_programs::value_table(&self.base);
             let list = |values: Vec<Value>| {
                 let items = values.into_iter().map(|value| table.data(value)).collect();
@@ -299,7 +299,13 @@ impl Checker {
             settings.set("values", list((0..self.base.values).map(Value).collect()));
             settings.set("inputs", list(case.inputs.clone()));
         } else if !case.inputs.is_empty() {
-            settings.set("inputs", ParamValue::Values(case.inputs.clone()));
+            let inputs = match self.base.alphabet() {
+                Alphabet::Letters => ParamValue::Values(case.inputs.clone()),
+                orders @ Alphabet::Orders(_) => ParamValue::Texts(
+                    case.inputs.iter().map(|&it| orders.name(it).into()).collect(),
+                ),
+            };
+            settings.set("inputs", inputs);
         }
         settings
     }

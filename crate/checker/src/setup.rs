@@ -162,7 +162,8 @@ fn base_scenario(scenario: &Scenario) -> Result<Scenario, Errors> {
     if let Some(key) = fault_keys(&settings).next().or((!is_count).then_some("t")) {
         return refuse(&settings, key, Allowed::Unchosen);
     }
-    let is_election = settings.choice("problem") == Some("election") && scenario.literals.is_none();
+    let is_election =
+        settings.choice("problem") == Some("election") && scenario.named_values.is_none();
     let usual = ["faults", "timing"].into_iter().filter_map(|key| {
         let param = scenario.settings.params().find(|param| param.key == key)?;
         Some((

@@ -5,7 +5,8 @@ use crate::input::shell_quote;
 use crate::style::{self, BAD, BOLD, DIM, GOOD, WARNING, paint};
 use crate::texts::{self, strip_control_characters};
 use bivouac::Family;
-use bivouac::generals::{GeneralsExtension, GeneralsPreview, RuleOutcome, SignedExtension};
+use bivouac::generals::{self, GeneralsExtension, GeneralsPreview, NodeVector};
+use bivouac::generals::{RuleOutcome, SignedExtension};
 use bivouac::gossip::{PaymentReport, ledger};
 use bivouac::lottery::proof_of_work::{BlockHashes, HEIGHT_MAX, HashedBlock, Hashing};
 use bivouac::programs::{Command, Output, Printed};
@@ -80,8 +81,11 @@ pub(crate) fn print_run(
 
 fn print_tables(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     print_faults(report, out)?;
-    match bivouac::generals::commander_order(run.scenario()) {
-        Some(_) => return print_generals(report, out),
+    match generals::commander_order(run.scenario()) {
+        Some(_) => return print_generals(report, run, out),
+        None if generals::config(run.scenario()).is_some() => {
+            return print_vectors(report, run, out);
+        }
         None if run.scenario().family() == Family::Payments => print_payments(report, out)?,
         None if run.trace().has_messages() => print_nodes(report, run, out)?,
         None => print_holders(report, out)?,
@@ -173,7 +177,10 @@ fn print_faults(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     style::write_table(&["time", "schedule"], &rows.collect::<Vec<_>>(), out)
 }
 
-fn print_generals(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
+fn print_generals(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    let mut values = run.value_names();
+    // The default value comes last.
+    values.rotate_left(1);
     let signed = report.extension.get::<SignedExtension>();
     let row = |node: &NodeReport| {
         let role = match (node.id, node.correct) {
@@ -182,7 +189,7 @@ fn print_generals(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
             _ => fault_label(node),
         };
         let heard = match signed.map(|it| &it.orders[node.id as usize]) {
-            None => ["a", "r"].map(|value| node.heard[value].to_string()).to_vec(),
+            None => values.iter().map(|it| node.heard.get(it).unwrap_or(&0).to_string()).collect(),
             Some(_) if node.id == 0 => vec!["-".into()],
             Some(orders) => {
                 let names: Vec<_> = orders.iter().rev().map(|&it| order_name(Some(it))).collect();
@@ -192,10 +199,34 @@ fn print_generals(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
         let decision = order_name(node.decision.as_deref()).into();
         [vec![node.id.to_string(), role], heard, vec![decision]].concat()
     };
-    let heard: &[_] =
-        if signed.is_some() { &["valid orders V"] } else { &["heard attack", "heard retreat"] };
-    let heading = [&["general", "role"], heard, &["decides"]].concat();
+    let counts: Vec<_> = values.iter().map(|it| format!("heard {}", generals::word(it))).collect();
+    let heard = match signed {
+        Some(_) => vec!["valid orders V"],
+        None => counts.iter().map(String::as_str).collect(),
+    };
+    let heading = [&["general", "role"], &heard[..], &["decides"]].concat();
     style::write_table(&heading, &report.nodes.iter().map(row).collect::<Vec<_>>(), out)
+}
+
+/// Prints the table of generals who all observe. With `default=unknown` it has no plans, because a
+/// majority of observations such as troop strengths means nothing.
+fn print_vectors(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    let names = run.value_names();
+    let columns = if names[0] == generals::UNKNOWN { 4 } else { 5 };
+    let row = |(node, input): (&NodeReport, &Value)| {
+        let vector = node.extension.get::<NodeVector>().and_then(|it| it.vector.as_ref());
+        let words = vector.map(|it| it.iter().map(|name| generals::word(name)).collect::<Vec<_>>());
+        let cells = [
+            node.id.to_string(),
+            fault_label(node),
+            generals::word(&names[usize::from(input.0)]).into(),
+            words.map_or("-".into(), |words| format!("({})", words.join(", "))),
+            order_name(node.decision.as_deref()).into(),
+        ];
+        cells[..columns].to_vec()
+    };
+    let rows: Vec<_> = report.nodes.iter().zip(&run.scenario().inputs).map(row).collect();
+    style::write_table(&["general", "role", "observes", "vector", "plan"][..columns], &rows, out)
 }
 
 fn print_nodes(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
@@ -359,12 +390,8 @@ pub(crate) fn print_forecast(preview: &Preview, out: &mut dyn Write) -> io::Resu
     print_rule_verdicts("flat count", &forecast.flat, out)
 }
 
-fn order_name(value: Option<&str>) -> &'static str {
-    match value {
-        Some("a") => "attack",
-        Some(_) => "retreat",
-        None => "-",
-    }
+fn order_name(value: Option<&str>) -> &str {
+    value.map_or("-", generals::word)
 }
 
 /// Writes the header and every event, with names instead of numbers. Missing values are empty.

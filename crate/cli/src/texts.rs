@@ -57,6 +57,7 @@ pub(crate) fn violation_message(violation: &Violation) -> String {
         "name": property_title(&violation.property),
         "nodes": nodes,
         "first": nodes.first(),
+        "about": nodes.get(1),
         "last": nodes.last(),
         "one": values.first(),
         "other": values.last(),

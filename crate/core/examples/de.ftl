@@ -18,6 +18,15 @@ example-paper-figure-2 = Lamport, Abbildung 2: Der Befehlshaber lügt
         wie in Abbildung 1.
 example-paper-figure-3 = Lamport, Abbildung 3: Eine Lüge wird überstimmt
     .text = General 3 gibt einen falschen Befehl an General 2 weiter.
+example-paper-figure-4 = Lamport, Abbildung 4: drei verschiedene Befehle
+    .text = Der Befehlshaber sendet x, y und z. Alle Leutnants zählen dieselben drei Stimmen und
+        weichen deshalb auf Rückzug aus.
+example-four-scouts = Vier Generäle, die alle beobachten
+    .text = Niemand hat den Befehl, also tauschen die Generäle ihre Beobachtungen aus. Dan belügt
+        Ben und lügt über Ben, und doch einigen sich die loyalen Generäle.
+example-troop-strengths = Vier Truppenstärken
+    .text = Jeder General meldet die Stärke seiner Truppen. G3 sagt jedem etwas anderes, und so
+        einigen sich die loyalen Generäle darauf, dass seine Stärke unbekannt ist.
 example-three-signed = Drei Generäle mit Signaturen
     .text = General 2 ändert den signierten Befehl in „Rückzug“, doch General 1 lehnt die Fälschung
         ab.

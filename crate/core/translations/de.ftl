@@ -204,8 +204,11 @@ core-allowed =
     .ids_up_to = IDs von 0 bis { $max }
     .two_ids = zwei verschiedene IDs von 0 bis { $max }
     .not_all_ids = IDs von 0 bis { $max }, aber nicht alle
-    .paths_up_to = einen Pfad aus höchstens { $hops } verschiedenen IDs von 0 bis { $max }, der mit
-        0 beginnt, mit dem Absender endet und den Empfänger nicht enthält
+    .paths_up_to = einen Pfad aus höchstens { $hops } verschiedenen IDs von 0 bis { $max }, der
+        { $origin ->
+            [commander] mit 0 beginnt, mit
+           *[any] mit
+        } dem Absender endet und den Empfänger nicht enthält
     .schedule = eine kommagetrennte Liste von Einträgen, etwa crash-2-at-5ms,drop-0-to-1-msg-3
     .form = Einträge wie { $form }. Zeiten brauchen eine Einheit und müssen Vielfache von 1us sein,
         Nachrichten und Runden werden ab 1 gezählt, und in Klammern dürfen nur Python-Literale
@@ -230,6 +233,13 @@ core-allowed =
         Werte mit je bis zu 200 Zeichen
     .count_or_literals = die Anzahl der Buchstaben (2 bis 8) oder die Werte selbst, etwa 3,7,5 oder
         eine Python-Liste
+    .choice_or_value = einen dieser Werte: { $values } oder einen der Namen im Schlüssel values
+    .value_names = eine kommagetrennte Liste von 2 bis 8 verschiedenen Namen außer a, r und R, etwa
+        x,y,z. Ein Name hat bis zu 3 Ziffern oder Groß- oder Kleinbuchstaben von A bis Z
+    .observations = eine kommagetrennte Liste mit einem Wert für jeden General, etwa
+        attack,retreat,attack,attack
+    .one_observation_each = eine Liste von { $count } Werten, einen für jeden General. Zur Wahl
+        stehen: { $values }
     .one_value_each = { $count } Werte, einen für jeden Knoten
     .values_up_to = Werte von a bis { $last }
     .numbers = eine kommagetrennte Liste von Zahlen von 0 bis { $max }
@@ -442,6 +452,7 @@ core-traceback =
 # The built-in algorithms.
 core-algorithms =
     .om = Mündliche Nachrichten (OM)
+    .om-all = Jeder General beobachtet
     .sm = Signierte Nachrichten (SM)
     .majority = Mehrheit aller Knoten
     .neighbours = Mehrheit der Nachbarn
@@ -859,6 +870,10 @@ core-violation =
         { $other }.
     .not_order = Knoten { $first } hat sich für { $one } entschieden, obwohl Knoten 0 korrekt ist
         und { $other } befohlen hat.
+    .vectors_differ = Der Eintrag für General { $about } ist { $one } im Vektor von General
+        { $first }, aber { $other } in dem von General { $last }.
+    .not_observed = General { $last } ist loyal und hat { $other } beobachtet, aber sein Eintrag im
+        Vektor von General { $first } ist { $one }.
     .not_unanimous = Knoten { $first } hat sich für { $one } entschieden, obwohl alle ehrlichen
         Knoten mit { $other } begonnen haben.
     .not_a_value = Knoten { $first } hat sich für { $one } entschieden, aber dieser Wert steht nicht

@@ -210,7 +210,7 @@ impl Protocol for InPython {
         params::configure(reader, members, self.text)
     }
 
-    fn literal_values_and_inputs(&self, config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
+    fn named_values_and_inputs(&self, config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
         let (table, inputs) = config.get::<ProgramConfig>()?.values.as_deref()?;
         Some((table.names(), inputs.clone()))
     }

@@ -33,8 +33,7 @@ pub struct ValueTable {
 impl ValueTable {
     /// Creates a table whose values are the first `count` letters.
     pub fn with_letters(count: u8) -> Self {
-        let letters = Alphabet::Letters.names()[..count.into()].iter();
-        let values = letters.map(|&letter| letter.into()).collect();
+        let values = (0..count).map(|index| Alphabet::Letters.name(Value(index)).into()).collect();
         Self { values, given: count.into(), ..Self::default() }
     }
 
@@ -221,8 +220,8 @@ fn name(data: &Data) -> ValueName {
     if let Some(letter) = letter(data) {
         return Alphabet::Letters.name(letter).into();
     }
-    if *data == Alphabet::Orders.name(RETREAT).into() {
-        return Alphabet::Orders.name(RETREAT).into();
+    if *data == Alphabet::ORDERS.name(RETREAT).into() {
+        return Alphabet::ORDERS.name(RETREAT).into();
     }
     let literal = data.to_string();
     if labels::validate(&literal, literal.len()).as_ref() == Some(&literal) {

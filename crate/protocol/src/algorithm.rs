@@ -15,7 +15,7 @@ pub struct Algorithm {
     pub name: &'static str,
     /// How the algorithm's values are written: as orders or as letters.
     #[serde(skip)]
-    pub alphabet: Alphabet,
+    pub alphabet: Alphabet<'static>,
     /// The group of algorithms to which this one belongs, which selects the page's UI for its runs.
     pub family: Family,
     /// Whether the nodes run a Python program.
@@ -53,7 +53,7 @@ pub struct Algorithm {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Family {
-    /// The nodes are generals, and node 0 is their commander.
+    /// The nodes are generals. If they have a commander, that is node 0.
     Generals,
     /// Nodes hold values and vote about them in rounds.
     Votes,

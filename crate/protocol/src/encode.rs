@@ -101,7 +101,8 @@ pub struct Header {
     /// message is lost". Without a violation, generals list those of the whole run, and others none.
     #[cfg_attr(feature = "types", ts(type = "Assumption[]"))]
     pub broken_assumptions: Vec<Extension>,
-    /// The name of each value, indexed by its number: a letter, or a Python literal.
+    /// The name of each value, indexed by its number: a letter, a name that the scenario has
+    /// chosen, or a Python literal.
     pub values: Vec<ValueName>,
     /// How many of `values` come from the scenario. The rest were computed by a Python program.
     pub scenario_values: u8,

@@ -125,9 +125,9 @@ pub trait Protocol: Sync {
     /// edited becomes the user's own program, while an unedited copy of that code is dropped.
     fn normalize(&self, _reader: &mut ParamReader) {}
 
-    /// For protocols whose values are Python literals: the name of each value, and each node's
-    /// input.
-    fn literal_values_and_inputs(&self, _config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
+    /// For protocols that read their values themselves, such as Python literals: the name of each
+    /// value, and each node's input.
+    fn named_values_and_inputs(&self, _config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
         None
     }
 

@@ -241,7 +241,9 @@ fn overridden_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
             // whose links are always drawn from that seed.
             "graph_seed" if !is_random && scenario.client_links == 0 => "graph",
             "jitter" if !has_jitter => "network",
-            "values" if scenario.literals.is_some() && settings.int("values").is_some() => "inputs",
+            "values" if scenario.named_values.is_some() && settings.int("values").is_some() => {
+                "inputs"
+            }
             _ => param.overridden_by.filter(|other| settings.has(other))?,
         };
         Some(Notice::Overridden { key: param.key, by })

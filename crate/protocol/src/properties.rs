@@ -103,6 +103,17 @@ impl<T: Copy + PartialEq> Nodes<T> {
         }
     }
 
+    /// Checks a property of each decision, such as validity. `check_decision` is called with each
+    /// non-Byzantine node and its decision, and returns a violation if that decision is not allowed.
+    pub fn check_validity(
+        &self,
+        is_over: bool,
+        check_decision: impl Fn(NodeId, T) -> Option<Violation>,
+    ) -> Finding {
+        let violation = self.honest_nodes().find_map(|(node, value)| check_decision(node, value?));
+        violation.map_or_else(|| self.unviolated_finding(is_over), Finding::from)
+    }
+
     /// The result for a safety property that has not been violated so far. It is open while a
     /// correct node may still get a value. After that it is held, or vacuous if no honest node has
     /// a value.
@@ -154,17 +165,6 @@ impl Nodes<Value> {
     pub fn check_convergence(&self, is_over: bool, name: ValueNamer) -> Finding {
         first_difference(self.correct_nodes(), ViolationReason::Different, name)
             .unwrap_or_else(|| self.unviolated_finding(is_over))
-    }
-
-    /// Checks the validity property. `check_decision` is called with each non-Byzantine node and
-    /// its decision, and returns a violation if that decision is not allowed.
-    pub fn check_validity(
-        &self,
-        is_over: bool,
-        check_decision: impl Fn(NodeId, Value) -> Option<Violation>,
-    ) -> Finding {
-        let violation = self.honest_nodes().find_map(|(node, value)| check_decision(node, value?));
-        violation.map_or_else(|| self.unviolated_finding(is_over), Finding::from)
     }
 
     /// Checks Lamport's IC2: if the commander (node 0) is correct, every decision equals its

@@ -122,6 +122,10 @@ pub struct NodeReport {
     /// messages.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
     pub heard: BTreeMap<ValueName, u32>,
+    /// Protocol-specific fields, which are flattened into the JSON.
+    #[serde(flatten)]
+    #[cfg_attr(feature = "types", ts(skip))]
+    pub extension: Extension,
 }
 
 /// Reports on a finished run. A node that was Byzantine at any time, or is crashed at the end,
@@ -131,8 +135,9 @@ pub fn build_report(scenario: &Scenario, run: &dyn RunBackend) -> RunReport {
     let faults = run.faults();
     let mut judgement = run.judge(scenario);
     let scenario = &scenario.with_faulty(&faults.made_faulty());
-    let ProtocolReport { decisions, held_values, rounds, limit, mut measures, error, extension } =
-        run.report(scenario, &judgement);
+    let specific = run.report(scenario, &judgement);
+    let nodes = node_reports(scenario, trace, &specific, &run.value_names(scenario));
+    let ProtocolReport { rounds, limit, mut measures, error, extension, .. } = specific;
     let schedule = fault_reports(scenario, faults);
     if !schedule.is_empty() {
         let missed = schedule.iter().filter(|entry| entry.missed.is_some());
@@ -143,7 +148,6 @@ pub fn build_report(scenario: &Scenario, run: &dyn RunBackend) -> RunReport {
     if judgement.error.take_if(|error| error.reason == ViolationReason::Error).is_some() {
         measures.clear();
     }
-    let nodes = node_reports(scenario, trace, &decisions, &held_values, &run.value_names(scenario));
     RunReport {
         scenario: scenario.canonical_text(),
         engine: crate::MAJOR_VERSION,
@@ -202,10 +206,11 @@ fn with_winner_as_letter<S: Serializer>(measures: &Measures, out: S) -> Result<S
     map.end()
 }
 
-/// Converts numeric `values` to the names that `scenario` shows for them, such as `a` and `b`. An
-/// entry that is `None` stays `None`.
+/// Converts numeric `values` to the standard names of the scenario's algorithm, such as `a` and
+/// `b`. An entry that is `None` stays `None`.
 pub fn value_labels(scenario: &Scenario, values: &[Option<Value>]) -> Vec<ValueLabel> {
-    values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
+    let alphabet = scenario.protocol.algorithm().alphabet;
+    values.iter().map(|value| value.map(|value| alphabet.name(value))).collect()
 }
 
 fn message_counts(trace: &Trace) -> MessageCounts {
@@ -217,8 +222,7 @@ fn message_counts(trace: &Trace) -> MessageCounts {
 fn node_reports(
     scenario: &Scenario,
     trace: &Trace,
-    decisions: &[Option<Value>],
-    held_values: &[Option<Value>],
+    ProtocolReport { decisions, held_values, node_extensions, .. }: &ProtocolReport,
     names: &[ValueName],
 ) -> Vec<NodeReport> {
     let entry =
@@ -237,6 +241,7 @@ fn node_reports(
             .flatten()
             .map(|value| scenario.value_name(names, value)),
         heard: heard(id),
+        extension: node_extensions.get(id).cloned().unwrap_or_default(),
     };
     (0..decisions.len()).map(node).collect()
 }
@@ -295,6 +300,8 @@ pub struct ProtocolReport {
     pub error: Option<RunError>,
     /// The protocol's own fields of the report.
     pub extension: Extension,
+    /// The protocol's own fields of each node's report, by id; empty if it has none.
+    pub node_extensions: Vec<Extension>,
 }
 
 impl ProtocolReport {
@@ -308,6 +315,7 @@ impl ProtocolReport {
             measures: Measures::new(),
             error: None,
             extension: Extension::default(),
+            node_extensions: Vec::new(),
         }
     }
 

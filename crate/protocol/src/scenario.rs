@@ -45,9 +45,9 @@ pub struct Scenario {
     pub config: Config,
     /// How many values there are to agree about.
     pub values: u8,
-    /// The names of the values if they are Python literals such as `7`. `None` if the values have
-    /// the standard names: letters, or attack and retreat.
-    pub literals: Option<Vec<ValueName>>,
+    /// The names of the values if the protocol supplies them, such as Python literals or the
+    /// generals' `values=x,y,z`. `None` if the values have the algorithm's standard names.
+    pub named_values: Option<Vec<ValueName>>,
     /// The input value of each node. Empty if the protocol has no inputs.
     pub inputs: Vec<Value>,
     /// The delays, losses and other properties of the network.
@@ -229,8 +229,9 @@ impl Scenario {
     /// others.
     pub fn values_by_key(&self) -> BTreeMap<&'static str, String> {
         let value = |key: &'static str| {
-            let explicit = self.settings.get(key).map(|setting| setting.to_escaped_text());
-            Some((key, explicit.or_else(|| self.derived_default(key))?))
+            let derived = (!self.settings.has(key)).then(|| self.derived_default(key)).flatten();
+            let stated = || self.settings.get(key).map(|setting| setting.to_escaped_text());
+            Some((key, derived.or_else(stated)?))
         };
         self.settings.params().filter_map(|param| value(param.key)).collect()
     }
@@ -271,24 +272,20 @@ impl Scenario {
 
     /// The name of each value as reports show it, indexed by the value's number.
     pub fn value_names(&self) -> Vec<ValueName> {
-        match &self.literals {
-            Some(names) => names.clone(),
-            None => {
-                (0..self.values).map(|index| self.alphabet().name(Value(index)).into()).collect()
-            }
-        }
+        let standard = |index| self.protocol.algorithm().alphabet.name(Value(index)).into();
+        self.named_values.clone().unwrap_or_else(|| (0..self.values).map(standard).collect())
     }
 
     /// Looks up the display name of `value` in `names`. Special values that are not in the list get
     /// their standard name, such as `u` for "no proposal".
     pub fn value_name(&self, names: &[ValueName], value: Value) -> ValueName {
         let name = names.get(usize::from(value.0)).cloned();
-        name.unwrap_or_else(|| self.alphabet().name(value).into())
+        name.unwrap_or_else(|| Alphabet::Letters.name(value).into())
     }
 
-    /// How this scenario names its values: as the generals' orders (`r` and `a`) or as letters.
-    pub fn alphabet(&self) -> Alphabet {
-        self.protocol.algorithm().alphabet
+    /// How this scenario names its values: as the generals' orders or as letters.
+    pub fn alphabet(&self) -> Alphabet<'_> {
+        alphabet_of(self.protocol, self.named_values.as_deref())
     }
 
     /// The group of algorithms that selects the page's UI for this scenario.
@@ -370,6 +367,14 @@ impl Scenario {
 /// scenario.
 const DRAWS_MAX: u64 = 10_000;
 
+/// The schedule calls the generals' values by their names, but a program's values by letters.
+fn alphabet_of<'a>(protocol: &dyn Protocol, names: Option<&'a [ValueName]>) -> Alphabet<'a> {
+    match (protocol.algorithm().alphabet, names) {
+        (Alphabet::Orders(_), Some(names)) => Alphabet::Orders(names),
+        (standard, _) => standard,
+    }
+}
+
 /// Builds a scenario from `settings`. Invalid keys are added to `errors` and fall back to their
 /// defaults.
 pub fn build_scenario(
@@ -383,10 +388,10 @@ pub fn build_scenario(
     let seed = reader.int("seed");
     let faulty = reader.read_faulty(n, seed);
     let config = protocol.configure(&mut reader, &Members { n, faulty: &faulty, seed });
-    let Algorithm { alphabet, proposals, strategies, .. } = *protocol.algorithm();
-    let (literals, inputs) = protocol.literal_values_and_inputs(&config).unzip();
+    let Algorithm { proposals, strategies, .. } = *protocol.algorithm();
+    let (named_values, inputs) = protocol.named_values_and_inputs(&config).unzip();
     let letters = reader.settings.int("values").unwrap_or(2) as u8;
-    let values = literals.as_ref().map_or(letters, |names| names.len() as u8);
+    let values = named_values.as_ref().map_or(letters, |names| names.len() as u8);
     let inputs = inputs.unwrap_or_else(|| reader.read_inputs(n, values, seed));
     let clients = config.clients;
     let nodes = n + clients.count;
@@ -396,7 +401,7 @@ pub fn build_scenario(
     let network = reader.read_network(n, nodes - n, seed);
     let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
     let schedule = reader.read_schedule(&Limits {
-        alphabet,
+        alphabet: alphabet_of(protocol, named_values.as_deref()),
         proposals,
         message_error,
         n,
@@ -417,7 +422,7 @@ pub fn build_scenario(
         protocol,
         config,
         values,
-        literals,
+        named_values,
         inputs,
         network,
         until,

@@ -54,6 +54,11 @@ pub enum ViolationReason {
     Disagreement,
     /// Node `first` decided the value `one`, although node 0 is correct and ordered `other`.
     NotOrder,
+    /// The vector of general `first` has `one` for the general `about`, but that of general `last`
+    /// has `other`. `about` is the second of the three nodes.
+    VectorsDiffer,
+    /// The vector of general `first` has `one` for the correct general `last`, who observed `other`.
+    NotObserved,
     /// Node `first` decided the value `one`, although all honest nodes started with `other`.
     NotUnanimous,
     /// Node `first` decided `one`, which is not among the scenario's values (`me.values`).

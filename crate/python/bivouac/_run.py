@@ -66,6 +66,12 @@ class Run:
         """A `file:` URL that opens this run on the packaged page, in a browser on this machine."""
         return f"{PAGE.as_uri()}#{quote(self.scenario, safe='%&=,')}&d={self.digest}"
 
+    @property
+    def vectors(self) -> list[list | None]:
+        """With alg="om-all", each general's vector by id. It is None for a node without one."""
+        vectors = (node.get("vector") for node in self.report["nodes"])
+        return [vector and [parse_value(name) for name in vector] for vector in vectors]
+
     @cached_property
     def trace(self) -> pandas.DataFrame:
         """A DataFrame with one row per event: the columns of the CSV, and each message field."""

@@ -103,6 +103,23 @@ class SignedMessages(unittest.TestCase):
         self.assertEqual(set(table.m[table.agreement == "violated"]), {1})
 
 
+class GeneralsWhoAllObserve(unittest.TestCase):
+    def test_lists_of_words_and_numbers_give_vectors(self):
+        army = {"alg": "om-all", "n": 4, "faulty": [2], "strategy": "silent"}
+        plans = bivouac.run(**army, inputs=["attack", "attack", "attack", "retreat"])
+        self.assertEqual(plans.vectors[0], ["a", "a", "r", "r"])
+        numbers = [1, 2, 3, 4]
+        strengths = bivouac.run(**army, values=numbers, default="unknown", inputs=numbers)
+        self.assertEqual(strengths.vectors[3], [1, 2, "unknown", 4])
+
+    def test_named_orders_can_be_varied_and_checked(self):
+        army = {"alg": "om", "t": 1, "values": ["x", "y", "z"]}
+        self.assertEqual(bivouac.run(**army, n=4, order="y").decisions[1:3], ["y", "y"])
+        table = bivouac.sweep(**army, vary={"n": [3, 4], "order": ["x", "z"]}, seeds=5)
+        self.assertEqual(set(table.n[table.validity == "violated"]), {3})
+        self.assertEqual(bivouac.check(**army, n=3, progress=False).result, "violated")
+
+
 class Programs(unittest.TestCase):
     def test_the_history_has_a_row_for_each_command(self):
         history = bivouac.run("abd", commands=2).history
@@ -305,6 +322,7 @@ class SameAsTheCli(unittest.TestCase):
 
     SETTINGS = {
         "om": "n=4&t=1",
+        "om-all": "n=4&t=1",
         "sm": "n=4&faulty=0&strategy=split",
         "majority": "n=5&t=1",
         "neighbours": "n=9&seed=2",

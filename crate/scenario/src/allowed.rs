@@ -57,9 +57,11 @@ pub enum Allowed {
         /// The largest valid node id.
         max: u32,
     },
-    /// The valid input is an OM(m) relay path, from the commander to the sender, that is possible
-    /// with the scenario's number of generals and depth `m`.
+    /// The valid input is an OM(m) relay path that ends with the sender, and is possible with the
+    /// scenario's number of generals and depth `m`.
     PathsUpTo {
+        /// `commander` if the path must begin with general 0, and otherwise `any`.
+        origin: &'static str,
         /// The largest valid node id.
         max: u32,
         /// The maximum number of nodes on the path, not counting the receiver.
@@ -95,6 +97,13 @@ pub enum Allowed {
     OneValueEach {
         /// The number of nodes, and so the required length of the list.
         count: u32,
+    },
+    /// One of the generals' values for each of them.
+    OneObservationEach {
+        /// The number of generals.
+        count: u32,
+        /// The words for the values.
+        values: Vec<String>,
     },
     /// A list of `count` weights, of which at least one is not 0.
     Shares {

@@ -56,4 +56,4 @@ pub use param_types::{ParamType, ParamValue};
 pub use schedule::{Lie, ParsedEntry, format_entry};
 pub use settings::Settings;
 pub use text::{Source, TEXT_MAX, checksum, escape, repair_link, unescape, without_double_escapes};
-pub use values::{ATTACK, Alphabet, DISTINCT_VALUES_MAX, RETREAT, ValueName};
+pub use values::{ATTACK, Alphabet, DISTINCT_VALUES_MAX, RETREAT, TWO_ORDERS, ValueName};

@@ -5,7 +5,7 @@ use crate::text::unescape;
 
 /// The keys of a link that configure the page and are not part of the scenario. The type check of
 /// the page fails if its copy in `www/platform/link.js` differs.
-pub const PAGE_KEYS: [&str; 17] = [
+pub const PAGE_KEYS: [&str; 18] = [
     "controls",
     "autoplay",
     "slide",
@@ -19,6 +19,7 @@ pub const PAGE_KEYS: [&str; 17] = [
     "follow",
     "around",
     "branch",
+    "form",
     "node",
     "message",
     "entry",

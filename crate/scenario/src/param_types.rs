@@ -18,6 +18,8 @@ pub(crate) const RANDOM_KEYWORD: &str = "random";
 const LATENCY_MAX: Tick = 1_000_000_000;
 /// The maximum length of a list of Python literals, in characters.
 const LITERALS_MAX: usize = 40_000;
+/// The maximum length of the name of one of the generals' values, which must fit on a flag.
+const VALUE_NAME_MAX: usize = 3;
 
 /// The type of a parameter, which determines the syntax and the range of its values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -67,6 +69,16 @@ pub enum ParamType {
         /// The allowed names.
         values: &'static [&'static str],
     },
+    /// One of a list of names, or the name of one of the scenario's values, which is validated in a
+    /// later step.
+    ChoiceOrValue {
+        /// The allowed names if the scenario names no values.
+        values: &'static [&'static str],
+    },
+    /// The names of the generals' values, such as `x,y,z`.
+    ValueNames,
+    /// One of the generals' values for each of them, such as `attack,retreat,attack`.
+    Observations,
     /// A comma-separated list of distinct node ids.
     Ids,
     /// Node ids, or `random`.
@@ -236,6 +248,13 @@ impl ParamType {
             Self::Choice { values } => {
                 values.iter().find(|&&name| name == input).map(|&name| ParamValue::Word(name))
             }
+            Self::ChoiceOrValue { values } => Self::Choice { values }
+                .parse_pieces(pieces, python)
+                .or_else(|| is_word(input).then(|| ParamValue::Text(input.into()))),
+            Self::ValueNames => {
+                parse_words(input).filter(|names| are_value_names(names)).map(ParamValue::Texts)
+            }
+            Self::Observations => parse_words(input).map(ParamValue::Texts),
             Self::Ids | Self::IdsOrRandom => parse_ids(input).map(ParamValue::Ids),
             Self::Schedule => Some(ParamValue::Schedule(input.into())),
             Self::Edges => parse_list(input, parse_edge).map(ParamValue::Edges),
@@ -278,7 +297,9 @@ impl ParamType {
     /// Describes the valid values of this type, for an error about the input `raw`.
     pub fn allowed_values(&self, raw: &str) -> Allowed {
         match self {
-            Self::Choice { values } => Allowed::one_of(values, raw),
+            Self::Choice { values } | Self::ChoiceOrValue { values } => {
+                Allowed::one_of(values, raw)
+            }
             _ => Allowed::Type(*self),
         }
     }
@@ -367,6 +388,29 @@ fn parse_edge(text: &str) -> Option<(NodeId, NodeId)> {
 
 fn parse_value_letter(text: &str) -> Option<Value> {
     Alphabet::Letters.value(text).filter(|value| value.0 < VALUES_MAX)
+}
+
+fn is_word(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric())
+}
+
+/// Parses a list of words, which may have the brackets and quotes of a Python list.
+fn parse_words(text: &str) -> Option<Vec<String>> {
+    let list = text.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(text);
+    let word =
+        |item: &str| Some(item.trim_matches(['\'', '"'])).filter(|it| is_word(it)).map(Into::into);
+    parse_list(list, word)
+}
+
+/// Whether generals can have values with these names. A single name is refused, because `values=3`
+/// is a count in other algorithms. The reserved names mean attack and retreat.
+fn are_value_names(names: &[String]) -> bool {
+    let is_valid = |(index, name): (usize, &String)| {
+        name.len() <= VALUE_NAME_MAX
+            && !["a", "r", "R"].contains(&name.as_str())
+            && !names[..index].contains(name)
+    };
+    names.len() != 1 && names.len() <= VALUES_MAX.into() && names.iter().enumerate().all(is_valid)
 }
 
 /// Validates each label and drops empty ones from the end. Returns `None` if any label is invalid.

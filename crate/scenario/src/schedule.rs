@@ -12,7 +12,7 @@ use bivouac_sim::message_key::{HOPS_MAX, MessageKey, Path, StepKey};
 use bivouac_sim::schedule::{
     Action, MessageFault, MessageFilter, MinerAction, ScheduleEntry, Selector,
 };
-use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, TAMPERED, Tick, Value};
 use serde::Serialize;
 use std::fmt::Display;
 
@@ -48,8 +48,8 @@ const EXAMPLES_BY_VERB: [(&str, &str); 16] = [
 /// The nodes, values and messages that a scenario has, against which schedule entries are
 /// validated.
 pub struct Limits<'a> {
-    /// How values are written: as orders (`r`, `a`) or as letters.
-    pub alphabet: Alphabet,
+    /// How values are written: as orders or as letters.
+    pub alphabet: Alphabet<'a>,
     /// True if a message may carry the value `u` ("no proposal"), as in Ben-Or's algorithm.
     pub proposals: bool,
     /// Checks whether the protocol has a message with the given key and receiver. Returns `None` if
@@ -251,7 +251,10 @@ fn parse_link_entry(
     arguments: &Arguments,
     alphabet: Alphabet,
 ) -> Option<ScheduleEntry> {
-    let says = words.take_value_after("says", |name| alphabet.value(name));
+    // An order that the generals lack passes as a value that no scenario has, so that the error can
+    // list their orders.
+    let unknown = (alphabet != Alphabet::Letters).then_some(TAMPERED);
+    let says = words.take_value_after("says", |name| alphabet.value(name).or(unknown));
     let fields = (arguments.positional == 0).then(|| arguments.text.clone())?;
     let mut by = || words.time("by").filter(|&ticks| ticks > 0);
     let fault = match (verb, says.is_some() || !fields.is_empty()) {
@@ -281,11 +284,11 @@ fn injected_key(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> O
     match (which, alphabet) {
         (MessageFilter::Path(path), _) => Some(MessageKey::Path(path)),
         // A message of OM(m) is identified by its relay path. The sender and the round determine
-        // that path only in rounds 1 and 2, so later rounds need an explicit path.
-        (MessageFilter::Round(1, None), Alphabet::Orders) => {
+        // that path only in rounds 1 and 2, and only if it begins at general 0.
+        (MessageFilter::Round(1, None), Alphabet::Orders(_)) => {
             parse_path(&[from]).map(MessageKey::Path)
         }
-        (MessageFilter::Round(2, None), Alphabet::Orders) => {
+        (MessageFilter::Round(2, None), Alphabet::Orders(_)) => {
             parse_path(&[0, from]).map(MessageKey::Path)
         }
         (MessageFilter::Round(round, phase), Alphabet::Letters) => {
@@ -345,8 +348,15 @@ impl Limits<'_> {
 
     fn value_error(&self, value: Value) -> Option<Allowed> {
         let is_known = value.0 < self.values || (value == NO_PROPOSAL && self.proposals);
-        let last = self.alphabet.name(Value(self.values - 1));
-        (!is_known).then_some(Allowed::ValuesUpTo { last })
+        let says = |index| format!("says-{}", self.alphabet.code(Value(index)));
+        (!is_known).then(|| match self.alphabet {
+            Alphabet::Letters => {
+                Allowed::ValuesUpTo { last: Alphabet::Letters.name(Value(self.values - 1)) }
+            }
+            Alphabet::Orders(_) => {
+                Allowed::OneOf { values: (1..self.values).chain([0]).map(says).collect() }
+            }
+        })
     }
 }
 
@@ -430,7 +440,7 @@ impl Lie {
 /// Formats a schedule entry as scenario text, such as `crash-2-at-5ms`, without percent-encoding.
 pub fn format_entry(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
     let says =
-        |value: Option<Value>| keyword_and_value("says", value.map(|value| alphabet.name(value)));
+        |value: Option<Value>| keyword_and_value("says", value.map(|value| alphabet.code(value)));
     let (words, payload) = match entry {
         ScheduleEntry::At(tick, action) => {
             let (words, payload) = match action {
@@ -474,6 +484,7 @@ pub fn format_entry(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
 /// [`injected_key`].
 fn selector_for(key: &MessageKey) -> MessageFilter {
     match (*key, key.round(), key.phase()) {
+        (MessageKey::Path(path), 2, _) if path.hops()[0] != 0 => MessageFilter::Path(path),
         (MessageKey::Path(path), 3.., _) => MessageFilter::Path(path),
         (_, 1, 1) => MessageFilter::ALL,
         (_, round, phase) => MessageFilter::Round(round, Some(phase).filter(|&phase| phase > 1)),

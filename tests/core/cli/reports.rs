@@ -48,7 +48,7 @@ fn bad_input_names_the_key_what_it_got_and_what_is_allowed() {
         ("alg=om&n=4&title=a%E2%80%AEb", "title: ", "80 printable characters"),
         ("alg=om&n=4&names=a,b,c,d,e", "names: ", "at most 4 entries"),
         ("__proto__=1&alg=om&n=4", "scenario: “__proto__=1”", "lower-case letters"),
-        ("", "alg: a value is missing", "om, sm, majority"),
+        ("", "alg: a value is missing", "om, om-all, sm, majority"),
         ("%", "scenario: “%”", "lower-case letters"),
         ("alg=om&n=4&coin=local", "coin: ", "only together with alg=ben-or"),
     ];
@@ -309,7 +309,7 @@ fn a_scenario_for_a_newer_version_is_refused() {
 fn a_misspelt_algorithm_is_unknown_and_not_of_a_newer_version() {
     let library = bivouac::describe().library.into_keys().collect::<Vec<_>>().join(", ");
     let known = format!(
-        "Use one of the following: om, sm, majority, neighbours, ben-or, program, gossip, lottery, \
+        "Use one of the following: om, om-all, sm, majority, neighbours, ben-or, program, gossip, lottery, \
          {library}. The closest match is"
     );
     for (text, got, nearest) in

@@ -19,7 +19,8 @@ fn report(text: &str) -> RunReport {
 }
 
 fn named(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Option<&'static str>> {
-    values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
+    let alphabet = scenario.protocol.algorithm().alphabet;
+    values.iter().map(|value| value.map(|value| alphabet.name(value))).collect()
 }
 
 /// A random scenario of generals that is small enough for the engine, with random traitors.

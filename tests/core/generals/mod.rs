@@ -5,3 +5,4 @@ mod lockstep;
 mod reference_results;
 mod signed;
 mod signed_reference;
+mod variants;

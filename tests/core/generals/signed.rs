@@ -15,7 +15,7 @@ fn letters(run: &Run) -> Vec<(Letter, bool)> {
     let letter = |id: usize| Letter {
         signers: run.trace().path(id as u32).iter().map(|&hop| hop.into()).collect(),
         to: messages.to[id],
-        order: run.scenario().alphabet().name(Value(messages.value[id])),
+        order: bivouac::scenario::Alphabet::ORDERS.name(Value(messages.value[id])),
     };
     let sent = (0..messages.to.len()).filter(|&id| messages.outcome[id] != Outcome::Withheld as u8);
     sent.map(|id| (letter(id), messages.outcome[id] == Outcome::Delivered as u8)).collect()

@@ -52,7 +52,7 @@ fn in_unit(algorithm: &'static str, seed: u64, delay: Tick) -> String {
     let text = format!("{}&{faults}&{}", generator.scenario(), generator.schedule(10));
     match algorithm {
         // The distances between tents are rounded to ticks, which would break ties differently.
-        "om" | "sm" => format!("{text}&latency={delay}us"),
+        "om" | "om-all" | "sm" => format!("{text}&latency={delay}us"),
         // The other kinds of gossip first pull after about 200 ms, as in p2psimpy.
         "gossip" => {
             let gossip = generator.pick.one_of(&["push", "flood", "uniform_push", "uniform_pull"]);

@@ -25,11 +25,13 @@ struct Sent {
 /// The messages of `node` that carry a value, grouped into broadcasts.
 fn broadcasts(run: &Run, node: NodeId) -> Vec<Vec<Sent>> {
     let messages = run.trace().messages();
-    let name = |value| run.scenario().alphabet().name(Value(value));
+    let name = |value| run.scenario().protocol.algorithm().alphabet.name(Value(value));
     let mut all = BTreeMap::<_, Vec<Sent>>::new();
     for row in (0..messages.from.len()).filter(|&row| messages.from[row] == node) {
         let origin = match run.scenario().algorithm_name() {
-            "om" | "sm" => run.trace().path(row as u32).iter().map(|&hop| hop.into()).collect(),
+            "om" | "om-all" | "sm" => {
+                run.trace().path(row as u32).iter().map(|&hop| hop.into()).collect()
+            }
             "gossip" if messages.details.subject_id[row] == bivouac::trace::NONE => continue,
             "gossip" => vec![messages.cause[row], messages.queued.at(row) as u32],
             _ => Vec::new(),
@@ -116,7 +118,7 @@ fn each_node_sends_what_the_guide_says_about_its_strategy() {
     // Chance shows only in many runs, so collect the strategies that ever vary their value.
     let mut varies_by_receiver = BTreeSet::new();
     let mut varies_by_broadcast = BTreeSet::new();
-    for algorithm in ["om", "sm", "majority", "neighbours", "ben-or", "gossip"] {
+    for algorithm in ["om", "om-all", "sm", "majority", "neighbours", "ben-or", "gossip"] {
         for seed in level::seeds(SCENARIOS) {
             let mut generator = Generator::new(algorithm, seed);
             let faults = generator.pick.one_of(&["", "&loss=0.2", "&churn=0.2"]);

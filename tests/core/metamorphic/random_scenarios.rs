@@ -8,8 +8,8 @@ use crate::support::scenarios::{Pick, choices};
 /// How many random scenarios a long run tries for each relation.
 pub(super) const SCENARIOS: u32 = 2_000;
 
-pub(super) const ALGORITHMS: [&str; 7] =
-    ["om", "sm", "majority", "neighbours", "ben-or", "gossip", "lottery"];
+pub(super) const ALGORITHMS: [&str; 8] =
+    ["om", "om-all", "sm", "majority", "neighbours", "ben-or", "gossip", "lottery"];
 
 /// Draws the parts of one scenario. All times are fractions of the message delay, so the same seed
 /// gives the same scenario in any unit of time.
@@ -38,6 +38,7 @@ impl Generator {
         let strategy = self.pick.one_of(choices(algorithm, "strategy"));
         let own = match algorithm {
             "om" => self.choose(&["order", "rule", "tie", "messengers"]),
+            "om-all" => String::new(),
             "sm" => self.choose(&["order"]),
             "majority" => self.choose(&["rule", "tie"]) + "&rounds=30",
             "neighbours" => {

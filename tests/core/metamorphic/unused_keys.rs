@@ -55,6 +55,11 @@ fn settings_of(param: &Value) -> Vec<String> {
             .map(|it| format!("{key}={}", it.as_str().expect("a word")))
             .collect();
     }
+    match param["kind"]["type"].as_str() {
+        Some("value_names") => return vec!["values=x,y,z".into()],
+        Some("observations") => return vec!["inputs=a,r,r,a,r,a".into()],
+        _ => {}
+    }
     let other = OTHER_VALUES.split_whitespace().find(|setting| key_of(setting) == key);
     vec![other.unwrap_or_else(|| panic!("OTHER_VALUES needs a value for {key}")).into()]
 }
@@ -107,6 +112,7 @@ fn assert_all_keys_matter(algorithm: &str, base: &str) {
 #[ignore = "slow"]
 fn each_key_of_the_generals_changes_a_run_or_has_a_notice() {
     assert_all_keys_matter("om", "n=6&m=2&t=2&strategy=equivocate&loss=0.1");
+    assert_all_keys_matter("om-all", "n=6&m=1&t=2&strategy=equivocate&loss=0.1");
     assert_all_keys_matter("sm", "n=6&m=2&t=2&strategy=equivocate&loss=0.1");
 }
 

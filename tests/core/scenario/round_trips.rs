@@ -66,6 +66,6 @@ fn a_written_scenario_is_read_as_the_same() {
         survives_writing(&with_typing_error(&mut pick, &text));
     }
     // Texts with errors alone would say little about the texts that people write.
-    assert_eq!(valid.len(), 9, "{valid:?}");
+    assert_eq!(valid.len(), 10, "{valid:?}");
     assert!(valid.values().all(|&count| count > texts / 1000), "{valid:?}");
 }

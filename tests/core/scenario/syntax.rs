@@ -218,7 +218,7 @@ fn every_key_of_the_network_changes_the_run_of_every_algorithm() {
         }
         for graph in ["graph=grid", "edges=0-1,1-2,2-3,3-4"] {
             let text = format!("{base}&{graph}");
-            let needs_all = ["om", "sm", "majority", "ben-or"].contains(&algorithm.name);
+            let needs_all = ["om", "om-all", "sm", "majority", "ben-or"].contains(&algorithm.name);
             let refusal =
                 Scenario::parse(&REGISTRY, &text).err().map(|mut errors| errors.remove(0).allowed);
             assert_eq!(refusal, needs_all.then_some(Allowed::AllLinks), "{text}");

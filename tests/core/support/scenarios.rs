@@ -19,7 +19,7 @@ pub(crate) fn finish(text: &str) -> Run {
 /// The values that `algorithm` declares for the choice `key`, such as all its strategies.
 pub(crate) fn choices(algorithm: &str, key: &str) -> &'static [&'static str] {
     match REGISTRY.params.find(key, algorithm).map(|param| param.kind) {
-        Some(ParamType::Choice { values }) => values,
+        Some(ParamType::Choice { values } | ParamType::ChoiceOrValue { values }) => values,
         _ => panic!("{algorithm} has no choice {key}"),
     }
 }

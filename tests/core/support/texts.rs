@@ -63,7 +63,14 @@ fn value(pick: &mut Pick, param: &Param, n: u32) -> String {
         }
         ParamType::Count { .. } => pick.one_of(&["0", "1", "0.3", "0%", "100%", "random"]).into(),
         ParamType::IdsOrRandom if pick.between(0, 3) == 0 => "random".into(),
-        ParamType::Choice { values } => pick.one_of(values).into(),
+        ParamType::ChoiceOrValue { .. } if pick.between(0, 3) == 0 => "x".into(),
+        ParamType::Choice { values } | ParamType::ChoiceOrValue { values } => {
+            pick.one_of(values).into()
+        }
+        ParamType::ValueNames => {
+            pick.one_of(&["x,y", "1,%202,u,t", "['x','Y']", "3", "x,x"]).into()
+        }
+        ParamType::Observations => list(pick, |pick| pick.one_of(&["attack", "R", "x"]).into()),
         ParamType::Ids | ParamType::IdsOrRandom => list(pick, id),
         ParamType::Numbers { .. } => list(pick, small),
         ParamType::Values => list(pick, |pick| pick.one_of(&["a", "b", "c"]).into()),

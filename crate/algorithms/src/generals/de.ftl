@@ -9,7 +9,11 @@ om-help =
         Standardmäßig sind es die Generäle mit den höchsten IDs.
     .m = Die Rekursionstiefe, also wie oft ein Befehl weitergegeben wird. OM(m) toleriert m
         Verräter, wenn es mindestens 3m + 1 Generäle gibt.
-    .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder zufällig eines von beiden.
+    .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder zufällig eines von beiden. Wenn
+        die Werte Namen haben, ist es einer davon, standardmäßig der erste.
+    .values = Namen für zwei bis acht Werte, etwa x,y,z, die Angriff und Rückzug ersetzen.
+    .default = Der Wert, den ein General verwendet, wenn eine Nachricht fehlt oder kein Wert die
+        Mehrheit hat. „unknown“ setzt benannte Werte voraus.
     .rule = Wie die Leutnants entscheiden: nach der rekursiven Mehrheit von OM(m) oder indem sie
         jede Nachricht als eine Stimme zählen.
     .tie = Was ein Leutnant bei Gleichstand tut, wenn jede Nachricht als eine Stimme zählt: Er zieht
@@ -21,6 +25,23 @@ om-help =
         unterwegs sind, gehen verloren.
     .names = Die Namen der Generäle, nach IDs geordnet.
 
+om-all-help =
+    .n = Die Anzahl der Generäle, einschließlich der Verräter.
+    .faulty = Die IDs der Verräter. Mit „random“ werden t Generäle zufällig ausgewählt.
+    .m = Die Rekursionstiefe, also wie oft eine Beobachtung weitergegeben wird. OM(m) toleriert m
+        Verräter, wenn es mindestens 3m + 1 Generäle gibt.
+    .inputs = Was jeder General beobachtet, nach IDs geordnet, etwa attack,attack,retreat,attack.
+        Standardmäßig sind die Beobachtungen zufällig.
+    .messengers = Diese Generäle arbeiten immer im Gleichschritt: Alle Boten einer Runde brechen
+        zugleich auf.
+    .t = { om-help.t }
+    .values = { om-help.values }
+    .default = { om-help.default }
+    .strategy = { om-help.strategy }
+    .delay = { om-help.delay }
+    .until = { om-help.until }
+    .names = { om-help.names }
+
 sm-help =
     .m = Wie viele Leutnants eine Nachricht höchstens signieren und weitergeben. SM(m) toleriert m
         Verräter.
@@ -28,7 +49,7 @@ sm-help =
     .n = { om-help.n }
     .faulty = { om-help.faulty }
     .t = { om-help.t }
-    .order = { om-help.order }
+    .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder zufällig eines von beiden.
     .strategy = { om-help.strategy }
     .delay = { om-help.delay }
     .until = { om-help.until }

@@ -18,11 +18,12 @@ use std::collections::BTreeMap;
 /// With more generals, there would be too many messages to follow by hand.
 const GENERALS_MAX: u32 = 10;
 
-/// The parameters of a run of OM(m) in which every message is sent and arrives.
+/// The parameters of a run of OM(m) with a commander and two orders, in which every message is
+/// sent and arrives.
 fn complete_run(scenario: &Scenario) -> Option<&OmConfig> {
     let is_silent = scenario.strategy == Strategy::Silent && !scenario.faulty.is_empty();
     let is_complete = scenario.is_reliable() && scenario.until.is_none() && !is_silent;
-    scenario.config.get().filter(|_| is_complete)
+    scenario.config.get::<OmConfig>().filter(|om| is_complete && om.is_classic())
 }
 
 /// All messages of a run of OM(1) or OM(2), seen from one loyal lieutenant.
@@ -47,7 +48,7 @@ impl Inbox {
         }
         let run = Run::start(scenario.clone(), Record::Everything).ok()?.finish();
         let mut letters = BTreeMap::new();
-        let mut tree = EigTree::new(n, m, lieutenant);
+        let mut tree = EigTree::new(n, m, lieutenant, None);
         for_each_report(run.trace(), run.trace().last_tick(), |_, receiver, hops, report| {
             let path = hops.iter().map(|&hop| NodeId::from(hop)).chain([receiver]).collect();
             letters.insert(path, letter(Some(report.counts_as())));

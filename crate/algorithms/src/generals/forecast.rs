@@ -3,7 +3,7 @@
 
 use super::COMMANDER;
 use super::fast_evaluation::{self, Evaluator};
-use super::params::{OmConfig, Rule};
+use super::params::{OmConfig, Rule, commander_order};
 use super::properties::{judge_decisions, rule_outcome};
 use super::report::RuleOutcome;
 use super::ties::{RECURSIVE_TIE, majority};
@@ -11,7 +11,7 @@ use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Verdict, Verdicts};
 use bivouac_protocol::report::{ValueLabel, value_labels};
 use bivouac_protocol::run::too_many_messages_error;
-use bivouac_scenario::ATTACK;
+use bivouac_scenario::{ATTACK, Alphabet, ValueName};
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Value};
@@ -28,8 +28,8 @@ const PATHS_MAX: u128 = 1 << 18;
 pub struct GeneralsPreview {
     /// The depth of OM(m) or SM(m).
     pub m: u32,
-    /// The commander's order before any lie.
-    pub order: &'static str,
+    /// The commander's order before any lie. `None` if every general observes.
+    pub order: Option<ValueName>,
     /// The predicted outcome, if the traitors' strategy is simple enough for a closed formula.
     pub forecast: Option<Forecast>,
     /// The decisions of the loyal lieutenants under OM(m). Only computed if the run is too large to
@@ -77,7 +77,8 @@ impl GeneralsPreview {
         };
         Self {
             m: om.m,
-            order: scenario.alphabet().name(om.order),
+            order: commander_order(scenario)
+                .map(|it| scenario.value_names()[usize::from(it.0)].clone()),
             forecast: generals.map(|it| Forecast::new(scenario, &it)),
             loyal_decisions,
             result: decisions
@@ -104,7 +105,7 @@ impl Forecast {
         let heard = generals.iter().map(|general| HeardCounts {
             a: general.attack.to_string(),
             r: general.retreat.to_string(),
-            decision: general.flat.map(|value| scenario.alphabet().name(value)),
+            decision: general.flat.map(|value| Alphabet::ORDERS.name(value)),
         });
         Self {
             heard: heard.collect(),
@@ -177,7 +178,8 @@ fn decisions_under(rule: Rule, generals: &[GeneralForecast]) -> Vec<Option<Value
 /// Predicts the outcome of a run in which the traitors always send one fixed value, or the truth.
 /// Returns `None` for any other run, and if a count overflows 128 bits.
 fn forecast_generals(scenario: &Scenario) -> Option<Vec<GeneralForecast>> {
-    if !scenario.is_reliable() || scenario.until.is_some() {
+    let om: &OmConfig = scenario.config();
+    if !om.is_classic() || !scenario.is_reliable() || scenario.until.is_some() {
         return None;
     }
     let lie = match scenario.strategy {
@@ -221,13 +223,13 @@ fn forecast_general(
     };
     let truthful = relay_path_count(relays - liars, om.m)?;
     let (attack, retreat) = by_value(truthful, relay_path_count(relays, om.m)? - truthful);
-    let flat = majority(attack, retreat, om.tie.decision(order));
+    let flat = majority(&[retreat, attack], om.tie.decision(order));
     // Along a path of loyal relays, the majority at the deepest level has the fewest votes for the
     // true order. All majorities above it have the same result, so computing the deepest one is
     // enough.
     let loyal_left = (relays - liars).saturating_sub(om.m.saturating_sub(1).into());
     let votes = by_value(1 + loyal_left, liars);
-    let recursive = majority(votes.0, votes.1, RECURSIVE_TIE);
+    let recursive = majority(&[votes.1, votes.0], RECURSIVE_TIE);
     Some(GeneralForecast { attack, retreat, flat: Some(flat), recursive: Some(recursive) })
 }
 

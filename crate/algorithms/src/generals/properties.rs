@@ -13,23 +13,24 @@ use bivouac_sim::trace::EventKind;
 
 type GeneralsDecisions = Nodes<Value>;
 
-fn name(value: Value) -> String {
-    Alphabet::Orders.name(value).into()
-}
-
 pub(super) fn properties(scenario: &Scenario) -> Vec<Property<GeneralsDecisions>> {
     let order = super::commander_order(scenario).expect("a scenario of generals");
+    let namer = || {
+        let names = scenario.named_values.clone();
+        move |value| names.as_deref().map_or(Alphabet::ORDERS, Alphabet::Orders).name(value).into()
+    };
+    let (name, name_again) = (namer(), namer());
     vec![
         Property::always(
             "agreement",
             "generals-agreement",
-            |generals: &GeneralsDecisions, is_over| generals.check_agreement(is_over, &name),
+            move |generals: &GeneralsDecisions, is_over| generals.check_agreement(is_over, &name),
         ),
         Property::always(
             "validity",
             "generals-validity",
             move |generals: &GeneralsDecisions, is_over| {
-                generals.check_commander_obeyed(order, is_over, &name)
+                generals.check_commander_obeyed(order, is_over, &name_again)
             },
         ),
         Property::eventually(

@@ -2,22 +2,24 @@
 //! many messages with each order the generals received.
 
 use super::COMMANDER;
+use super::eig_tree::{EigTree, Votes};
 use super::fast_evaluation::OmEvaluation;
-use super::params::OmConfig;
+use super::observing::{NodeVector, vectors};
+use super::params::{OmConfig, commander_order};
 use super::properties::{judge_decisions, rule_outcome};
-use super::report_tree::{VotesByRule, votes_by_rule};
+use super::report_tree::final_trees;
 use bivouac_protocol::monitor::{Judgement, Verdict};
 use bivouac_protocol::report::{Measures, RunReport, ValueLabel};
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{ProtocolReport, Scenario};
-use bivouac_scenario::{ATTACK, Extension, RETREAT};
+use bivouac_scenario::{ATTACK, Alphabet, Extension, RETREAT, ValueName};
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
 use serde::Serialize;
 
-/// The fields that OM(m) adds to a run's report, including the decisions under both the recursive
-/// and the flat rule.
+/// The fields that OM(m) adds to a run's report if a commander orders attack or retreat. They
+/// include the decisions under both the recursive and the flat rule.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct GeneralsExtension {
@@ -31,6 +33,20 @@ pub struct GeneralsExtension {
     pub flat: RuleOutcome,
     /// The outcome under the recursive majorities of OM(m).
     pub recursive: RuleOutcome,
+}
+
+/// The fields that OM(m) adds to a run's report if its values are named, or every general observes.
+#[derive(Clone, Debug, Serialize)]
+struct VariantExtension {
+    m: u32,
+    /// The commander's order before any lie.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    order: Option<ValueName>,
+    /// What each general observes.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    inputs: Vec<ValueName>,
+    /// The common decision of the loyal generals, or `None` if they disagree.
+    plan: Option<ValueName>,
 }
 
 /// The decisions and verdicts that one decision rule (flat or recursive) gives.
@@ -55,9 +71,28 @@ impl GeneralsExtension {
 
 /// The report on a finished run.
 pub(super) fn build_report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
-    let report = common_report(scenario, engine.trace());
-    let extension = Extension::new(build_extension(scenario, engine.trace(), &report.decisions));
-    ProtocolReport { extension, ..report }
+    let om: &OmConfig = scenario.config();
+    let trace = engine.trace();
+    let report = common_report(scenario, trace);
+    if om.is_classic() {
+        let extension = Extension::new(build_extension(scenario, trace, &report.decisions));
+        return ProtocolReport { extension, ..report };
+    }
+    let names = scenario.value_names();
+    let name = |value: Value| names[usize::from(value.0)].clone();
+    let extension = Extension::new(VariantExtension {
+        m: om.m,
+        order: commander_order(scenario).map(name),
+        inputs: om.observations.iter().copied().map(name).collect(),
+        plan: common_decision(scenario, &report.decisions).map(name),
+    });
+    let vectors = if om.has_commander() { Vec::new() } else { vectors(scenario, trace) };
+    let node_extension = |(vector, decision): (Vec<Value>, &Option<Value>)| {
+        let vector = decision.map(|_| vector.into_iter().map(name).collect());
+        Extension::new(NodeVector { vector })
+    };
+    let node_extensions = vectors.into_iter().zip(&report.decisions).map(node_extension).collect();
+    ProtocolReport { extension, node_extensions, ..report }
 }
 
 /// The part of the report that OM(m) and SM(m) share.
@@ -66,7 +101,9 @@ pub(super) fn common_report(scenario: &Scenario, trace: &Trace) -> ProtocolRepor
     let heard = &trace.tally().heard_counts;
     let total =
         |value: Value| heard.iter().map(|counts| u64::from(counts[usize::from(value.0)])).sum();
-    report.measures = compute_measures(total(ATTACK), total(RETREAT));
+    if scenario.alphabet() == Alphabet::ORDERS {
+        report.measures = compute_measures(total(ATTACK), total(RETREAT));
+    }
     report
 }
 
@@ -80,14 +117,12 @@ fn build_extension(
     decisions: &[Option<Value>],
 ) -> GeneralsExtension {
     let om: &OmConfig = scenario.config();
-    let votes_by_rule = votes_by_rule(scenario, trace, trace.last_tick());
-    let name = |value| scenario.alphabet().name(value);
+    let trees = final_trees(scenario, trace);
+    let name = |value| Alphabet::ORDERS.name(value);
     // A lieutenant that has received no message at all decides the default order, retreat.
-    let outcome_under = |rule: fn(&VotesByRule) -> Option<Value>| {
-        let mut values: Vec<_> = votes_by_rule
-            .iter()
-            .map(|votes_by_rule| rule(votes_by_rule).or(Some(RETREAT)))
-            .collect();
+    let outcome_under = |rule: &dyn Fn(&EigTree) -> Votes| {
+        let mut values: Vec<_> =
+            trees.iter().map(|tree| rule(tree).majority.or(Some(RETREAT))).collect();
         values[COMMANDER as usize] = None;
         rule_outcome(scenario, &values)
     };
@@ -95,8 +130,8 @@ fn build_extension(
         m: om.m,
         order: name(om.order),
         plan: common_decision(scenario, decisions).map(name),
-        flat: outcome_under(|votes_by_rule| votes_by_rule.flat.majority),
-        recursive: outcome_under(|votes_by_rule| votes_by_rule.recursive.majority),
+        flat: outcome_under(&|tree| tree.flat_majority(om.tie)),
+        recursive: outcome_under(&EigTree::resolve),
     }
 }
 

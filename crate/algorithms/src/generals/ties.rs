@@ -2,11 +2,10 @@
 //! [`super::fast_evaluation`] repeats this rule with bit masks, so any change must be made there as
 //! well.
 
-use bivouac_scenario::{ATTACK, RETREAT, choice};
+use bivouac_scenario::{RETREAT, choice};
 use bivouac_sim::Value;
-use std::cmp::Ordering;
 
-/// The result of a tie at any level of OM(m): the paper's default order.
+/// The result at any level of OM(m) if no value has a majority: the paper's default order.
 pub(super) const RECURSIVE_TIE: Value = RETREAT;
 
 choice! {
@@ -29,11 +28,10 @@ impl Tie {
     }
 }
 
-/// The order with more votes, or `tie_break` if both have the same number.
-pub(super) fn majority(attack: u128, retreat: u128, tie_break: Value) -> Value {
-    match attack.cmp(&retreat) {
-        Ordering::Greater => ATTACK,
-        Ordering::Less => RETREAT,
-        Ordering::Equal => tie_break,
-    }
+/// The value that has more than half of the votes, or else `tie_break`. `counts` has the number of
+/// votes for each value.
+pub(super) fn majority<T: Copy + Into<u128>>(counts: &[T], tie_break: Value) -> Value {
+    let total: u128 = counts.iter().map(|&count| count.into()).sum();
+    let winner = counts.iter().position(|&count| count.into() > total / 2);
+    winner.map_or(tie_break, |index| Value(index as u8))
 }

@@ -10,6 +10,7 @@ use crate::gossip::{GossipNode, PaymentsExtension, Settlement};
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::report::{Measure, Measures, measure};
 use bivouac_protocol::{ProtocolReport, Scenario};
+use bivouac_scenario::Alphabet;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::sorting::collect_map;
 use bivouac_sim::{Round, Tick};
@@ -76,7 +77,7 @@ fn payment_outcome(
         let tick = correct.filter_map(|miner| miner.merchant.included_since(id)).max()?;
         let mined_until = |end: Tick| block_ticks.partition_point(|&tick| tick <= end) as u32;
         let blocks = mined_until(tick) - mined_until(payment.tick);
-        Some(Settlement { tick, blocks, version: scenario.alphabet().name(version) })
+        Some(Settlement { tick, blocks, version: Alphabet::Letters.name(version) })
     });
     Outcome { decided, rounds, settled, ..Outcome::default() }
 }

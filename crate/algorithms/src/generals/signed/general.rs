@@ -71,7 +71,7 @@ impl Node for General {
 
     fn state(&self) -> Option<Fields> {
         Some(if self.me == COMMANDER {
-            Fields::of("order", Alphabet::Orders.name(self.config.order))
+            Fields::of("order", Alphabet::ORDERS.name(self.config.order))
         } else {
             Fields::of("orders", self.order_names())
         })
@@ -121,6 +121,6 @@ impl General {
 
     /// The set V, by the names `r` and `a`.
     pub(super) fn order_names(&self) -> Vec<&'static str> {
-        self.orders.iter().map(|&order| Alphabet::Orders.name(order)).collect()
+        self.orders.iter().map(|&order| Alphabet::ORDERS.name(order)).collect()
     }
 }

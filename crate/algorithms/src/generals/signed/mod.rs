@@ -17,7 +17,7 @@ use bivouac_protocol::{
     Theorem,
 };
 use bivouac_scenario::params::Param;
-use bivouac_scenario::{Allowed, Extension, ParamReader};
+use bivouac_scenario::{Allowed, Alphabet, Extension, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::{EventKind, Record, Trace};
@@ -104,12 +104,12 @@ impl Protocol for SignedMessages {
         n: u32,
         config: &Config,
     ) -> Option<Allowed> {
-        params::path_error(key.hops(), to, n, config.get::<SmConfig>().map_or(0, |sm| sm.m))
+        params::path_error(key.hops(), to, n, config)
     }
 
     fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
         let &SmConfig { m, order } = scenario.config();
-        let order = scenario.alphabet().name(order);
+        let order = Some(Alphabet::ORDERS.name(order).into());
         let extension = Extension::new(GeneralsPreview { m, order, ..Default::default() });
         ProtocolPreview { extension, notices: params::notices(scenario, m) }
     }
@@ -134,7 +134,7 @@ pub struct SignedExtension {
 
 fn build_report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
     let &SmConfig { m, order } = scenario.config();
-    let name = |value| scenario.alphabet().name(value);
+    let name = |value| Alphabet::ORDERS.name(value);
     let report = report::common_report(scenario, engine.trace());
     let extension = Extension::new(SignedExtension {
         m,
