@@ -201,6 +201,17 @@ test('a cut from the start does not bring back a partition that had healed', asy
   assert.equal(after.all('partition').length, 0);
 });
 
+test('a secret chain is published before a block arrives that would make its miner publish it', async () => {
+  const page = await pageWith(
+    'v=2&alg=lottery&n=3&blocks=6&t=1&strategy=selfish&schedule=duplicate-0-to-1-msg-1-by-11.41ms&seed=142',
+  );
+  pauseAndSelect(page, 1, 'node', 2);
+  await pressAndCheck(
+    page,
+    offeredActions(page, [2]).find(({ label }) => /^Publish/.test(label)),
+  );
+});
+
 /** Runs that end in different ways: at rest, by agreement, in a cycle, and at each kind of limit. */
 const ENDINGS = [
   'om&n=4&t=1&messengers=lockstep',

@@ -1,6 +1,7 @@
 // Draws the small symbols that several pictures share: the flag, the crown, the mask and the shapes
 // of values. Each is drawn at the origin at scale 1; use `pen.group` to position it.
 
+import { estimateTextWidth } from './pen.js';
 import { FONT_SIZE_MIN } from './text-layout.js';
 import { SHAPE_CORNERS, valueStyle } from './values.js';
 
@@ -22,6 +23,16 @@ export const FLAG_LEGIBLE_SCALE = 0.72;
 const FLAG_LETTERLESS_BELOW_SCALE = 0.4;
 
 /**
+ * How much longer than usual a flag must be for the name of its value, in px at scale 1.
+ * @param {string} value
+ */
+export const flagExtension = (value) =>
+  Math.max(
+    0,
+    estimateTextWidth(valueStyle(value).letter, FONT_SIZE_MIN / FLAG_LEGIBLE_SCALE, 700) - 18,
+  );
+
+/**
  * Draws the flag of a value. The flag is pointed for attack and notched for retreat.
  * @param {Pen} pen a pen whose origin is at the top of the flagpole
  * @param {string} value
@@ -29,18 +40,15 @@ const FLAG_LETTERLESS_BELOW_SCALE = 0.4;
  */
 export function drawFlag(pen, value, scale) {
   const { letter, shape } = valueStyle(value);
-  const outline =
-    shape === 'up'
-      ? 'M 0 0 L 23 0 L 33 9 L 23 18 L 0 18 Z'
-      : shape === 'down'
-        ? 'M 0 0 L 31 0 L 25 9 L 31 18 L 0 18 Z'
-        : 'M 0 0 L 28 0 L 28 18 L 0 18 Z';
+  const extra = flagExtension(value);
+  const [edge, tip] = shape === 'up' ? [23, 33] : shape === 'down' ? [31, 25] : [28, 28];
+  const outline = `M 0 0 L ${edge + extra} 0 L ${tip + extra} 9 L ${edge + extra} 18 L 0 18 Z`;
   if (scale < FLAG_LETTERLESS_BELOW_SCALE) return pen.shape(outline).paint(`flag.${value}`);
   const flagScale = Math.max(scale, FLAG_LEGIBLE_SCALE);
   const size = FONT_SIZE_MIN / Math.min(flagScale, 1);
   pen.group({ scale: flagScale / scale }, () => {
     pen.shape(outline).paint(`flag.${value}`);
-    pen.text(letter, 12.5, 9 + 0.36 * size, 'flag-text', { size });
+    pen.text(letter, 12.5 + extra / 2, 9 + 0.36 * size, 'flag-text', { size });
   });
 }
 

@@ -1,7 +1,7 @@
 // Defines how values look. Each value has a letter and a shape as well as a colour, so that values
-// can be told apart without colour vision. Generals use the letters a (attack) and r (retreat),
-// votes use a to h, and u is an empty proposal. Any other values of a Python program reuse the
-// colours of a to h in turn.
+// can be told apart without colour vision. Generals use the letters a (attack), r (retreat) and
+// n (unknown), votes use a to h, and u is an empty proposal. The generals' named values and any
+// other values of a Python program reuse the colours of a to h.
 
 import { range, sort } from 'd3-array';
 import {
@@ -98,6 +98,7 @@ const VALUE_STYLES = {
   g: { letter: 'G', token: 'value-g', shape: 'hexagon' },
   h: { letter: 'H', token: 'value-h', shape: 'bar' },
   u: { letter: '?', token: 'ink-2', shape: 'ring' },
+  n: { letter: '?', token: 'ink-2', shape: 'ring' },
   // A tampered value uses the text colour, because red would be too close to the colour of A. The
   // shape must not be a cross, because a cross marks a rejected or lost message.
   t: { letter: 'T', token: 'ink', shape: 'diamond' },

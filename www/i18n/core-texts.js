@@ -129,6 +129,7 @@ export function violationText(
       : nodes
     ).join(', '),
     first: nodes[0],
+    about: nodes[1],
     last: nodes.at(-1),
     one: values[0],
     other: values.at(-1),

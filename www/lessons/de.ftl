@@ -91,10 +91,12 @@ worksheet-unknown = Eine Lücke namens „{ $name }“ gibt es nicht. Möglich s
     steht N für die ID eines Knotens.
 worksheet-unfit = Die Lücke „{ $name }“ passt nicht zu diesem Szenario. Sie braucht { $needs }
 worksheet-needs =
-    .votes = einen loyalen Leutnant in OM(1) oder OM(2), mit der rekursiven Regel und höchstens 10
-        Generälen. Jede Nachricht muss ankommen, und keine Lüge darf zufällig sein. Zweige gibt es
+    .votes = einen loyalen Leutnant in OM(1) oder OM(2), mit der rekursiven Regel, ohne benannte
+        Werte und mit höchstens 10 Generälen.
+        Jede Nachricht muss ankommen, und keine Lüge darf zufällig sein. Zweige gibt es
         nur in OM(2), und zwar einen für jeden anderen Leutnant.
-    .cost = einen Lauf von OM(m), in dem jede Nachricht gesendet wird und ankommt.
+    .cost = einen Lauf von OM(m) mit Befehlshaber und ohne benannte Werte, in dem jede Nachricht
+        gesendet wird und ankommt.
     .round = alg=neighbours mit update=sync und höchstens 12 Knoten. Nicht erlaubt sind Fehler,
         zufällig gefragte Nachbarn (sample), ein Münzwurf bei Gleichstand und ein Zeitlimit.
     .voter = alg=neighbours mit sample=1 und update=random auf einem zusammenhängenden Graphen mit

@@ -91,10 +91,11 @@ worksheet-unknown = There is no blank called “{ $name }”. These blanks exist
     node: { $allowed }.
 worksheet-unfit = The blank “{ $name }” does not fit this scenario. It requires { $needs }
 worksheet-needs =
-    .votes = a loyal lieutenant in OM(1) or OM(2), with the recursive rule and at most 10 generals.
-        Every message must arrive, and no lie may be random. A branch exists only in OM(2), for each
-        of the other lieutenants.
-    .cost = a run of OM(m) in which every message is sent and arrives.
+    .votes = a loyal lieutenant in OM(1) or OM(2), with the recursive rule, no named values and at
+        most 10 generals. Every message must arrive, and no lie may be random. A branch exists only
+        in OM(2), for each of the other lieutenants.
+    .cost = a run of OM(m) with a commander and no named values, in which every message is sent and
+        arrives.
     .round = alg=neighbours with update=sync and at most 12 nodes, without faults, samples, random
         ties or a time limit.
     .voter = alg=neighbours with sample=1 and update=random, on a connected graph of at most 12

@@ -36,7 +36,7 @@ const lessonLoader = (tag, name) => LESSON_FILES[`./content/${tag}/${name}.md`];
 
 /** The lessons' file names by course, in the recommended order. */
 const COURSES = {
-  generals: ['three-generals', 'oral-messages', 'signed-messages', 'two-generals'],
+  generals: ['three-generals', 'oral-messages', 'every-general', 'signed-messages', 'two-generals'],
   votes: ['neighbours', 'ben-or'],
   payments: ['gossip', 'lottery', 'attacks', 'selfish-mining', 'which-payment'],
   replication: ['raft-election', 'raft-log', 'paxos', 'pbft'],

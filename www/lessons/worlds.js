@@ -3,6 +3,7 @@
 
 import { propertyTitle } from '../i18n/core-texts.js';
 import { t, tIfDefined } from '../i18n/index.js';
+import { hasNamedOrders } from '../trace/votes.js';
 import { switchView } from '../ui/view.js';
 import { lazyView } from '../views/index.js';
 import { definitionText, reasonText, shownVerdict } from '../views/verdicts.js';
@@ -46,7 +47,7 @@ function caption({ rules }, i, world) {
     ...heading,
     verdict,
     label,
-    text: tIfDefined(specificId, { verdict }) ?? explanation,
+    text: tIfDefined(specificId, { verdict, hasNames: hasNamedOrders(header) }) ?? explanation,
   };
 }
 

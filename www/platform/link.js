@@ -26,6 +26,7 @@ export const PAGE_PARAMETERS = [
   'follow',
   'around',
   'branch',
+  'form',
   'node',
   'message',
   'entry',

@@ -38,13 +38,14 @@ export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? I
  */
 function lookOptions(state) {
   const { view, selection, entry, headline, stage, preview } = state;
-  const { layout, follow, around, branch } = stage;
+  const { layout, follow, around, branch, form } = stage;
   return {
     view: [INITIAL_STATE.view, 'stage'].includes(view) ? null : view,
     layout,
     follow,
     around,
     branch,
+    form,
     ...(selection && { [selection.kind]: selection.id }),
     entry: headline === 'event' ? headline : entry,
     // The counterexample of a built-in algorithm looks like any other run.
@@ -63,10 +64,10 @@ export function readLook(options) {
     /^\d+$/.test(word(key) ?? '') ? Number(word(key)) : null;
   const kind = number('node') === null ? 'message' : 'node';
   const id = number(kind);
-  const [layout, follow, around, branch] = ['layout', 'follow', 'around', 'branch'].map(word);
+  const stageKeys = ['layout', 'follow', 'around', 'branch', 'form'];
   return {
     view: word('view') ?? INITIAL_STATE.view,
-    stage: { layout, follow, around, branch },
+    stage: Object.fromEntries(stageKeys.map((key) => [key, word(key)])),
     selection: id === null ? null : { kind, id },
     entry: number('entry'),
     headline: word('entry') === 'event' ? 'event' : null,

@@ -9,10 +9,12 @@
 
 import { sort } from 'd3-array';
 import { recordedOutcome } from '../trace/decode.js';
+import { eventsByKind } from '../trace/events-by-kind.js';
 import { programMessageKind } from '../trace/fields.js';
+import { hasCommander } from '../trace/messages.js';
 import { withParams } from '../trace/scenario.js';
 import { MS, tickOf, formatScenarioTime } from '../trace/time.js';
-import { literalOf, sentValue, scheduleValueCode } from '../trace/votes.js';
+import { literalOf, sentValue, scheduleValueCode, valueName } from '../trace/votes.js';
 
 /** @import { ParsedEntry, ParsedScenario } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -75,7 +77,7 @@ function formatEntry({ run, now }, fault) {
     const entry = `${fault.kind}-${messageScheduleName(run, fault.message)}`;
     if (fault.kind === 'alter') {
       const name = String(fault.value);
-      if (literalOf(name)) return `${entry}(value=${literalOf(name)})`;
+      if (run.trace.header.program && literalOf(name)) return `${entry}(value=${literalOf(name)})`;
       return `${entry}-says-${scheduleValueCode(run.trace.header, name)}`;
     }
     return 'value' in fault ? `${entry}-by-${formatScenarioTime(Number(fault.value))}` : entry;
@@ -168,8 +170,10 @@ export function effectiveTick(moment, fault) {
  * @param {Fault} fault
  */
 function continuationTick({ run, now }, fault) {
-  // A move takes effect 1 ms later, so that consecutive moves get different ticks.
-  if (run.ui.editing?.continuingKinds?.includes(fault.kind)) return now + MS;
+  // A move takes effect 1 ms later, so that consecutive moves get different ticks. A secret chain
+  // cannot wait if messages are under way, because they may make its miner publish or abandon it.
+  const isUrgent = fault.kind === 'publish' && eventsByKind(run.trace).has('cut');
+  if (run.ui.editing?.continuingKinds?.includes(fault.kind)) return now + (isUrgent ? 1 : MS);
   if (fault.kind === 'request') return now;
   // The engine applies an entry after the other events of its tick. That is too late if the run was
   // stopped in its last tick, for example because the nodes had agreed.
@@ -377,11 +381,11 @@ export function toggleRole(moment, node) {
 }
 
 /**
- * Changes the initial value of some nodes in a vote.
+ * Changes the initial value of some nodes in a vote, or what some generals observe.
  * @param {Run} run
  * @param {string} scenario
  * @param {number[]} nodes
- * @param {string} value the letter of the new value
+ * @param {string} value the name of the new value
  * @param {number} [tick] if given, all other nodes start with the value that they hold at this tick
  * @returns {EditedRun}
  */
@@ -389,7 +393,7 @@ export function setInputs({ trace: { header }, index }, scenario, nodes, value, 
   const held = (/** @type {number} */ node) =>
     tick > 0 ? index.votes.heldValue(tick, node) : null;
   const inputs = header.inputs.map((input, node) => header.values[held(node) ?? input]);
-  for (const node of nodes) inputs[node] = value;
+  for (const node of nodes) inputs[node] = scheduleValueCode(header, value);
   return {
     text: withParams(scenario, { inputs, shares: null }),
     edit: { kind: 'input', node: nodes[0], count: nodes.length, value, tick: 0 },
@@ -398,33 +402,40 @@ export function setInputs({ trace: { header }, index }, scenario, nodes, value, 
 
 /**
  * Returns the schedule entry that makes a message carry a given value, or drops the message.
+ * @param {Run['trace']['header']} header
  * @param {string} target the name of the message in the schedule
- * @param {string} code the code of the value to send, or `x` to send nothing
+ * @param {string | null} value the name of the value to send, or null to send nothing
  * @returns {string}
  */
-export const lieEntry = (target, code) =>
-  code === 'x' ? `drop-${target}` : `alter-${target}-says-${code}`;
+export const lieEntry = (header, target, value) =>
+  value === null ? `drop-${target}` : `alter-${target}-says-${scheduleValueCode(header, value)}`;
 
 /**
  * Sets what a Byzantine node says in some of its messages.
  * @param {Pick<RunAtPlayhead, 'run' | 'scenario'>} moment
  * @param {number} node
  * @param {string[]} targets the names of those messages in the schedule
- * @param {string} value the name of the value that the node says, or `x` if it stays silent
+ * @param {string | null} value the name of the value that the node says, or null if it stays silent
  * @returns {EditedRun}
  */
 export function setLies({ run, scenario }, node, targets, value) {
   const others = (run.report.schedule ?? []).filter(
     ({ lie }) => !targets.includes(lie?.target ?? ''),
   );
-  const lies = targets.map((target) =>
-    lieEntry(target, scheduleValueCode(run.trace.header, value)),
-  );
+  const lies = targets.map((target) => lieEntry(run.trace.header, target, value));
   return {
     text: withParams(scenario, { schedule: [...entryTexts(others), ...lies] }),
     edit: { kind: 'say', node, tick: 0 },
   };
 }
+
+/**
+ * The value that `flipLie` would put into a message, as an index into `header.values`.
+ * @param {Run['trace']} trace
+ * @param {number} message
+ */
+export const nextLie = ({ header, messages }, message) =>
+  (messages.value[message] + 1) % header.values.length;
 
 /**
  * Changes the value in one message of a faulty node to the next possible value. With
@@ -439,15 +450,15 @@ export function flipLie({ run, scenario, parsed }, message) {
   const listed = faultyMessageGroups(run, node).flatMap((group) => group.messages);
   const target = listed.find(({ id }) => id === message)?.target;
   if (!target) return null;
-  const next = (messages.value[message] + 1) % header.values.length;
-  const value = header.values[next];
+  const next = nextLie(run.trace, message);
+  const value = String(valueName(header, next));
   // An entry that alters the message on its way would override the lie, so it is removed too.
   const name = messageScheduleName(run, message);
   const others = parsed.schedule.filter(
     (entry) => entry.lie?.target !== target && !(entry.kind === 'alter' && entry.target === name),
   );
   const needsEntry = parsed.values.strategy !== 'honest' || next !== messages.held[message];
-  const lies = needsEntry ? [lieEntry(target, scheduleValueCode(header, value))] : [];
+  const lies = needsEntry ? [lieEntry(header, target, value)] : [];
   return {
     text: withParams(scenario, { schedule: [...entryTexts(others), ...lies] }),
     edit: { kind: 'alter', node, peer: messages.to[message], value, tick: 0 },
@@ -456,8 +467,8 @@ export function flipLie({ run, scenario, parsed }, message) {
 
 /**
  * A message of a faulty node. `target` is the message's name in the schedule, and `says` is the
- * name of its value, or `x` if it is withheld. `isChosen` is true if the schedule has a lie for it.
- * @typedef {{ id: number, target: string, to: number, says: string, isChosen: boolean }}
+ * name of its value, or null if it is withheld. `isChosen` is true if the schedule has a lie for it.
+ * @typedef {{ id: number, target: string, to: number, says: string | null, isChosen: boolean }}
  *   FaultyMessage
  */
 /**
@@ -494,9 +505,10 @@ export function faultyMessageGroups({ trace, index, report }, node) {
     const to = messages.to[id];
     const key = (hops.length > 0 ? path : [round, phase, node]).join('-');
     const isSilent = recordedOutcome(trace, id) === 'withheld';
-    const says = isSilent ? 'x' : (sentValue(trace, id) ?? 'x');
+    const says = isSilent ? null : sentValue(trace, id);
+    // If there is a commander, the sender and the round already tell apart the messages of round 2.
     const selector =
-      hops.length > 0 && round > 2
+      hops.length > 0 && round > (hasCommander(trace.header) ? 2 : 1)
         ? `via-${key}`
         : `round-${round}${hasPhases ? `-phase-${phase}` : ''}`;
     const target = `${node}-to-${to}-${selector}`;

@@ -35,9 +35,14 @@ function carriedOverSelection({ opened, selection, picked, preview }, next) {
  * @param {State} state
  */
 function carriedOverStage({ stage, opened, ui }) {
-  const { layout, branch, follow } = stage;
+  const { layout, branch, follow, form } = stage;
   if (!opened || !SOURCES[opened.from].isEdit) return { layout };
-  return { layout, ...(branch && { branch }), ...(follow && ui?.viewpoint && { follow }) };
+  return {
+    layout,
+    ...(branch && { branch }),
+    ...(form && { form }),
+    ...(follow && ui?.viewpoint && { follow }),
+  };
 }
 
 /**
@@ -65,7 +70,7 @@ function stageAfterSelecting({ stage, selection, preview, ui }, target) {
     (one) => parsed && one?.kind === 'node' && ui?.viewpoint?.canFollow(parsed, one.id),
   );
   const follow = followed ? String(followed.id) : stage.follow;
-  const branch = target ? stage.branch : undefined;
+  const branch = target ? (target.branch ?? stage.branch) : undefined;
   return follow === stage.follow && branch === stage.branch ? stage : { ...stage, follow, branch };
 }
 

@@ -3,16 +3,18 @@
 import { hasTranslation, t } from '../i18n/index.js';
 import { baseAlgorithm } from '../trace/scenario.js';
 
-/** @typedef {{ algorithm?: string, family?: string }} Subject selects the wording */
+/** @typedef {{ algorithm?: string, family?: string, values?: object }} Subject selects the wording */
 
 /**
  * Returns the label of a setting or of one of its values. It takes the first translation that
- * exists: the algorithm's, its family's, the general one, or that of the checker's settings.
+ * exists: the one for named values, the algorithm's, its family's, the general one, or that of the checker's settings.
  * @param {Subject} subject
  * @param {string} name `key` or `key.option`
  */
-function findLabel({ algorithm, family }, name) {
-  const specificIds = [`param-${baseAlgorithm(algorithm)}-${name}`, `param-${family}-${name}`];
+function findLabel({ algorithm, family, values = {} }, name) {
+  const base = baseAlgorithm(algorithm);
+  const prefixes = [...('values' in values ? [`${base}-named`] : []), algorithm, base, family];
+  const specificIds = prefixes.map((prefix) => `param-${prefix}-${name}`);
   const id = [...specificIds, `param-${name}`, `check-model-${name}`].find(hasTranslation);
   return id && t(id);
 }

@@ -24,8 +24,9 @@ import { clamp } from '../trace/clamp.js';
  *   Python program has an error
  */
 /**
- * @typedef {{ kind: 'node' | 'message', id: number, block?: string }} Target what is selected or
- *   hovered. `block` is the name of the block through which the user points at its miner
+ * @typedef {{ kind: 'node' | 'message', id: number, block?: string, branch?: string }} Target what is
+ *   selected or hovered. `block` is the name of the block through which the user points at its miner,
+ *   and `branch` is the branch of a general's tree that selecting it opens
  */
 /**
  * @typedef {{ now: number, entry?: number, isFastForward?: boolean }} Stop where playback should
@@ -48,7 +49,9 @@ import { clamp } from '../trace/clamp.js';
  *   default picture
  * @property {string} [follow] the id of the payment whose spread the stage shows, or of the lieutenant
  *   that it follows
- * @property {string} [around] the name of the block that is selected in the view "Blocks"
+ * @property {string} [around] the name of the block that is selected in the view "Blocks", or the id of
+ *   the lieutenant whose messages the execution graph shows while one of them is selected
+ * @property {string} [form] `arrows` or `matrix`, if the user has chosen a form of the execution graph
  * @property {string} [excerpt] set by a view that shows something other than the run, such as an edited
  *   copy. While playback is paused, the UI text with this key replaces the headline and the badges
  * @property {string} [branch] the selected branch of a general's tree, such as `0-6`

@@ -183,11 +183,11 @@ export const sendableValues = ({ run, parsed }) => [
  * Returns the label for one of a faulty node's choices: sending a value, such as "attack", or
  * staying silent.
  * @param {Run['trace']['header']} header
- * @param {string} value the name of the value that the node says, or `x` if it stays silent
+ * @param {string | null} value the name of the value that the node says, or null if it stays silent
  * @returns {string} text with value markup, to be rendered with `coloredText`
  */
 export const sendableValueText = (header, value) =>
-  value === 'u' ? t('fault-no-proposal') : valueMarkup(header, value === 'x' ? null : value);
+  value === 'u' ? t('fault-no-proposal') : valueMarkup(header, value);
 
 /**
  * Describes an edit of the faults in one sentence.
@@ -377,7 +377,8 @@ export const canApplyFaultTo = (run, message) =>
  * @param {number} message
  */
 function alterForm(menu, message) {
-  if (!valueNames(menu.run.trace.header).some(literalOf)) return nothing;
+  const { header } = menu.run.trace;
+  if (!header.program || !valueNames(header).some(literalOf)) return nothing;
   return faultForm(menu, t('fault-label.literal'), textField('alter', 200), (text) => ({
     kind: 'alter',
     message,

@@ -4,10 +4,11 @@
 
 import { group, sum } from 'd3-array';
 import { html, nothing } from 'lit';
-import { capitalize, t } from '../i18n/index.js';
+import { capitalize, t, tFor } from '../i18n/index.js';
 import { faultyMessageGroups, setLies } from '../store/fault-schedule.js';
 import { messagesCarryValues } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
+import { valueNames } from '../trace/votes.js';
 import { sendableValueText, faultSection, sendableValues } from './fault-menus.js';
 import { selectOptions } from './setting-fields.js';
 import { nodePhraseFor } from './names.js';
@@ -50,7 +51,7 @@ export function groupSubject({ trace: { header, hops } }, { path, kinds }) {
   const earlier = path.slice(0, -1).map(nodePhraseFor(header));
   const node = earlier.pop();
   const subject = ['order', 'said', 'report'][path.length - 1] ?? 'relayed';
-  return t(`fault-subject.${subject}`, { node, from: earlier.join(' › ') });
+  return tFor(header, `fault-subject.${subject}`, { node, from: earlier.join(' › ') });
 }
 
 /**
@@ -64,7 +65,7 @@ export function groupSubject({ trace: { header, hops } }, { path, kinds }) {
 function lieButton({ trace: { header } }, label, messages, toggle) {
   const [{ says, target }] = messages;
   const isChosen = messages.every((line) => line.isChosen);
-  const index = header.values.indexOf(says);
+  const index = valueNames(header).indexOf(says ?? '');
   const value =
     index < 0 ? coloredText(sendableValueText(header, says)) : valueLabel(header, index);
   return html`<li><button class="answer" data-lie=${messages.length > 1 ? 'all' : target}
@@ -99,7 +100,7 @@ export function cycleLies(moment, node, targets) {
   const messages = all.filter(({ target }) => targets.includes(target));
   if (messages.length === 0) return null;
   const isChosen = messages.every((line) => line.isChosen);
-  const choices = [...sendableValues(moment), ...(isChosen ? ['x'] : [])];
+  const choices = [...sendableValues(moment), ...(isChosen ? [null] : [])];
   const next = choices[(choices.indexOf(messages[0].says) + 1) % choices.length];
   return setLies(moment, node, targets, next);
 }

@@ -125,7 +125,7 @@ export function countsText(header, values) {
 /**
  * Matches the markup for a value in a sentence: {a}, {r} or {c:C}. Other braces are left as text.
  */
-const VALUE_MARKUP = /\{([a-hrtu])(?::([^{}]*))?\}/;
+const VALUE_MARKUP = /\{([a-hnrtu])(?::([^{}]*))?\}/;
 
 /**
  * The text that a match of `VALUE_MARKUP` stands for.

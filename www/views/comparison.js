@@ -12,7 +12,7 @@ import { hasOnlyRounds } from '../trace/lockstep.js';
 import { faultText } from '../ui/fault-menus.js';
 import { settingLabel, optionLabel } from '../store/setting-labels.js';
 import { nodesPhrase, nodePhrase, timeText } from '../ui/names.js';
-import { valueMarkup, plainText } from '../ui/values.js';
+import { valueText, plainText } from '../ui/values.js';
 import { firstSentence } from './story/displayed.js';
 import { badges, summaryBadge } from './verdicts.js';
 
@@ -46,7 +46,7 @@ const LIST_ITEMS = {
     return header.inputs.map((value, node) =>
       t('comparison-input', {
         node: nodePhrase(header, node),
-        value: plainText(valueMarkup(header, header.values[value])),
+        value: plainText(valueText(header, value)),
       }),
     );
   },

@@ -38,6 +38,7 @@ export const lessonOf = (name, language) => parseLesson(lessonText(name, languag
 export const MAIN_LESSONS = [
   'three-generals',
   'oral-messages',
+  'every-general',
   'signed-messages',
   'neighbours',
   'lottery',

@@ -20,7 +20,10 @@ control-traitors = Verräter
 control-commander = Befehlshaber
     .attack = loyal, befiehlt Angriff
     .retreat = loyal, befiehlt Rückzug
+    .named = loyal, befiehlt { $value }
     .traitor = ein Verräter
+    .none = keiner: alle beobachten
+control-values = Angriff oder Rückzug
 control-messages = Nachrichten
     .om = mündlich
     .sm = signiert
@@ -53,6 +56,10 @@ param-generals-order =
     .attack = Angriff
     .retreat = Rückzug
     .random = zufällig
+param-generals-default = Ersatzwert
+    .retreat = Rückzug
+    .unknown = unbekannt
+param-om-all-inputs = Beobachtungen
 param-generals-rule = Entscheidungsregel
     .recursive = OM
     .flat = jede Nachricht zählt
@@ -70,6 +77,15 @@ param-om-strategy = Verräter sagen
     .random = allen dasselbe, zufällig
     .silent = nichts
     .honest = nur von dir gewählte Lügen
+param-om-named-strategy =
+    .retreat = immer den Ersatzwert
+    .attack = immer den ersten Wert
+    .flip = den nächsten Wert
+    .alternate = ungeraden IDs den nächsten Wert
+    .alternate_even = geraden IDs den nächsten Wert
+    .split = den ersten oder zweiten Wert
+    .equivocate = jedem etwas Zufälliges
+    .random = allen dasselbe, zufällig
 param-generals-messengers =
     .own = einer je General
     .each = einer je Nachricht
@@ -92,7 +108,11 @@ generals-fault-edited =
     .restore = { CAPITALIZE($node) } wird loyal
     .order = Der Befehlshaber befiehlt { $value }
 stage-flip =
-    .lie = Das Gegenteil sagen
+    .lie =
+        { $hasNames ->
+            [true] Stattdessen { $next } sagen
+           *[false] Das Gegenteil sagen
+        }
     .order = Den Befehl ändern
 generals-fault-make =
     .faulty = Zum Verräter machen
@@ -103,6 +123,7 @@ generals-node-name = { node-general }
 generals-word =
     .a = { value-a.inline }
     .r = { value-r.inline }
+    .n = { value-n.inline }
 generals-name-run =
     { $n } { $n ->
         [one] General
@@ -116,12 +137,19 @@ generals-violation =
         { CAPITALIZE($first) } entschied sich für { $one }, { $last } dagegen für { $other }.
     .not_order = Der Befehlshaber war loyal und befahl { $other }, aber { $first } entschied sich
         für { $one }.
+    .vectors_differ = Der Eintrag für { $about } lautet im Vektor von { $first } { $one }, in dem von
+        { $last } aber { $other }.
+    .not_observed = { CAPITALIZE($last) } ist loyal und hat { $other } beobachtet, aber im Vektor von
+        { $first } steht für ihn { $one }.
     .undecided = { CAPITALIZE($first) } hat sich nicht entschieden.
 generals-world =
     .agreement =
         { $verdict ->
             [held] Die loyalen Leutnants sind einig.
-           *[other] Einer greift an, einer zieht ab.
+           *[other] { $hasNames ->
+                [true] Die loyalen Leutnants sind uneinig.
+               *[false] Einer greift an, einer zieht ab.
+            }
         }
     .validity =
         { $verdict ->
@@ -185,6 +213,10 @@ tree-hidden =
        *[other] Die letzten { $count } Runden werden gezählt, aber nicht gezeichnet.
     }
 
+value-n = Unbekannt
+    .inline = unbekannt
+order-preposition = für
+order-phrase = den Befehl
 node-general = General { $name }
 node-commander = der Befehlshaber
 
@@ -194,6 +226,11 @@ sm-graph-commander =
     .legend = 0: Befehlshaber
 graph-title = Ausführungsgraph. Wähle Nachrichten mit den Pfeiltasten aus.
 graph-hint = Wähle einen Pfeil oder ein Feld, um seine Nachrichten zu sehen.
+    .arrows = Wähle einen Pfeil oder Leutnant.
+graph-form = Die Form des Graphen
+    .arrows = Pfeile
+    .matrix = Matrix
+graph-focus = Nur die Nachrichten, die zur Entscheidung von { $node } führen.
 graph-round = Runde { $number }
     .says =
         { $number ->
@@ -222,7 +259,7 @@ graph-column =
     .heard = gehört, gesamt
     .votes = Stimmen
     .majority = je Zeile gilt die Mehrheit
-    .own = Befehl von B (R, falls er fehlt)
+    .own = Befehl von B ({ $defaultLetter }, falls er fehlt)
     .decision = Entschluss
     .legend = Jede Zeile zeigt die Stimmen, die ein Leutnant zählt.
 graph-lost = kam nicht rechtzeitig an
@@ -247,8 +284,11 @@ exam-oral =
                 sich zurück.
            *[retreat] Ein Gleichstand zählt als Rückzug.
         }
-       *[recursive] Loyale Leutnants bilden Mehrheiten wie in OM({ $m }). Ein Gleichstand oder eine
-            fehlende Nachricht zählt als Rückzug.
+       *[recursive] Loyale Leutnants bilden Mehrheiten wie in OM({ $m }). { $hasNames ->
+            [true] Ein Wert braucht mehr als die Hälfte der Stimmen. Erreicht das keiner oder fehlt
+                eine Nachricht, gilt „{ $default }“.
+           *[false] Ein Gleichstand oder eine fehlende Nachricht zählt als Rückzug.
+        }
     }
 exam-decision = Entscheidung: { $order }
 exam-signed = Ergänze die fehlenden Entscheidungen. Kennt ein loyaler Leutnant in SM({ $m }) genau
@@ -256,6 +296,8 @@ exam-signed = Ergänze die fehlenden Entscheidungen. Kennt ein loyaler Leutnant 
     Befehl zeigen, wer ihn signiert hat. Verräter können füreinander signieren, aber nicht für einen
     loyalen General.
 worksheet-not-loyal = General { $node } ist kein loyaler Leutnant. Zur Wahl stehen: { $allowed }.
+worksheet-named = Diese Aufgabe braucht die Befehle Angriff und Rückzug. Das Szenario darf deshalb
+    keine anderen Werte nennen.
 worksheet-question =
     .branch = Welche Stimme ergibt sich aus dem Zweig für { $node }?
     .result = Wie entscheidet sich { $node } also?
@@ -302,8 +344,13 @@ stage-receipt =
 stage-action =
     .a = greift an
     .r = zieht ab
+    .named = wählt { $value }
 stage-traffic = { $count } Nachrichten, zu Pfeilen gebündelt
-stage-mixed = beide Befehle
+stage-mixed =
+    { $hasNames ->
+        [true] verschiedene Befehle
+       *[false] beide Befehle
+    }
 stage-queued = ungesendet
 stage-returning = reitet zurück
 stage-bricks = 1 Block = { $count } Stimmen
@@ -318,21 +365,47 @@ follow-title = welchen Befehl jeder angeblich erhalten hat
     .claim = der Befehl, den { $node } angeblich erhalten hat
 follow-order = der Befehl des Befehlshabers
     .short = der Befehl
-follow-majority = Mehrheit jeder Spalte (R bei Gleichstand)
-    .short = Mehrheit (Gleichstand: R)
+follow-majority = Mehrheit jeder Spalte ({ follow-no-majority })
+    .short =
+        Mehrheit ({ $hasNames ->
+            [true] sonst { $defaultLetter }
+           *[false] Gleichstand: R
+        })
+follow-no-majority =
+    { $hasNames ->
+        [true] sonst { $defaultLetter }
+       *[false] R bei Gleichstand
+    }
 follow-votes = eine Stimme je General
     .short = je eine Stimme
 follow-flat = Jede Nachricht gilt als Stimme.
     .short = Jede Nachricht zählt.
-follow-count = { $a } für Angriff, { $r } für Rückzug
-    .short = { $a } × A, { $r } × R
+follow-count =
+    { $hasNames ->
+        [true] { $counts }
+       *[false] { $a } für Angriff, { $r } für Rückzug
+    }
+    .short =
+        { $hasNames ->
+            [true] { $counts }
+           *[false] { $a } × A, { $r } × R
+        }
+follow-vector =
+    { $isCounted ->
+        [true] Der Vektor ist vollständig.
+       *[false] Der Vektor hat Lücken.
+    }
 follow-waiting = keine Entscheidung
 follow-cell =
     .unknown = noch nicht bekannt
     .majority = Mehrheit aller Kopien des Berichts
 follow-lie = richtig wäre { $held }
-    .flip = { CAPITALIZE($correction) }. Drücke, damit der Verräter das Gegenteil sagt.
-follow-missing = fehlt, zählt als Rückzug
+    .flip = { CAPITALIZE($correction) }. Drücke, damit der Verräter { $hasNames ->
+            [true] { $next }
+           *[false] das Gegenteil
+        } sagt.
+follow-missing = fehlt, zählt als { $default }
+follow-own = { $value } (eigene)
 follow-first-hand = aus erster Hand
 follow-load = Anzahl der Berichte
 follow-blind = { CAPITALIZE($node) } weiß nicht, wer lügt.
@@ -368,11 +441,20 @@ worlds-same = derselbe Posteingang
         }, also auch in Welt { $other }.
     .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
 inbox-of = Posteingang { INFLECT($node, "von") }
-inbox-votes = Stimmen: { $a } × { $attack }, { $r } × { $retreat }
+inbox-votes =
+    Stimmen: { $hasNames ->
+        [true] { $counts }
+       *[false] { $a } × { $attack }, { $r } × { $retreat }
+    }
 inbox-so = also
     .a = Angriff
     .r = Rückzug
-    .tie = Gleichstand,
+    .named = { $value }
+    .tie =
+        { $hasNames ->
+            [true] keine Mehrheit,
+           *[false] Gleichstand,
+        }
 
 event-claim = { $node } sagte { $value }
     .nested = { $node } sagte: { CAPITALIZE($claim) }
@@ -381,7 +463,7 @@ lesson-picture-generals = Posteingang
 
 generals-reason-faulty = Als Verräter ist er an dieses Ergebnis nicht gebunden und kann den übrigen
     Generälen etwas anderes sagen.
-reason-so = Also entscheidet er sich für { $value }.
+reason-so = Also entscheidet er sich { order-preposition } { $value }.
 reason-branches =
     { $count ->
         [one] Zweig
@@ -392,7 +474,7 @@ reason-om =
     .commander = Als Befehlshaber wählt er den Befehl selbst: { $value }.
     .traitor = Der Befehlshaber ist ein Verräter. Er hat deshalb keinen echten Befehl und kann
         senden, was er will.
-    .order = Er hat den Befehl { $value } erhalten.
+    .order = Er hat { order-phrase } { $value } erhalten.
     .waits =
         Bisher { $count ->
             [one] hat ihn 1 Nachricht
@@ -400,14 +482,22 @@ reason-om =
         } rechtzeitig erreicht.
     .silent =
         { CAPITALIZE($who) } { $count ->
-            [one] ließ nicht rechtzeitig von sich hören. Das zählt als Rückzug
-           *[other] ließen nicht rechtzeitig von sich hören. Das zählt jeweils als Rückzug
+            [one] ließ nicht rechtzeitig von sich hören. Das zählt als { $default }
+           *[other] ließen nicht rechtzeitig von sich hören. Das zählt jeweils als { $default }
         }.
     .branch = Ein Zweig enthält alle Berichte darüber, was ein General den anderen gesagt hat. Als
         Stimme des Zweigs zählt { tree-legend.majority }.
     .flat = Er zählt jeden Bericht als eine Stimme.
-    .votes = Das ergibt { $a } × { $attack } und { $r } × { $retreat }.
-    .tie = Ein Gleichstand zählt als Rückzug.
+    .votes =
+        Das ergibt { $hasNames ->
+            [true] { $counts }
+           *[false] { $a } × { $attack } und { $r } × { $retreat }
+        }.
+    .tie =
+        { $hasNames ->
+            [true] Kein Wert hat mehr als die Hälfte der Stimmen. Das zählt als { $default }.
+           *[false] Ein Gleichstand zählt als Rückzug.
+        }
     .tie-order = Bei Gleichstand folgt er dem Befehl, den er erhalten hat.
 reason-receipt = Seine Entscheidung hängt von der letzten Nachricht ab, die er erwartet. Sie wird in
     Runde { $round } gesendet.
@@ -491,16 +581,24 @@ story-relay =
     .overlap = Die Leutnants geben alles so früh wie möglich weiter, daher können sich Runden
         überlappen.
 story-vote =
-    { CAPITALIZE($node) } zählte { $a } × { $attack } und { $r } × { $retreat }{ $isTie ->
-        [true] {" "}(Gleichstand)
+    { CAPITALIZE($node) } zählte { $hasNames ->
+        [true] { $counts }
+       *[false] { $a } × { $attack } und { $r } × { $retreat }
+    }{ $isTie ->
+        [true] {" "}({ story-vote.tie })
        *[false] {""}
     } und entschied sich daher für { $value }.
+    .tie =
+        { $hasNames ->
+            [true] keine Mehrheit
+           *[false] Gleichstand
+        }
     .missing =
         { $count ->
             [one] 1 fehlender Bericht zählt
            *[other] { $count } fehlende Berichte zählen
-        } als Rückzug.
-    .no-order = Es kam kein Befehl an. Das wertet { $node } als { $retreat }.
+        } als { $default }.
+    .no-order = Es kam kein Befehl an. Das wertet { $node } als { $defaultValue }.
 
 ## Signed messages
 
@@ -640,3 +738,132 @@ question-finished = Woher wissen die Generäle, wann sie fertig sind?
         Boten im Gleichschritt, hat jede Runde eine feste Länge. Andernfalls beendet Bivouac den
         Lauf, sobald keine Nachricht mehr unterwegs ist.
     .see = Sehen, wie die letzte Nachricht ankommt
+
+## Every general observes.
+
+om-all-node-name =
+    { $isCustom ->
+        [true] { $name }
+       *[false] { node-general }
+    }
+om-all-node-list =
+    { $isCustom ->
+        [true] { $list }
+       *[false] { generals-node-list }
+    }
+om-all-stage-flip =
+    .order = Die Beobachtung ändern
+om-all-fault-edited =
+    .input = { CAPITALIZE($node) } beobachtet { $value }
+om-all-fault-subject =
+    .order = Was er angeblich beobachtet hat
+om-all-reason-faulty = Als Verräter muss er sich nicht an den Algorithmus halten und kann den übrigen
+    Generälen etwas anderes sagen.
+om-all-graph-column =
+    .votes = Vektor
+om-all-follow-each = Jeder General führt eine solche Tabelle.
+    .short = Eine Tabelle pro General.
+om-all-follow-title = was jeder angeblich beobachtet hat
+    .short = beobachtet von
+    .claim = was { $node } angeblich beobachtet hat
+om-all-follow-order = was er angeblich beobachtet hat
+    .short = Beobachtung
+om-all-follow-votes = sein Vektor: ein Eintrag je General
+    .short = sein Vektor
+observing-own = eigene Beobachtung
+observing-vectors = Unter dem Lager: sein Vektor.
+observing-flags =
+    { $hasPlans ->
+        [true] Fahnen: erst die Beobachtung, dann der Plan.
+       *[false] Fahnen: die Beobachtung.
+    }
+observing-no-ring = Wenn alle beobachten, gibt es keinen Ring, denn er hätte zu viele Pfeile. Wähle
+    einen General aus, um seine Nachrichten zu sehen.
+observing-no-stage = Dieser Lauf hat { $n ->
+        [one] 1 General
+       *[other] { $n } Generäle
+    }. Die Bühne braucht { $min } bis { $max }, um die Berichte an einen General als Tabelle zu
+    zeigen. Die Urteile, der Verlauf und die Details gelten trotzdem für den ganzen Lauf.
+om-all-event-send = { CAPITALIZE($node) } meldete die Beobachtung { $value } an { $peer }.
+    .relay = { generals-event-send.relay }
+    .long = { generals-event-send.long }
+om-all-event-decide =
+    { $hasPlans ->
+        [true] { CAPITALIZE($node) } schloss seinen Vektor ab und wählte den Plan { $value }.
+       *[false] { CAPITALIZE($node) } schloss seinen Vektor ab.
+    }
+om-all-story-generals = Alle Generäle haben den Feind beobachtet. Einigen sich die loyalen darauf, wer
+    was gesehen hat?
+    .bound = Keine Eigenschaft ist verletzt, aber gegen { $traitors } Verräter garantiert der
+        Algorithmus das hier nicht.
+    .nobody = Alle Generäle waren Verräter oder sind ausgefallen.
+om-all-story-assumption =
+    .generals_for_depth = OM({ $m }) toleriert { $traitors } Verräter sicher, wenn es mindestens
+        { $needed } Generäle gibt.
+om-all-story-wrong =
+    .agreement = Die loyalen Generäle haben verschiedene Vektoren.
+    .validity = Ein Vektor gibt die Beobachtung eines loyalen Generals falsch wieder.
+om-all-story-relay =
+    { $round ->
+        [2] Runde 2: Die Generäle geben die erhaltenen Beobachtungen weiter.
+       *[other] Runde { $round }: Die Generäle geben die Berichte aus Runde { $previous } weiter.
+    }
+    .followed = { om-all-story-relay }
+om-all-story-lie =
+    { CAPITALIZE($node) } log: Er hatte { $held } beobachtet, meldete aber { $value } an
+    { $peer }{ story-arrival }
+story-observations = Runde 1: Die Generäle melden einander, was sie beobachtet haben.
+story-vector = { CAPITALIZE($node) } kam auf den Vektor { $vector }.
+    .plan =
+        { $isTie ->
+            [true] Kein Wert hat darin die Mehrheit, also ist der Ersatzwert sein Plan: { $value }.
+           *[false] Sein Plan ist die Mehrheit dieser Einträge: { $value }.
+        }
+    .agreed = Die loyalen Generäle haben alle den Vektor { $vector }.
+    .common-plan =
+        { $isTie ->
+            [true] Kein Wert hat darin die Mehrheit, also ist der Ersatzwert ihr Plan: { $value }.
+           *[false] Ihr Plan ist die Mehrheit dieser Einträge: { $value }.
+        }
+reason-vector = Er hat { $value } beobachtet.
+    .incomplete = Er hat seinen Vektor nicht abgeschlossen.
+    .complete = Sein Vektor ist { $vector }.
+    .rule =
+        Der Eintrag für einen anderen General ist { $m ->
+            [0] das, was dieser ihm gemeldet hat.
+            [1] die Mehrheit aller Berichte über diesen General. Ohne Mehrheit gilt „{ $default }“.
+           *[other] eine Mehrheit von Mehrheiten der Berichte über diesen General. Wo es keine
+                Mehrheit gibt, gilt „{ $default }“.
+        }
+details-vectors = Vektoren der loyalen Generäle
+property-vector-agreement = Je zwei loyale Generäle, die sich entscheiden, haben denselben Vektor.
+property-vector-validity = Im Vektor eines loyalen Generals steht für jeden loyalen General, der nicht
+    ausgefallen ist, dessen Beobachtung.
+    .vacuous = In diesem Lauf sind alle Generäle Verräter oder ausgefallen, oder kein loyaler General
+        hat sich entschieden.
+property-vector-termination = Jeder loyale General schließt seinen Vektor ab, sofern er nicht dauerhaft
+    ausfällt.
+
+about-om-all = { core-algorithms.om-all }
+    .summary = Niemand hat den Befehl. Jeder [general:General] beobachtet den Feind und sendet seine
+        Beobachtung mit OM(m) an die anderen. Am Ende hat jeder einen Vektor mit einem Eintrag für
+        jeden General. Dieses Problem heißt interaktive Konsistenz.
+    .guarantee-1 = [agreement:Übereinstimmung]: Alle loyalen Generäle haben denselben Vektor und damit
+        denselben Plan.
+    .guarantee-2 = [validity:Gültigkeit]: Der Eintrag eines loyalen Generals ist seine Beobachtung.
+        Auch die Einträge der Verräter zählen. Der Plan muss deshalb nicht dem entsprechen, was die
+        meisten loyalen Generäle beobachtet haben.
+    .guarantee-3 = [termination:Terminierung]: Jeder loyale General entscheidet sich nach m + 1
+        [round:Runden].
+    .assumption-1 = Es gibt t [traitor:Verräter], wobei t höchstens m ist. Dann reichen 2t + m + 1
+        Generäle.
+    .assumption-2 = { about-om.assumption-2 }
+    .step-order = Schritt 1. Jeder General sendet seine Beobachtung an alle anderen.
+    .step-relay = Schritt 2. In jeder der nächsten m Runden gibt jeder General die gerade erhaltenen
+        Nachrichten weiter, jeweils an alle, über die sie noch nicht gelaufen sind. Fehlt eine
+        Nachricht, gibt er den Ersatzwert weiter. Das ist Rückzug, sofern das Szenario nicht
+        „unbekannt“ festlegt.
+    .step-fold = Schritt 3. Für jeden anderen General bildet er Ebene für Ebene die
+        [majority:Mehrheit] der Berichte. Hat kein Wert mehr als die Hälfte der Stimmen, gilt der
+        Ersatzwert. Zusammen mit seiner eigenen Beobachtung ergibt das seinen Vektor. Dessen Mehrheit
+        ist sein Plan. Mit dem Ersatzwert „unbekannt“ gibt es keinen Plan.

@@ -3,6 +3,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
+import { hasNamedOrders } from '../../trace/votes.js';
 import { nodePhraseFor } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { fact, section } from '../../views/details/parts.js';
@@ -26,10 +27,11 @@ export const details = {
       facts: [
         queued > 0 && fact(t('details-general.queue'), t('details-all-messages', { all: queued })),
       ],
-      sections: isOral(run)
-        ? html`<details class="part"><summary>${t('counts-title')}</summary>
+      sections:
+        isOral(run) && !hasNamedOrders(run.trace.header)
+          ? html`<details class="part"><summary>${t('counts-title')}</summary>
             ${receivedCountsTable(run, state.now)}</details>`
-        : null,
+          : null,
     };
   },
 

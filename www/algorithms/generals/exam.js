@@ -4,6 +4,7 @@ import { range } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { defaultNode } from '../../trace/run.js';
 import { COMMANDER, isSigned } from './orders.js';
+import { orderArguments } from './values.js';
 
 /** @import { Scene } from '../../views/stage/scene.js' */
 
@@ -59,5 +60,9 @@ export const exam = {
     diagram: (scene) => unsuitabilityText(scene, isSigned(scene) ? [5, 5, 5, 5] : [25, 25]),
     tree: (scene) => treeObstacle(scene, treeOwner(scene)),
   },
-  task: (scene) => t(isSigned(scene) ? 'exam-signed' : 'exam-oral', scene.trace.header.settings),
+  task: (scene) =>
+    t(isSigned(scene) ? 'exam-signed' : 'exam-oral', {
+      ...scene.trace.header.settings,
+      ...orderArguments(scene.trace.header),
+    }),
 };

@@ -8,7 +8,9 @@ import { ORIGIN } from '../../draw/points.js';
 import { boxCenter } from '../../draw/text-layout.js';
 import { t, tFor } from '../../i18n/index.js';
 import { memoizeLast } from '../../trace/memoize.js';
+import { hasNamedOrders, valueName } from '../../trace/votes.js';
 import { nodePhrase } from '../../ui/names.js';
+import { valueLabel } from '../../ui/values.js';
 import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import {
   defineView,
@@ -33,10 +35,10 @@ import { shortName } from './graph/rounds.js';
 import { forecastTable } from './received-counts.js';
 import { inboxTable, resultLine } from './inbox.js';
 import { COMMANDER, hasRelays, hasTree, usesFlatMajority } from './orders.js';
-import { orderName } from './signatures.js';
 import { arrangeCamps } from './stage/layout.js';
 import { treeOwner } from './exam.js';
 import { drawOrder, hideMajorities, shownLevels, treePicture } from './report-tree.js';
+import { orderName, ordersOf } from './values.js';
 
 /** @import { ReportTree } from '../../pkg/types.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
@@ -119,11 +121,15 @@ function treeSection(scene, node, tree, height) {
     directLevel.complete[i] === '1' && !usesFlatMajority(scene)
       ? t('tree-vote', {
           node: nodePhrase(scene.trace.header, from),
-          value: orderName(directLevel.answer[i]),
+          value: orderName(String(valueName(scene.trace.header, Number(directLevel.answer[i])))),
         })
       : [],
   );
-  return html`<p class="inbox-note">${treeLegend(scene, node)}
+  const { header } = scene.trace;
+  const names = hasNamedOrders(header)
+    ? header.values.map((_, i) => html`${valueLabel(header, i)} `)
+    : [];
+  return html`<p class="inbox-note">${treeLegend(scene, node)} ${names}
       ${hiddenLevels > 0 ? t('tree-hidden', { count: hiddenLevels }) : nothing}</p>
     <svg class="diagram tree" role="img" aria-label=${[t('tree-title'), ...(votes ?? [])].join(' ')}></svg>`;
 }
@@ -150,8 +156,7 @@ export function treeLegendEntries({ trace: { header }, index }, tree) {
   const symbol = (/** @type {string} */ value) =>
     legendEntry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
   return [
-    symbol('a'),
-    symbol('r'),
+    ...ordersOf(header).map(symbol),
     index.falseMessages.length > 0 &&
       legendEntry(tFor(header, falseMessageKey(index)), lineSymbol('lie', 10)),
     tree.levels.some(({ heard }) => heard.includes('s')) &&
@@ -168,8 +173,8 @@ export function treeLegendEntries({ trace: { header }, index }, tree) {
 function decisionEntry(scene, { node, levels }) {
   if (levels[0].relays > 0 && !usesFlatMajority(scene)) return false;
   if (!scene.hasAnswers) return { text: t('exam-decision', { order: '____________' }) };
-  const order = scene.trace.header.values[scene.index.decision(scene.now, node) ?? -1];
-  return order !== undefined && { text: t('exam-decision', { order: orderName(order) }) };
+  const order = valueName(scene.trace.header, scene.index.decision(scene.now, node));
+  return order !== null && { text: t('exam-decision', { order: orderName(order) }) };
 }
 
 /**

@@ -7,6 +7,7 @@ import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../draw/values.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { finalOutcome } from '../../trace/messages.js';
+import { valueName } from '../../trace/votes.js';
 import * as icons from '../../ui/icons.js';
 import { nodePhrase } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
@@ -18,7 +19,8 @@ import {
   isSigned,
   messagesTo,
 } from './orders.js';
-import { chainText, inboxAt, orderName, ordersAt, orderSetText } from './signatures.js';
+import { chainText, inboxAt, ordersAt, orderSetText } from './signatures.js';
+import { actionText, orderName } from './values.js';
 import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -27,14 +29,14 @@ import { tallyArguments, votesOf } from './votes.js';
 const LISTED_GENERALS_MAX = 13;
 
 /**
- * Renders an order (attack or retreat) as a chip, or an empty chip if there is no value.
+ * Renders an order as a chip, or an empty chip if there is no value.
  * @param {string | null | undefined} value
  * @param {{ isWord?: boolean, remark?: string | false }} [chipOptions] `isWord` shows the word
  *   instead of the letter, and `remark` says why the order is false
  */
 export function valueChip(value, { isWord, remark } = {}) {
   if (!value) return html`<span class="order-chip"></span>`;
-  return html`<b class="order-chip" data-value=${value} ?data-lie=${remark} ?data-word=${isWord}
+  return html`<b class="order-chip" data-value=${value[0]} ?data-lie=${remark} ?data-word=${isWord}
     ><span class="order-letter" aria-hidden="true">${valueStyle(value).letter}</span
     ><span class="world-long">${orderName(value)}</span
     >${remark ? html`<span class="unseen">, ${remark}</span>` : nothing}</b>`;
@@ -46,7 +48,7 @@ export function valueChip(value, { isWord, remark } = {}) {
  * @returns {unknown}
  */
 export const decisionText = (value) =>
-  html`${t('inbox-so')} <b class="value value-${value}">${t(`inbox-so.${value}`)}</b>`;
+  html`${t('inbox-so')} <b class="value value-${value[0]}">${actionText('inbox-so', value)}</b>`;
 
 /** @typedef {{ from: number, id: number, content: unknown }} Row `id` is a message, or -1 */
 
@@ -67,7 +69,7 @@ function oralRows(run, tick, node) {
     const isMissing =
       vote?.isMissing ?? (usesFlatMajority(run) && run.index.decision(tick, node) !== null);
     const chipOptions = { isWord: true, remark: falsehoodText(run, id) };
-    const chip = valueChip(header.values[vote?.value ?? -1], chipOptions);
+    const chip = valueChip(valueName(header, vote?.value ?? null), chipOptions);
     return { from, id, content: isMissing ? t('stage-missing.short') : chip };
   }
   return senders.filter((from) => from !== node).map(row);
@@ -128,9 +130,9 @@ export function resultLine(run, tick, node) {
   const total = votes
     ? coloredText(t('inbox-votes', votes))
     : orderSetText(ordersAt(run.trace, tick, node));
-  const decision = header.values[run.index.decision(tick, node) ?? -1];
+  const decision = valueName(header, run.index.decision(tick, node));
   return html`<p class="inbox-total"><span>${total}</span>
-    <span>${decision && votes?.isTie ? t('inbox-so.tie') : nothing}
+    <span>${decision && votes?.isTie ? t('inbox-so.tie', votes) : nothing}
       ${decision ? decisionText(decision) : nothing}</span></p>`;
 }
 

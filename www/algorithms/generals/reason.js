@@ -4,7 +4,7 @@
 import { capitalize, formatList, t } from '../../i18n/index.js';
 import { joinSentences } from '../../ui/events.js';
 import { LISTED_NODES_MAX, customNames, nodeLabel, nodesPhrase } from '../../ui/names.js';
-import { valueMarkup, valueText } from '../../ui/values.js';
+import { valueText } from '../../ui/values.js';
 import { liesText, programReason, votesText } from '../../views/details/reason.js';
 import {
   COMMANDER,
@@ -17,6 +17,7 @@ import {
   silenceEvents,
 } from './orders.js';
 import { additionsAt, chainText, ordersAt, orderSetText } from './signatures.js';
+import { orderArguments } from './values.js';
 import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Header } from '../../pkg/types.js' */
@@ -63,11 +64,12 @@ function recursiveTexts({ trace, index }, tick, node) {
       t('reason-om.silent', {
         who: nodesPhrase(header, silentSenders),
         count: silentSenders.length,
+        ...orderArguments(header),
       }),
   );
   const remark = joinSentences(
     isDeep && t('reason-om.branch', { m: Number(header.settings.m) }),
-    missingCount > 0 && t('story-vote.missing', { count: missingCount }),
+    missingCount > 0 && t('story-vote.missing', { count: missingCount, ...orderArguments(header) }),
   );
   return { text, remark };
 }
@@ -90,8 +92,8 @@ function decisionReason(run, tick, node) {
   return joinSentences(
     recursive?.text ?? t('reason-om.flat'),
     t('reason-om.votes', votes),
-    votes.isTie && t(followsOrder ? 'reason-om.tie-order' : 'reason-om.tie'),
-    t('reason-so', { value: valueText(header, run.index.decision(tick, node)) }),
+    votes.isTie && t(followsOrder ? 'reason-om.tie-order' : 'reason-om.tie', votes),
+    t('reason-so', { ...votes, value: valueText(header, run.index.decision(tick, node)) }),
     liesText(run, messagesTo(run, tick, node)),
     recursive?.remark,
   );
@@ -133,7 +135,10 @@ export function explainDecision({ state, run }, node) {
   const { trace, index } = run;
   if (node === COMMANDER) {
     if (index.faults.isByzantine(state.now, node)) return t('reason-om.traitor');
-    const value = valueMarkup(trace.header, generalsReport(run).order ?? null);
+    const value = valueText(
+      trace.header,
+      trace.header.values.indexOf(generalsReport(run).order ?? ''),
+    );
     return t('reason-om.commander', { value });
   }
   if (isSigned(run)) return signedReason(run, state.now, node);
@@ -141,7 +146,11 @@ export function explainDecision({ state, run }, node) {
   if (tick !== null && tick <= state.now) return decisionReason(run, tick, node);
   const order = heldOrder(run, state.now, node);
   return joinSentences(
-    order !== null && t('reason-om.order', { value: valueText(trace.header, order) }),
+    order !== null &&
+      t('reason-om.order', {
+        value: valueText(trace.header, order),
+        ...orderArguments(trace.header),
+      }),
     t('reason-undecided'),
     t('reason-om.waits', { count: index.arrivals(state.now, node).length }),
   );
@@ -174,6 +183,6 @@ function receiptReason(run, tick, node) {
     id === undefined
       ? t('reason-receipt.missing')
       : t('reason-receipt.arrived', { value: valueText(header, messages.value[id]) }),
-    t('reason-so', { value: valueText(header, value) }),
+    t('reason-so', { value: valueText(header, value), hasNames: false }),
   );
 }

@@ -4,15 +4,18 @@
 // circles on its path are expanded.
 
 import { extent, sum } from 'd3-array';
-import { addRoundedRect, drawValueSymbol } from '../../draw/glyphs.js';
-import { boxAround } from '../../draw/text-layout.js';
+import { addRoundedRect, drawCenteredText, drawValueSymbol } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
+import { boxAround, FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
+import { hasNamedOrders, valueName } from '../../trace/votes.js';
 import { highlightStyle } from '../../views/stage/scene.js';
 import { drawOutline } from '../../views/stage/targets.js';
 import { beginsWith, branchInTree, branchName, hasBranches } from './branch.js';
 import { shortName } from './graph/rounds.js';
 import { usesFlatMajority } from './orders.js';
+import { outcomeLetter } from './values.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { Level, ReportTree } from '../../pkg/types.js' */
@@ -31,6 +34,8 @@ import { usesFlatMajority } from './orders.js';
 const LEAF_ROW_HEIGHT = { min: 12, max: 24 };
 /** The height of an inner circle, with its votes above and its sender below, in px. */
 const INNER_ROW_HEIGHT = 54;
+/** A smaller circle, in px, has no room for the name of a value. */
+const NAMED_RADIUS_MIN = 8;
 const MARGIN = { x: 24, y: 4, right: 76 };
 /** With a selected branch, the tree has fewer rows and longer labels. In px. */
 const BRANCH_LAYOUT = { row: 32, right: 100 };
@@ -239,19 +244,23 @@ function drawHighlight(pen, scene, { x, y, message }, r) {
 }
 
 /**
- * Draws an order as a coloured circle with the value's shape.
+ * Draws an order as a coloured circle with the value's shape, or with its name if it has one and
+ * there is room.
  * @param {Pen} pen
  * @param {string} value
  * @param {Point & { r: number }} circle
  */
 export function drawOrder(pen, value, { x, y, r }) {
-  pen.ellipse(x, y, r).paint(`sure.${value}`);
-  drawValueSymbol(pen, value, x, y, 0.56 * r, 'surface');
+  const name = r >= NAMED_RADIUS_MIN && !['a', 'r'].includes(value) && outcomeLetter(value);
+  const halfWidth = name ? Math.max(r, estimateTextWidth(name, FONT_SIZE_MIN, 700) / 2 + 2) : r;
+  pen.ellipse(x, y, halfWidth, r).paint(`sure.${value}`);
+  if (name) drawCenteredText(pen, name, { x, y }, 'flag-text');
+  else drawValueSymbol(pen, value, x, y, 0.56 * r, 'surface');
 }
 
 /**
  * Draws one circle of the tree. A majority is empty until all of its votes are certain. In a
- * majority, a missing message counts as retreat.
+ * majority, a missing message counts as the default value, which has the number 0.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {TreeNode} report
@@ -259,13 +268,14 @@ export function drawOrder(pen, value, { x, y, r }) {
  * @param {Branch | null} branch
  */
 function drawReport(pen, scene, { level, i, path, x, y, isMajority, isLeaf }, r, branch) {
-  const vote = level.heard[i] === 's' && !usesFlatMajority(scene) ? 'r' : level.heard[i];
+  const vote = level.heard[i] === 's' && !usesFlatMajority(scene) ? '0' : level.heard[i];
   const majority = level.complete[i] === '1' ? level.answer[i] : '-';
-  const value = isMajority ? majority : vote;
-  if ('ar'.includes(value)) drawOrder(pen, value, { x, y, r });
+  const value = valueName(scene.trace.header, Number(isMajority ? majority : vote));
+  if (value) drawOrder(pen, value, { x, y, r });
   else pen.ellipse(x, y, r).paint('empty-disc');
   const sender = shortName(scene, level.from[i]);
-  const votes = isMajority && value !== '-' ? `${level.attack[i]} : ${level.retreat[i]}` : '';
+  const isCounted = isMajority && value && !hasNamedOrders(scene.trace.header);
+  const votes = isCounted ? `${level.attack[i]} : ${level.retreat[i]}` : '';
   if (isLeaf && !isMajority && branch && beginsWith(path, branch.path)) {
     const source = t(path.length > branch.path.length ? 'tree-source.relayed' : 'tree-source', {
       node: shortName(scene, branch.commander),

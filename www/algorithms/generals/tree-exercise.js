@@ -4,6 +4,7 @@
 
 import { sort } from 'd3-array';
 import { capitalize, t } from '../../i18n/index.js';
+import { hasNamedOrders } from '../../trace/votes.js';
 import { nodePhrase } from '../../ui/names.js';
 import { valueMarkup } from '../../ui/values.js';
 import { withLegend } from '../../views/stage/legend.js';
@@ -96,6 +97,7 @@ function majorityBlank(scene, kind, { node, votes, result }) {
 export function treeExercise(scene, node) {
   const unfairness = treeObstacle(scene, node);
   if (unfairness) return unfairness;
+  if (hasNamedOrders(scene.trace.header)) return t('worksheet-named');
   const { trace, index, now } = scene;
   const recorded = votesOf(trace).list(now, node);
   const votes = recorded.map(({ from, value }) => ({ from, order: trace.header.values[value] }));

@@ -16,6 +16,7 @@ import {
   isEditable,
   parseParams,
   isSameRunScenario,
+  splitList,
   withParams,
 } from '../../trace/scenario.js';
 import { costCard } from '../../ui/cost.js';
@@ -90,6 +91,17 @@ function initialText({ scenario, opened, preview }) {
 const errorLine = (error) => html`<b class="lie">${withKeyAsCode(errorText(error), error.key)}</b>`;
 
 /**
+ * Returns the options of a setting that has a drop-down list, or null if it has a text field.
+ * @param {Param['kind']} kind
+ * @param {ParsedScenario} parsed
+ */
+function choicesOf(kind, { values }) {
+  if (kind.type === 'choice_or_value' && values.values)
+    return [...splitList(values.values), 'random'];
+  return kind.type === 'choice' || kind.type === 'choice_or_value' ? kind.values : null;
+}
+
+/**
  * Renders the field of one parameter. An empty field shows the default as its placeholder.
  * @param {SettingsForm} form
  * @param {Param} param
@@ -101,13 +113,13 @@ function field({ explicitValues, parsed, errors, change }, { key, kind }) {
   const value = explicitValues[key] ?? defaultValue;
   const label = settingLabel(parsed, key);
   const repeatsLabel = label.toLowerCase().replaceAll(' ', '_') === key;
-  const input =
-    kind.type === 'choice'
-      ? html`<select id="field-${key}" class="field" aria-describedby="note-${key}" @change=${edit}>
-          ${selectOptions([...new Set([...kind.values, value])], value, (option) =>
+  const choices = choicesOf(kind, parsed);
+  const input = choices
+    ? html`<select id="field-${key}" class="field" aria-describedby="note-${key}" @change=${edit}>
+          ${selectOptions([...new Set([...choices, value])], value, (option) =>
             option ? optionLabel(parsed, key, option) : '',
           )}</select>`
-      : html`<input id="field-${key}" class="field" autocomplete="off" spellcheck="false"
+    : html`<input id="field-${key}" class="field" autocomplete="off" spellcheck="false"
           aria-describedby="note-${key}" aria-invalid=${error !== undefined} placeholder=${defaultValue}
           .value=${live(explicitValues[key] ?? '')} @input=${edit}>`;
   return html`<div class="setting">

@@ -76,7 +76,7 @@ reason-program =
     .takes = Er hat zum Zeitpunkt { $time } den Wert { $value } angenommen.
     .cause = Auslöser war dieses Ereignis: { $event }
     .timer = In diesem Moment lief sein Timer „{ $name }“ ab.
-details-conflict = Der Befehlshaber hat zwei verschiedene Befehle geschickt.
+details-conflict = Der Befehlshaber hat verschiedene Befehle geschickt.
 details-all-messages =
     { $all ->
         [one] 1 Nachricht

@@ -77,7 +77,7 @@ reason-program =
     .takes = It adopted the value { $value } at { $time }.
     .cause = This was triggered by the following event: { $event }
     .timer = Its timer “{ $name }” fired at that moment.
-details-conflict = The commander has sent two different orders.
+details-conflict = The commander has sent different orders.
 details-all-messages =
     { $all ->
         [one] 1 message

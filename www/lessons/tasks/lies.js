@@ -6,7 +6,7 @@ import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { lieEntry, faultyMessageGroups } from '../../store/fault-schedule.js';
 import { parseParams, splitList } from '../../trace/scenario.js';
-import { scheduleValueCode } from '../../trace/votes.js';
+import { valueNames } from '../../trace/votes.js';
 import { disclosure } from '../../ui/buttons.js';
 import { lieToggles, roundHeading, groupSubject } from '../../ui/lies.js';
 import { nodeHeading } from '../../ui/names.js';
@@ -131,12 +131,13 @@ function hasLabelForEachLie(store, task) {
  */
 function toggleLie(task, control, { trace: { header } }, { target, says, isChosen }) {
   const chosen = splitList(control.state().settings.schedule);
-  const possible = [says, 'x', ...header.values].map((value) =>
-    lieEntry(target, scheduleValueCode(header, value)),
+  const possible = [says, null, ...valueNames(header)].map((value) =>
+    lieEntry(header, target, value),
   );
   const others = chosen.filter((lie) => !possible.includes(lie));
-  const falseValue = isChosen ? says : (header.values.find((value) => value !== says) ?? says);
-  const next = others.length < chosen.length ? others : [...others, lieEntry(target, falseValue)];
+  const falseValue = isChosen ? says : (valueNames(header).find((value) => value !== says) ?? says);
+  const next =
+    others.length < chosen.length ? others : [...others, lieEntry(header, target, falseValue)];
   changeSettings(task, control, { schedule: next.join(',') }, countingTries(task, control));
 }
 

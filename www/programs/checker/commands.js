@@ -148,7 +148,8 @@ export function createCheckerCommands(
     const parse = async (/** @type {string} */ text) =>
       (await pool.request({ parse: { text, file: true } })).parsed;
     // The search draws the commander's order from the seed, so another seed would change it.
-    const order = (await parse(found))?.order === 'r' ? 'retreat' : null;
+    const given = (await parse(found))?.order ?? 'a';
+    const order = given === 'a' ? null : given === 'r' ? 'retreat' : given;
     const scenario = withParams(withoutParams(found, SEARCH_KEYS), { order });
     const after = await parse(scenario);
     if (!ui || !before || !after || !report || state().opened !== opened) return false;

@@ -50,7 +50,8 @@ export function scenarioToCheck(state) {
   const hasList = !/^\d*$/.test(values);
   const isElection = model.problem === 'election';
   const checkerChosenKeys = ['c', 'order', 'shares', 'messengers'];
-  if (isElection || hasList || /^[a-h,]*$/.test(inputs)) checkerChosenKeys.push('inputs');
+  if (!isProgram || isElection || hasList || /^[a-h,]*$/.test(inputs))
+    checkerChosenKeys.push('inputs');
   if (isElection && hasList) checkerChosenKeys.push('values');
   // If `power` is a single number, it is the mining power of the faulty nodes. The checker has yet
   // to choose those nodes, so remove the setting.

@@ -242,6 +242,7 @@ export function planSweep(scenario, parsed, offer, choice) {
   return {
     algorithm: parsed.algorithm,
     family: parsed.family,
+    values: parsed.values,
     axes,
     sweep,
     stageCell,

@@ -2,17 +2,22 @@
 // a table of what the generals counted. Panels wrap like words in a paragraph, and are as large as
 // the space allows.
 
+import { range } from 'd3-array';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { pointsOnUnitCircle } from '../../../draw/points.js';
 import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
+import { hasNamedOrders } from '../../../trace/votes.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { cacheRoutes, straightRoute } from '../../../views/stage/route.js';
 import { COMMANDER, usesFlatMajority, isOral, isSigned } from '../orders.js';
+import { letterWidth } from '../values.js';
+import { largestBundle, shownRounds } from './form.js';
 import { executionGraph } from './rounds.js';
 
 /** @import { Box, Size } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
+/** @import { Form } from './form.js' */
 /** @import { Round } from './rounds.js' */
 
 /** @typedef {ReturnType<typeof layOutGraph>} GraphLayout */
@@ -22,8 +27,6 @@ import { executionGraph } from './rounds.js';
  * @typedef {Box & { round: Round | null, hasNames: boolean }} Panel
  */
 
-/** With more generals than this, a round is drawn as a matrix instead of a ring of arrows. */
-const RING_GENERALS_MAX = 5;
 export const MARGIN = 10;
 export const NODE_RADIUS = 16;
 /** The height of a line of text, in px. */
@@ -44,11 +47,14 @@ const ARROW_OFFSET = 7;
  */
 const SQUARE_SIDE = { max: 60, usual: 19, min: 12 };
 /**
- * When a round is drawn as a ring of generals, its panel must be at least this large, in px, so
- * that the discs of all messages fit. Indexed by the number of generals.
+ * When a round is drawn as a ring of generals, its panel is usually at least this large, in px. Indexed by
+ * the number of generals. Each general beyond this list adds `RING_SIDE.step`.
  */
-const RING_SIDE_MIN = [0, 130, 130, 170, 215, 300];
-const RING_SIDE_MAX = 380;
+const RING_SIDES = [0, 130, 130, 170, 215, 300, 330, 360];
+/** A ring of OM(m) with one message per arrow may shrink to the share `tight` to avoid scrolling. */
+const RING_SIDE = { max: 380, step: 60, tight: 0.76 };
+/** The radius of the disc for a message on an arrow, in px, unless a value's name needs more. */
+const DISC_RADIUS = 9;
 /**
  * Sizes for SM(m), in px. Its tags need a larger arrow offset (`lane`) than discs do, and with
  * three or more signers each panel grows by `side`.
@@ -70,16 +76,24 @@ const TABLE_ROW_HEIGHT = 28;
 export const hasVotes = (run) => isOral(run) && !usesFlatMajority(run);
 
 /**
+ * The width of a square or disc that can hold the name of any value, in px. 0 for attack and retreat,
+ * which can be told apart by their shades if there is no room for a letter.
+ * @param {Run} run
+ */
+const nameRoom = ({ trace: { header } }) =>
+  hasNamedOrders(header) ? Math.ceil(letterWidth(header)) + 4 : 0;
+
+/**
  * Returns the subtitle of a round's panel. It describes the round's messages, or says how many of
  * them one square represents.
  * @param {Run} run
  * @param {Round} round
+ * @param {boolean} isMatrix
  */
-export function roundSubtitle(run, { number, bundles }) {
+export function roundSubtitle(run, { number, bundles }, isMatrix) {
   if (isSigned(run)) return t('graph-round.signed', { number });
   if (!isOral(run)) return t('stage-receipt', { number: number - 1 });
-  if (number <= 2 || run.trace.header.n <= RING_GENERALS_MAX)
-    return t('graph-round.says', { number });
+  if (number <= 2 || !isMatrix) return t('graph-round.says', { number });
   const counts = bundles.map(({ ids }) => ids.length);
   return t('graph-round.count', {
     count: Math.max(0, ...counts),
@@ -89,13 +103,13 @@ export function roundSubtitle(run, { number, bundles }) {
 
 /**
  * @param {Run} run
+ * @param {{ rounds: Round[], isMatrix: boolean }} content
  * @param {number} width
  * @param {number} side the side of a matrix square or of a ring panel, in px
  */
-function wrapPanels(run, width, side) {
-  const { rounds, receivers } = executionGraph(run);
-  const isMatrix = run.trace.header.n > RING_GENERALS_MAX;
-  const row = isMatrix ? side : TABLE_ROW_HEIGHT;
+function wrapPanels(run, { rounds, isMatrix }, width, side) {
+  const { receivers } = executionGraph(run);
+  const row = isMatrix ? side : Math.max(TABLE_ROW_HEIGHT, nameRoom(run));
   /**
    * If the matrix's columns are narrow, the names of the senders above them alternate between two
    * lines so that they do not overlap.
@@ -109,7 +123,7 @@ function wrapPanels(run, width, side) {
     if (!round) return { width: tableWidth, height: row * receivers.length + LINE_HEIGHT + 4 };
     if (!isMatrix)
       return { width: side, height: (side * (1 + UPPER_RING_HEIGHT_RATIO)) / 2 + NODE_RADIUS / 2 };
-    const min = estimateTextWidth(roundSubtitle(run, round), FONT_SIZE_MIN);
+    const min = estimateTextWidth(roundSubtitle(run, round, isMatrix), FONT_SIZE_MIN);
     return { width: Math.max(side * round.senders.length, min), height: row * receivers.length };
   }
   /** @type {Panel[]} */
@@ -159,28 +173,59 @@ function layOutRing(n, side, lane) {
 }
 
 /**
+ * Returns the sides that a square or a ring may have, in px. It shrinks below `usual` only to fit the
+ * width, down to `min`, or to fit all of the graph into view, down to `tight`.
+ * @param {Run} run
+ * @param {boolean} isMatrix
+ * @param {number} discRadius
+ */
+function sideLimits(run, isMatrix, discRadius) {
+  if (isMatrix) {
+    const usual = Math.max(SQUARE_SIDE.usual, nameRoom(run));
+    return {
+      max: SQUARE_SIDE.max,
+      usual,
+      tight: usual,
+      min: nameRoom(run) ? usual : SQUARE_SIDE.min,
+    };
+  }
+  const { n } = run.trace.header;
+  const listed = Math.min(n, RING_SIDES.length - 1);
+  const usual =
+    Math.round(
+      (RING_SIDES[listed] + RING_SIDE.step * (n - listed)) * Math.sqrt(discRadius / DISC_RADIUS),
+    ) + (isSigned(run) && executionGraph(run).rounds.length > 2 ? SIGNED_SIZES.side : 0);
+  const isSparse = isOral(run) && n <= 5 && largestBundle(run) === 1;
+  const tight = isSparse ? Math.round(RING_SIDE.tight * usual) : usual;
+  return { max: Math.max(usual, RING_SIDE.max), usual, tight, min: usual };
+}
+
+/**
  * Lays out the execution graph at the largest size that fits.
  * @param {Run} run
  * @param {Size} room the available space. The graph overflows if shrinking it further would make it
  *   illegible
+ * @param {Form} form
  */
-export function layOutGraph(run, room) {
-  const { n } = run.trace.header;
-  const ringSide =
-    RING_SIDE_MIN[n] +
-    (isSigned(run) && executionGraph(run).rounds.length > 2 ? SIGNED_SIZES.side : 0);
-  const { max, usual, min } =
-    n > RING_GENERALS_MAX
-      ? SQUARE_SIDE
-      : { max: Math.max(ringSide, RING_SIDE_MAX), usual: ringSide, min: ringSide };
-  for (let side = max; ; side--) {
-    const layout = wrapPanels(run, room.width, side);
-    const { width, height } = layout.size;
-    const fits = width <= room.width && (height <= room.height || side <= usual);
-    if (fits || side === min)
-      return {
-        ...layout,
-        ...layOutRing(n, side, isSigned(run) ? SIGNED_SIZES.lane : ARROW_OFFSET),
-      };
-  }
+export function layOutGraph(run, room, { isMatrix, focus }) {
+  const rounds = shownRounds(run, focus);
+  const discRadius = Math.max(DISC_RADIUS, nameRoom(run) / 2);
+  const { max, usual, tight, min } = sideLimits(run, isMatrix, discRadius);
+  const wrap = (/** @type {number} */ side) =>
+    wrapPanels(run, { rounds, isMatrix }, room.width, side);
+  /** @type {(from: number, to: number, height: number) => number | undefined} */
+  const largestSide = (from, to, height) =>
+    range(from, to - 1, -1).find((side) => {
+      const { size } = wrap(side);
+      return size.width <= room.width && size.height <= height;
+    });
+  const side = largestSide(max, tight, room.height) ?? largestSide(usual, min, Infinity) ?? min;
+  const lane = isSigned(run) ? SIGNED_SIZES.lane : ARROW_OFFSET + (discRadius - DISC_RADIUS) / 2;
+  return {
+    ...wrap(side),
+    ...layOutRing(run.trace.header.n, side, lane),
+    bundles: rounds.flatMap(({ bundles }) => bundles),
+    focus,
+    discRadius,
+  };
 }

@@ -1,24 +1,16 @@
-// Draws the symbols and labels for orders and generals. They appear in the execution graph's table
+// Draws the symbols and labels for generals. They appear in the execution graph's table
 // and in its panel for each round.
 
-import { drawCross, drawMask } from '../../../draw/glyphs.js';
-import { valueStyle } from '../../../draw/values.js';
+import { addRoundedRect, drawCross, drawMask } from '../../../draw/glyphs.js';
+import { highlightStyle } from '../../../views/stage/scene.js';
 import { LINE_HEIGHT } from './layout.js';
 import { shortName } from './rounds.js';
 
-/** @import { Pen, Point } from '../../../draw/pen.js' */
+/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { Round } from './rounds.js' */
 
 /** @typedef {Scene & { layout: { row: number, isStaggered: boolean } }} Table `row` is in px */
-
-export const ORDERS = ['a', 'r'];
-
-/**
- * The letter of an order, or a cross for `lost`.
- * @param {string} outcome
- */
-export const outcomeLetter = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
 
 /**
  * Returns a general's fault: `crashed`, `traitor`, or null if it has none.
@@ -68,4 +60,20 @@ export function drawColumnName(pen, graph, { id, column }, round) {
   };
   pen.text(shortName(graph, id), at.x, at.y, nameStyle(graph, id, round));
   return at;
+}
+
+/**
+ * Draws a general's symbol or name, in a group that selects the general when clicked.
+ * @param {Pen} pen
+ * @param {Scene} graph
+ * @param {number} node
+ * @param {Box} box
+ * @param {() => void} draw
+ */
+export function drawSelectable(pen, graph, node, box, draw) {
+  const highlight = highlightStyle(graph, 'node', node);
+  pen.group({ data: { node } }, () => {
+    draw();
+    if (highlight) addRoundedRect(pen, box).paint(highlight);
+  });
 }

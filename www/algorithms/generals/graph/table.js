@@ -6,11 +6,13 @@ import { addRect } from '../../../draw/glyphs.js';
 import { boxAround, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { formatNumber, t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
+import { valueName } from '../../../trace/votes.js';
 import { COMMANDER, isSigned } from '../orders.js';
-import { orderName, ordersAt, orderSetText } from '../signatures.js';
+import { ordersAt, orderSetText } from '../signatures.js';
+import { orderName, ordersOf, outcomeLetter, tileStyle } from '../values.js';
 import { votesOf } from '../votes.js';
 import { COLUMN_WIDTHS, hasVotes, LINE_HEIGHT } from './layout.js';
-import { drawColumnName, drawFault, faultIn, outcomeLetter, ORDERS } from './marks.js';
+import { drawColumnName, drawFault, faultIn } from './marks.js';
 import { executionGraph } from './rounds.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -41,7 +43,7 @@ export function drawDecisions(pen, graph, x) {
   executionGraph(run).receivers.forEach((id, row) => {
     const y = layout.row * (row + 0.5);
     const fault = faultIn(graph, id, null);
-    const order = !fault && trace.header.values[index.decision(now, id) ?? -1];
+    const order = !fault && valueName(trace.header, index.decision(now, id));
     if (order) pen.text(orderName(order), x, y + 4, `tag-text.${order}`);
     else drawFault(pen, fault, { x, y });
   });
@@ -123,7 +125,7 @@ export function drawVoteSquares(pen, graph, marksDiagonal = false) {
     (faultIn(graph, receivers[row], null) ? [] : votes).map((vote, column) => ({
       x: side * (column + 0.5),
       y: side * (row + 0.5),
-      order: hasAnswers && vote && vote.tick <= now && trace.header.values[vote.value],
+      order: hasAnswers && vote && vote.tick <= now && valueName(trace.header, vote.value),
     })),
   );
   /** @type {(style: string, applies: (square: (typeof squares)[0]) => boolean) => void} */
@@ -132,10 +134,12 @@ export function drawVoteSquares(pen, graph, marksDiagonal = false) {
     pen.paint(style);
   }
   paint('ground', ({ order }) => !order);
-  for (const one of ORDERS) paint(`order-${one}`, ({ order }) => order === one);
+  for (const one of ordersOf(trace.header))
+    paint(tileStyle('order', one), ({ order }) => order === one);
   if (marksDiagonal) paint('own-vote', ({ x, y }) => x === y);
   for (const { x, y, order } of squares)
-    if (order && !isStaggered) pen.text(outcomeLetter(order), x, y + 4.3, `letter-${order}`);
+    if (order && !isStaggered)
+      pen.text(outcomeLetter(order), x, y + 4.3, tileStyle('letter', order));
   for (const { column, isEqual } of traitorColumns(graph)) {
     // The traitor's own row is empty, and so has room for the sign.
     const middle = side * (column + 0.5);
@@ -171,7 +175,7 @@ function drawCounts(pen, { run, trace, index, now, layout, hasAnswers }) {
   const heard = executionGraph(run).receivers.map((id) => index.receivedCounts(now, id));
   const bottom = layout.row * heard.length;
   pen.text(t('graph-column.heard'), COLUMN_WIDTHS.heard, -LINE_HEIGHT - 4, 'graph-name');
-  ORDERS.forEach((order, i) => {
+  ordersOf(trace.header).forEach((order, i) => {
     const x = COLUMN_WIDTHS.heard * (i + 0.5);
     pen.text(outcomeLetter(order), x, -4, `tag-text.${order}`);
     if (!hasAnswers) return;

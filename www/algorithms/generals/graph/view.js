@@ -5,6 +5,7 @@ import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { memoizeLast } from '../../../trace/memoize.js';
 import { messageName } from '../../../ui/names.js';
+import { choiceButtons } from '../../../ui/setting-fields.js';
 import { coloredText, valueText } from '../../../ui/values.js';
 import {
   defineView,
@@ -19,14 +20,9 @@ import { buildScene } from '../../../views/stage/scene.js';
 import { falsehoodText, isSigned } from '../orders.js';
 import { chainText, shownFate } from '../signatures.js';
 import { bundleAt, drawGraph, graphFigure } from './draw.js';
+import { formOf, hasBothForms } from './form.js';
 import { layOutGraph } from './layout.js';
-import {
-  selectedBundle,
-  endedMessages,
-  executionGraph,
-  messageOutcome,
-  shortName,
-} from './rounds.js';
+import { selectedBundle, endedMessages, messageOutcome, shortName } from './rounds.js';
 import { FIGURE_SIZE } from '../../../ui/picture.js';
 
 /** @import { Size } from '../../../draw/pen.js' */
@@ -34,14 +30,15 @@ import { FIGURE_SIZE } from '../../../ui/picture.js';
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Picture } from '../../../ui/picture.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
+/** @import { Graph } from './draw.js' */
 /** @import { Bundle } from './rounds.js' */
 
-/** The height of the hint line below the graph, in px. */
-const HINT_HEIGHT = 32;
+/** The height of the hint and the switch below the graph, in px. */
+const HINT_HEIGHT = 40;
 
-const layoutFor = memoizeLast(
-  (/** @type {Run} */ run, /** @type {number} */ width, /** @type {number} */ height) =>
-    layOutGraph(run, { width, height }),
+/** @type {(run: Run, width: number, height: number, isMatrix: boolean, focus: number | null) => Graph['layout']} */
+const layoutFor = memoizeLast((run, width, height, isMatrix, focus) =>
+  layOutGraph(run, { width, height }, { isMatrix, focus }),
 );
 
 /**
@@ -50,7 +47,10 @@ const layoutFor = memoizeLast(
  */
 function currentGraph(store, { width, height }) {
   const run = store.run();
-  return run && { ...buildScene(run, store.state()), layout: layoutFor(run, width, height) };
+  if (!run) return null;
+  const scene = buildScene(run, store.state());
+  const { isMatrix, focus } = formOf(scene);
+  return { ...scene, layout: layoutFor(run, width, height, isMatrix, focus) };
 }
 
 /**
@@ -70,7 +70,7 @@ export function picture(store, graphSpace) {
  * @returns {Picture}
  */
 export const figure = (scene) =>
-  graphFigure({ ...scene, layout: layOutGraph(scene.run, FIGURE_SIZE) });
+  graphFigure({ ...scene, layout: layOutGraph(scene.run, FIGURE_SIZE, formOf(scene)) });
 
 /**
  * Renders a message's relay path and value, as an item in the list below the execution graph.
@@ -92,26 +92,47 @@ export function messageItem(scene, id) {
     ><span>${coloredText(text)}</span></button></li>`;
 }
 
-/** @param {Scene | null} scene */
-function messageList(scene) {
+/**
+ * Renders the switch between arrows and the matrix, if the run can be drawn in both forms.
+ * @param {Graph | null} graph
+ * @param {Store} store
+ */
+const formSwitch = (graph, store) =>
+  graph && hasBothForms(graph.run) && !graph.rules.followsStory
+    ? choiceButtons(
+        t('graph-form'),
+        ['arrows', 'matrix'],
+        graph.layout.isMatrix ? 'matrix' : 'arrows',
+        (form) => t(`graph-form.${form}`),
+        (form) => store.dispatch({ type: 'stage', options: { form } }),
+      )
+    : nothing;
+
+/**
+ * @param {Graph | null} scene
+ * @param {Store} store
+ */
+function messageList(scene, store) {
   const bundle = scene && selectedBundle(scene);
   const title = bundle
     ? html`<b>${t('graph-round', { number: bundle.round })}: ${messageName(scene.trace, bundle.ids[0])}</b>`
-    : t('graph-hint');
-  return html`<p role="status">${title}</p>
+    : t(
+        scene && hasBothForms(scene.run) && !scene.layout.isMatrix
+          ? 'graph-hint.arrows'
+          : 'graph-hint',
+      );
+  return html`<div class="graph-bar"><p role="status">${title}</p>${formSwitch(scene, store)}</div>
     <ul>${bundle ? endedMessages(scene, bundle).map((id) => messageItem(scene, id)) : nothing}</ul>`;
 }
 
 /**
  * Returns the bundle (the messages from one general to another in one round) that an arrow key
  * selects. Left and right step through all bundles; up and down keep the same sender.
- * @param {Scene} scene
+ * @param {Graph} scene
  * @param {string} key an arrow key
  */
 function bundleAfter(scene, key) {
-  const drawnBundles = executionGraph(scene.run).bundles.filter(
-    (one) => endedMessages(scene, one).length > 0,
-  );
+  const drawnBundles = scene.layout.bundles.filter((one) => endedMessages(scene, one).length > 0);
   if (['ArrowLeft', 'ArrowUp'].includes(key)) drawnBundles.reverse();
   const selected = selectedBundle(scene);
   const laterBundles = drawnBundles.slice(drawnBundles.findIndex((one) => one === selected) + 1);
@@ -130,6 +151,12 @@ export const mount = defineView((host) => {
     const { width, height, scale } = measurePictureArea(el);
     return { width, height: height - HINT_HEIGHT, scale };
   }
+  /** Keeps the graph limited to the same lieutenant when one of its messages is selected. */
+  function keepFocus() {
+    const around = currentGraph(store, graphSpace())?.layout.focus?.toString();
+    if (around !== store.state().stage.around)
+      store.dispatch({ type: 'stage', options: { around } });
+  }
   /** @param {Bundle} [bundle] */
   const select = (bundle) =>
     store.dispatch({
@@ -139,6 +166,7 @@ export const mount = defineView((host) => {
 
   /** @param {MouseEvent} event */
   function onClick(event) {
+    keepFocus();
     if (targetOfEvent(event)) return selectClicked(store, event);
     const graph = currentGraph(store, graphSpace());
     if (graph) select(bundleAt(graph, pointerPosition(query('svg'), event, graphSpace().scale)));
@@ -149,18 +177,19 @@ export const mount = defineView((host) => {
     const graph = currentGraph(store, graphSpace());
     if (!graph || !event.key.startsWith('Arrow') || event.altKey) return;
     event.preventDefault();
+    keepFocus();
     select(bundleAfter(graph, event.key));
   }
 
   return {
     responsive: true,
-    reads: ['now', 'selection', 'hover', store.run],
+    reads: ['now', 'selection', 'hover', 'stage', store.run],
     render: () => html`<div class="graph" role="application" tabindex="0"
         aria-label=${t('graph-title')} @click=${onClick} @keydown=${onKey}
         ><svg class="diagram" role="img" aria-label=${t('generals-view-diagram')}></svg></div>
       <div class="graph-messages small"
-        @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
-        >${messageList(currentGraph(store, graphSpace()))}</div>`,
+        @click=${(/** @type {Event} */ event) => targetOfEvent(event) && selectClicked(store, event)}
+        >${messageList(currentGraph(store, graphSpace()), store)}</div>`,
     updated({ rules, now }, previous) {
       paint(query('svg'), picture(store, graphSpace()), graphSpace().scale);
       // When the Story ends, scroll down to the table of results, which may be out of view on

@@ -5,7 +5,7 @@
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
-import { literalOf, sentValue } from '../../../trace/votes.js';
+import { hasNamedOrders, literalOf, sentValue } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
 import { nodePhrase } from '../../../ui/names.js';
 import { hasVotes } from '../graph/layout.js';
@@ -20,11 +20,12 @@ import { drawVoteTable } from './vote-table.js';
 const LIEUTENANTS = [1, 2];
 
 /**
- * Whether a world is drawn as a triangle. That picture cannot show signatures, so SM(m) keeps its
- * ordinary stage.
+ * Whether a world is drawn as a triangle. That picture cannot show signatures or named values, so
+ * such a run keeps its ordinary stage.
  * @param {World} world
  */
-const isTriangle = ({ run, groupSize }) => !isSigned(run) && run.trace.header.n === 3 * groupSize;
+const isTriangle = ({ run, groupSize }) =>
+  !isSigned(run) && !hasNamedOrders(run.trace.header) && run.trace.header.n === 3 * groupSize;
 
 /** @type {WorldParts} */
 export const world = {
@@ -57,17 +58,17 @@ export const world = {
  * @param {number} node a lieutenant, or a group that acts as one
  * @param {string} [shortTitle] the heading where there is little room
  */
-function worldInbox(world, node, shortTitle = roleName(node)) {
+function worldInbox(world, node, shortTitle = roleName(world.run, node)) {
   const { run, tick, groupSize } = world;
   if (run.index.faults.isByzantine(tick, node * groupSize)) {
     return html`<div class="world-no-inbox"><span class="world-long">${t('worlds-no-rule')}</span></div>`;
   }
   const row = (/** @type {number} */ from) => html`<li>
-    <span class="world-long">${roleName(from)}</span>
+    <span class="world-long">${roleName(run, from)}</span>
     <span class="world-short" aria-hidden="true">${from === 0 ? icons.crown : from}</span>
     ${valueChip(firstMessage(world, from, node)?.value, { isWord: true })}</li>`;
   const decision = valueAsOrder(run, run.index.decision(tick, node * groupSize));
-  return html`<div class="world-inbox" role="group" aria-label=${t('inbox-of', { node: roleName(node) })}>
+  return html`<div class="world-inbox" role="group" aria-label=${t('inbox-of', { node: roleName(run, node) })}>
     <b aria-hidden="true"><span class="world-long">${t('inbox-title')}</span
       ><span class="world-short">${shortTitle}</span></b>
     <ul>${row(0)}${row(3 - node)}</ul>
@@ -144,7 +145,7 @@ function twinInboxes(worlds, i, node) {
     worldInbox(worlds[k], node, t('worlds-number', { world: k + 1 })),
   );
   return html`<div class="twin-inboxes" aria-hidden="true">
-    <b>${t('inbox-of', { node: roleName(node) })}</b>${one}=${other}</div>`;
+    <b>${t('inbox-of', { node: roleName(worlds[i].run, node) })}</b>${one}=${other}</div>`;
 }
 
 /**
@@ -165,7 +166,7 @@ function sameInboxNotes(worlds) {
       range(count).every((k) => hasSameInbox(worlds[i].run, run, node * count + k, tick));
     return nodes.filter(isSame).map((node) => {
       const { header } = run.trace;
-      const name = hasInboxes ? roleName(node) : nodePhrase(header, node);
+      const name = hasInboxes ? roleName(run, node) : nodePhrase(header, node);
       const isSameRule = header.settings.rule === worlds[i].run.trace.header.settings.rule;
       const names = { node: name, count, one: i + 1, other: i + 2 };
       const columns = hasInboxes ? `grid-column: ${4 * i + 2 * node} / span 4` : '';

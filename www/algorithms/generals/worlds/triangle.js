@@ -11,7 +11,6 @@ import {
 } from '../../../draw/glyphs.js';
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
 import { transitProgress } from '../../../views/stage/messages.js';
-import { orderName } from '../signatures.js';
 import {
   drawBanner,
   drawGeneral,
@@ -26,6 +25,7 @@ import { finalOutcome } from '../../../trace/messages.js';
 import { heldOrder, roleName } from '../orders.js';
 import { drawTag, drawMessageArrow, textSize } from '../stage/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
+import { orderName } from '../values.js';
 
 /** @import { Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -159,7 +159,7 @@ export function drawTriangle(pen, moment, size) {
   if (mergeProgress === 1) for (const [from, to] of ARROW_ENDS) drawSide(pen, triangle, from, to);
   if (groupSize > 1) {
     pen.group({ opacity: mergeProgress ** 4 }, () =>
-      corners.forEach((_, i) => drawGroup(pen, triangle, i)),
+      corners.forEach((_, i) => drawGroup(pen, triangle, i, roleName(moment.run, i))),
     );
   }
   nodes.forEach((_, id) => drawCamp(pen, triangle, id));
@@ -218,19 +218,20 @@ function drawSide(pen, triangle, from, to) {
  * @param {Pen} pen
  * @param {Triangle} triangle
  * @param {number} corner
+ * @param {string} name of the general as whom the group acts
  */
-function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corner) {
+function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corner, name) {
   const { x, y } = corners[corner];
   const top = y - 102 * scale;
   const width = 2 * half + 24 * scale;
   const bottom = y + 14 * scale;
   const box = { x: x - width / 2, y: top, width, height: bottom - top };
   addRoundedRect(pen, box, 14 * scale).paint('group-ring');
-  const role = t('worlds-acts-as', { role: roleName(corner) });
+  const role = t('worlds-acts-as', { role: name });
   const fits = hasWords && estimateTextWidth(role, text, 600) < 1.3 * width;
   const isCovered = corner === 0 && corners[1].y - 102 * scale < bottom + text + 6;
   if (isCovered) return;
-  const short = isClose && corner > 0 ? String(corner) : roleName(corner);
+  const short = isClose && corner > 0 ? String(corner) : name;
   pen.text(fits ? role : short, x, bottom + text + 3, 'group-name', { size: text });
 }
 
@@ -256,7 +257,7 @@ function drawCamp(pen, { run, tick, nodes, scale, text, hasWords, groupSize, mer
   });
   // A merged group has one shared name, which `drawGroup` draws.
   if (groupSize > 1 && mergeProgress === 1) return;
-  const name = groupSize === 1 && (hasWords || id === 0) ? roleName(id) : String(id);
+  const name = groupSize === 1 && (hasWords || id === 0) ? roleName(run, id) : String(id);
   pen.text(name, x, y + text + 9 * scale, isTraitor ? 'name-traitor' : 'name', { size: text });
 }
 

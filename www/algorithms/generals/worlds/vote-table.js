@@ -30,7 +30,7 @@ export function drawVoteTable(pen, scene, size) {
   pen.group({ x, y, scale }, () => {
     pen.text(t('graph-column.subject'), side / 2, -LINE_HEIGHT - 4, 'axis-text');
     receivers.forEach((id, i) => {
-      const name = scene.names[id] ? shortName(scene, id) : roleName(id);
+      const name = scene.names[id] ? shortName(scene, id) : roleName(scene, id);
       pen.text(name, -NAME_WIDTH / 2, row * (i + 0.5) + 4, nameStyle(scene, id, null));
     });
     drawVoteSquares(pen, table);
