@@ -105,7 +105,7 @@ test('a file may hold a link, or a scenario with parameters of the page', async 
 });
 
 test('a link says how the run is shown, and invalid values are ignored', () => {
-  const stage = { layout: 'network', follow: '3', around: '2b', branch: '0-6' };
+  const stage = { layout: 'network', follow: '3', around: '2b', branch: '0-6', form: 'matrix' };
   for (const kind of ['node', 'message']) {
     const look = { view: 'details', stage, selection: { kind, id: 0 }, entry: 2 };
     const link = linkTo(`${PAGE}&node=3&view=events`, { ...READY, ...look });

@@ -60,7 +60,7 @@ GENERALS.forEach((text, position) => {
       const [tick, node] = [roll(trace.header.ticks + 1), 1 + roll(trace.header.n - 1)];
       const { levels } = reportTree(tick, node);
       const heard = levels.flatMap((level) => [...level.heard]);
-      const [retreat, attack] = ['r', 'a'].map(
+      const [retreat, attack] = ['0', '1'].map(
         (value) => heard.filter((one) => one === value).length,
       );
       assert.deepEqual(
@@ -69,8 +69,10 @@ GENERALS.forEach((text, position) => {
         `node ${node} at ${tick}`,
       );
       const decided = index.decision(tick, node);
-      const answer = text.includes('rule=flat') ? (attack > retreat ? 'a' : 'r') : levels[0].answer;
-      if (decided !== null) assert.equal(trace.header.values[decided], answer);
+      const answer = text.includes('rule=flat')
+        ? Number(attack > retreat)
+        : Number(levels[0].answer);
+      if (decided !== null) assert.equal(decided, answer);
       const stepped = index.previousTick(tick) ?? 0;
       const told = readEvent(known, eventAt(known, stepped) ?? assert.fail());
       assert.equal(told.tick, stepped);

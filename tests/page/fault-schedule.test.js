@@ -7,6 +7,7 @@ import { bisectRight } from 'd3-array';
 import { parseParams } from '../../www/trace/scenario.js';
 import {
   faultyMessageGroups,
+  flipLie,
   addFault,
   isInTransit,
   removeFault,
@@ -169,7 +170,7 @@ test('the reader chooses what a traitor says, or that it is silent', () => {
   );
   const targets = groups[0].messages.map(({ target }) => target);
   const first = at(setLies(now, 5, [targets[0]], 'a').text, 0);
-  const edited = setLies(first, 5, [targets[1]], 'x');
+  const edited = setLies(first, 5, [targets[1]], null);
   assert.equal(
     parseParams(edited.text).schedule,
     'alter-5-to-1-round-2-says-a,drop-5-to-2-round-2',
@@ -178,7 +179,7 @@ test('the reader chooses what a traitor says, or that it is silent', () => {
   const heard = faultyMessageGroups(told.run, 5)[0].messages;
   assert.deepEqual(
     heard.map(({ says }) => says),
-    ['a', 'x', 'r', 'r', 'r'],
+    ['a', null, 'r', 'r', 'r'],
   );
   assert.deepEqual(
     heard.map(({ isChosen }) => isChosen),
@@ -188,16 +189,18 @@ test('the reader chooses what a traitor says, or that it is silent', () => {
 
 test('a toggle first says another value, then steps through every value and silence', () => {
   for (const [text, node, expected] of /** @type {[string, number, string][]} */ ([
-    ['v=2&alg=om&n=4&t=1&strategy=retreat', 3, 'axrax'],
-    ['v=2&alg=om&n=4&t=1&strategy=attack', 3, 'raxra'],
-    ['v=2&alg=om&n=4&t=1&strategy=silent', 3, 'raxra'],
-    ['v=2&alg=neighbours&n=3&values=3&faulty=0&inputs=c,a,b&strategy=stubborn', 0, 'abcxa'],
+    ['v=2&alg=om&n=4&t=1&strategy=retreat', 3, 'a-ra-'],
+    ['v=2&alg=om&n=4&t=1&strategy=attack', 3, 'ra-ra'],
+    ['v=2&alg=om&n=4&t=1&strategy=silent', 3, 'ra-ra'],
+    ['v=2&alg=om&n=4&t=1&strategy=retreat&values=x,y', 3, 'xy-rx'],
+    ['v=2&alg=om-all&n=4&t=1&strategy=retreat&values=n,x&default=unknown', 3, 'nx-nn'],
+    ['v=2&alg=neighbours&n=3&values=3&faulty=0&inputs=c,a,b&strategy=stubborn', 0, 'abc-a'],
   ])) {
     let now = at(text, 0);
     const first = () => faultyMessageGroups(now.run, node)[0].messages[0];
     const said = Array.from(expected, () => {
       now = at(cycleLies(now, node, [first().target])?.text ?? '', 0);
-      return first().says;
+      return first().says?.at(-1) ?? '-';
     });
     assert.equal(said.join(''), expected, text);
   }
@@ -209,6 +212,12 @@ test('from round 3 on a lie names its path, and it stays when a fault is added e
   const told = at(setLies(now, 5, [group?.messages[0].target ?? ''], 'a').text, 1000);
   const { schedule } = parseParams(addFault(told, { kind: 'crash', node: 6 }).text);
   assert.equal(schedule, 'alter-5-to-2-via-0-1-5-says-a,crash-6-at-1ms');
+});
+
+test('each lie of a general who observes changes exactly one message', () => {
+  const now = at('v=2&alg=om-all&n=5&m=2&faulty=3&strategy=honest&values=x,y&inputs=x,x,x,x,x', 0);
+  for (const { id, target } of faultyMessageGroups(now.run, 3).flatMap(({ messages }) => messages))
+    assert.deepEqual([...at(flipLie(now, id).text, 0).run.index.lies], [id], target);
 });
 
 test('the reader chooses lies by round', () => {

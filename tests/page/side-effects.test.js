@@ -76,6 +76,7 @@ const STEPS = {
     if (name?.startsWith('mask'))
       return ['t', 'schedule', ...(name === 'mask-0' ? ['commander'] : [])];
     if (name?.startsWith('lie')) return ['schedule'];
+    if (name?.startsWith('flag-')) return ['inputs'];
     return name === 'flag' ? ['commander'] : [];
   },
   async drag({ stage, editRun }, pick) {
@@ -113,7 +114,7 @@ const STEPS = {
 const KEYS_OF_CONTROL = /** @type {Record<string, string[]>} */ ({
   n: ['t', 'faulty', 'positions'],
   t: ['faulty', 'strategy'],
-  commander: ['order', 't', 'faulty'],
+  commander: ['order', 't', 'faulty', 'alg'],
   rule: ['m'],
   asked: ['sample', 'own_vote'],
   graph: ['positions'],

@@ -128,6 +128,7 @@ test('every definition of a property has its sentence', () => {
   );
   const builtIn = [
     'om',
+    'om-all',
     'ben-or',
     'majority&stop=decided',
     'neighbours&sample=1',

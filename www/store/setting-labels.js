@@ -3,7 +3,10 @@
 import { hasTranslation, t } from '../i18n/index.js';
 import { baseAlgorithm } from '../trace/scenario.js';
 
-/** @typedef {{ algorithm?: string, family?: string, values?: object }} Subject selects the wording */
+/**
+ * Selects the wording: a parsed scenario, whose settings are its `values`, or the header of a run.
+ * @typedef {{ algorithm?: string, family?: string, values?: object, settings?: object }} Subject
+ */
 
 /**
  * Returns the label of a setting or of one of its values. It takes the first translation that
@@ -11,9 +14,14 @@ import { baseAlgorithm } from '../trace/scenario.js';
  * @param {Subject} subject
  * @param {string} name `key` or `key.option`
  */
-function findLabel({ algorithm, family, values = {} }, name) {
+function findLabel({ algorithm, family, values = {}, settings = values }, name) {
   const base = baseAlgorithm(algorithm);
-  const prefixes = [...('values' in values ? [`${base}-named`] : []), algorithm, base, family];
+  const prefixes = [
+    ...(Object.hasOwn(settings, 'values') ? [`${base}-named`] : []),
+    algorithm,
+    base,
+    family,
+  ];
   const specificIds = prefixes.map((prefix) => `param-${prefix}-${name}`);
   const id = [...specificIds, `param-${name}`, `check-model-${name}`].find(hasTranslation);
   return id && t(id);

@@ -23,7 +23,7 @@ example-paper-figure-4 = Lamport, Abbildung 4: drei verschiedene Befehle
         weichen deshalb auf Rückzug aus.
 example-four-scouts = Vier Generäle, die alle beobachten
     .text = Niemand hat den Befehl, also tauschen die Generäle ihre Beobachtungen aus. Dan belügt
-        Ben und lügt über Ben, und doch einigen sich die loyalen Generäle.
+        Bea und lügt über Bea, und doch einigen sich die loyalen Generäle.
 example-troop-strengths = Vier Truppenstärken
     .text = Jeder General meldet die Stärke seiner Truppen. G3 sagt jedem etwas anderes, und so
         einigen sich die loyalen Generäle darauf, dass seine Stärke unbekannt ist.

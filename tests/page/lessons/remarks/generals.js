@@ -31,6 +31,13 @@ function rowOf(moment, general) {
   return row.join('');
 }
 
+/** @type {(moment: Moment, general: number) => string} the entries of its vector in `om-all` */
+const vectorOf = ({ record }, general) => record.report.nodes[general].vector.join('');
+
+/** @type {(moment: Moment, general: number, other: number) => string} sorted */
+export const reportsAbout = ({ heard }, to, other) =>
+  tally(heard({ to }).filter(({ path }) => path[0] === other));
+
 /** @type {(moment: Moment, general: number) => string} the same votes, sorted */
 const votes = (moment, general) => [...rowOf(moment, general)].sort().join('');
 
@@ -167,6 +174,33 @@ export const GENERALS = {
       worlds: [{ record, liars }],
     }) => record.nodes.length === 6 && liars() === '45',
     'The three generals with masks are the traitors.': ({ now }) => now.liars().length === 3,
+  },
+  'every-general': {
+    'Each general sends its observation to the other three.': ({ now }) =>
+      now.sent({}).length === 12 &&
+      now.sent({}).every(({ from, value }) => value === now.record.inputs[from]),
+    'All four generals have the same vector, so they all attack.': ({ now }) =>
+      new Set(now.record.nodes.map((id) => vectorOf(now, id))).size === 1 &&
+      now.values('decide') === 'aaaa',
+    'Dan reports retreat to Bea, but attack to Alan and Carl.': ({ now }) =>
+      brief(now.sent({ from: 3 })) === '30a 31r 32a',
+    'Bea counts a tie and retreats, while Alan and Carl attack.': ({ now }) =>
+      vectorOf(now, 1) === 'aarr' && now.values('decide').startsWith('ara'),
+    'In round 2, Alan and Carl tell Bea what Dan told them.': ({ then }) =>
+      brief([0, 2].flatMap((relay) => then.sent({ path: [3, relay], to: 1 }))) === '01a 21a' &&
+      brief(then.heard({ path: [3] })) === '30a 31r 32a',
+    'Two of the three reports about Dan say attack, so Bea enters attack for Dan, as Alan and Carl do.':
+      ({ now }) =>
+        reportsAbout(now, 1, 3) === 'aar' && [0, 1, 2].every((id) => vectorOf(now, id)[3] === 'a'),
+    'In round 2, the loyal generals pass on the three different numbers that Dan has told them.': ({
+      then,
+    }) => [0, 1, 2].map((relay) => tally(then.sent({ path: [3, relay] }))).join() === '44,55,66',
+    'No number has a majority in Dan’s column, so every loyal general enters “unknown” for Dan.': ({
+      now,
+    }) =>
+      [0, 1, 2].every(
+        (id) => reportsAbout(now, id, 3) === '456' && vectorOf(now, id) === '123unknown',
+      ),
   },
   'signed-messages': {
     'The traitors have not lied yet, so both loyal lieutenants attack.': nobodyHasLied,

@@ -122,8 +122,73 @@ const twoGeneralsAgree = (keys) => (pick) => {
   return [scenario, succeeds(scenario)];
 };
 
+/**
+ * Generals who all observe, with any observations, values and strategy.
+ * @type {(pick: Pick, n: number, m: number, traitors: number) => string}
+ */
+function observers(pick, n, m, traitors) {
+  const values = pick('', '&values=x,y,z', '&values=1,2,3,4&default=unknown');
+  const lies = `faulty=${someOf(pick, traitors, n)}&strategy=${pick('equivocate', pick(...strategiesOf('om')))}`;
+  return seeded(pick, `om-all&n=${n}&m=${m}&${lies}${values}`);
+}
+
+/**
+ * Whether the loyal generals end with one vector and one plan, after m + 1 rounds, and that vector
+ * has their observations.
+ * @type {(n: number, m: number, traitors: number) => Trial}
+ */
+const shareVector = (n, m, traitors) => (pick) => {
+  const scenario = observers(pick, n, m, traitors);
+  const { nodes, inputs, decisions, rounds } = run(scenario).report;
+  const loyal = range(n).filter((id) => !load(scenario).trace.header.faulty.includes(id));
+  const results = new Set(loyal.map((id) => `${nodes[id].vector} ${decisions[id]}`));
+  const isValid = loyal.every((id) => nodes[loyal[0]].vector[id] === inputs[id]);
+  return [scenario, results.size === 1 && isValid && rounds === m + 1];
+};
+
 /** @type {Entry[]} */
 export const GENERALS = [
+  {
+    says: [
+      'With one traitor among four generals, the loyal ones then have the same vector',
+      'If they have the same vector, they have the same plan',
+      'To repair this, the generals add a second round, in which everyone passes on the observations that it has received',
+      'Bea passes on what she heard too, so all three loyal generals have the same three reports about Dan, and compute the same entry',
+      'The reports about a loyal general come from that general, from the third loyal one, and from you',
+      'Each general passes on the others’ observations, so that all loyal generals judge a traitor by the same reports',
+      'If no value has a majority, they all use the same default',
+    ],
+    always: shareVector(4, 1, 1),
+    butNot: shareVector(4, 0, 1),
+  },
+  {
+    says: about(
+      'about-om-all',
+      'Agreement: All loyal generals have the same vector, and so the same plan',
+      'Validity: The entry of a loyal general is what it observed',
+      'Termination: Every loyal general decides after m + 1 rounds',
+      'There are t traitors, where t is at most m',
+      'Then 2t + m + 1 generals are enough',
+      'Every message that is sent arrives, and the receiver knows who sent it',
+      'A general can also detect a missing message',
+    ),
+    source: `${LAMPORT}, section 3`,
+    always(pick) {
+      const m = pick(1, 2);
+      const traitors = pick(1, m);
+      return shareVector(2 * traitors + m + 1, m, traitors)(pick);
+    },
+    butNot: shareVector(3, 1, 1),
+  },
+  {
+    says: about(
+      'about-om-all',
+      'The traitors’ entries count too, so the plan need not be what most loyal generals observed',
+    ),
+    examples: [
+      ['om-all&n=4&t=1&strategy=retreat&inputs=attack,attack,retreat,attack', 'decision of 0 is r'],
+    ],
+  },
   {
     says: [
       'Without signatures, three generals cannot tolerate one traitor',
