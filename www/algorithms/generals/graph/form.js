@@ -2,7 +2,7 @@
 // receivers. Arrows are the default while they can be read. If a lieutenant is selected, they show
 // only the messages that lead to its decision, as in figures 3 and 4 of Lamport, Shostak and Pease.
 
-import { max, range } from 'd3-array';
+import { group, max, range } from 'd3-array';
 import { memoize, memoizeWeak } from '../../../trace/memoize.js';
 import { COMMANDER, hasRelays, isOral } from '../orders.js';
 import { executionGraph } from './rounds.js';
@@ -77,13 +77,12 @@ export function formOf(scene) {
 const messagesLeadingTo = memoizeWeak(({ trace: { messages }, index }) =>
   memoize((node) => {
     const ids = range(messages.length);
-    const routes = ids.map((id) => [...index.relayPath(id), messages.to[id]]);
-    const beginnings = new Set(
-      routes
-        .filter((route) => route.at(-1) === node)
-        .flatMap((route) => route.map((_, i) => String(route.slice(0, i + 1)))),
-    );
-    return new Set(ids.filter((id) => beginnings.has(String(routes[id]))));
+    const byRoute = group(ids, (id) => String([...index.relayPath(id), messages.to[id]]));
+    const found = new Set(ids.filter((id) => messages.to[id] === node));
+    // The loop also visits the messages that it adds.
+    for (const id of found)
+      for (const earlier of byRoute.get(String(index.relayPath(id))) ?? []) found.add(earlier);
+    return found;
   }),
 );
 

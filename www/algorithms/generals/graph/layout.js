@@ -51,8 +51,11 @@ const SQUARE_SIDE = { max: 60, usual: 19, min: 12 };
  * the number of generals. Each general beyond this list adds `RING_SIDE.step`.
  */
 const RING_SIDES = [0, 130, 130, 170, 215, 300, 330, 360];
-/** A ring of OM(m) with one message per arrow may shrink to the share `tight` to avoid scrolling. */
-const RING_SIDE = { max: 380, step: 60, tight: 0.76 };
+/**
+ * A ring of OM(m) with one message per arrow may shrink to the share `tight` to avoid scrolling.
+ * With larger discs, a ring grows by their factor to the power `growth`.
+ */
+const RING_SIDE = { max: 380, step: 60, tight: 0.76, growth: 0.6 };
 /** The radius of the disc for a message on an arrow, in px, unless a value's name needs more. */
 const DISC_RADIUS = 9;
 /**
@@ -65,6 +68,8 @@ const SIGNED_SIZES = { lane: 11, side: 100 };
  * height is multiplied by this factor to save space.
  */
 const UPPER_RING_HEIGHT_RATIO = 0.6;
+/** The short arrows of such a flattened ring have room for this many discs. */
+const FLAT_RING_DISCS_MAX = 3;
 /** The height of a table row in px, when rounds are drawn as rings. */
 const TABLE_ROW_HEIGHT = 28;
 
@@ -74,6 +79,10 @@ const TABLE_ROW_HEIGHT = 28;
  * @param {Run} run
  */
 export const hasVotes = (run) => isOral(run) && !usesFlatMajority(run);
+
+/** @param {Run} run */
+const upperRingRatio = (run) =>
+  isOral(run) && largestBundle(run) > FLAT_RING_DISCS_MAX ? 1 : UPPER_RING_HEIGHT_RATIO;
 
 /**
  * The width of a square or disc that can hold the name of any value, in px. 0 for attack and retreat,
@@ -122,7 +131,7 @@ function wrapPanels(run, { rounds, isMatrix }, width, side) {
   function panelSize(round) {
     if (!round) return { width: tableWidth, height: row * receivers.length + LINE_HEIGHT + 4 };
     if (!isMatrix)
-      return { width: side, height: (side * (1 + UPPER_RING_HEIGHT_RATIO)) / 2 + NODE_RADIUS / 2 };
+      return { width: side, height: (side * (1 + upperRingRatio(run))) / 2 + NODE_RADIUS / 2 };
     const min = estimateTextWidth(roundSubtitle(run, round, isMatrix), FONT_SIZE_MIN);
     return { width: Math.max(side * round.senders.length, min), height: row * receivers.length };
   }
@@ -154,16 +163,17 @@ function wrapPanels(run, { rounds, isMatrix }, width, side) {
 /**
  * Places the generals on a ring as on the stage: the commander at the top, and General 1 to its
  * left.
- * @param {number} n
+ * @param {Run} run
  * @param {number} side
  * @param {number} lane the sideways offset of an arrow, in px
  */
-function layOutRing(n, side, lane) {
+function layOutRing(run, side, lane) {
+  const ratio = upperRingRatio(run);
   const radius = side / 2 - NODE_RADIUS - 4;
-  const center = { x: side / 2, y: UPPER_RING_HEIGHT_RATIO * radius + NODE_RADIUS + 2 };
-  const nodes = pointsOnUnitCircle(n).map(({ x, y }) => ({
+  const center = { x: side / 2, y: ratio * radius + NODE_RADIUS + 2 };
+  const nodes = pointsOnUnitCircle(run.trace.header.n).map(({ x, y }) => ({
     x: center.x - radius * x,
-    y: center.y + radius * Math.max(y, UPPER_RING_HEIGHT_RATIO * y),
+    y: center.y + radius * Math.max(y, ratio * y),
   }));
   // Nobody sends to the commander, so its arrows need no sideways offset.
   const route = cacheRoutes(nodes, (from, to) =>
@@ -193,7 +203,8 @@ function sideLimits(run, isMatrix, discRadius) {
   const listed = Math.min(n, RING_SIDES.length - 1);
   const usual =
     Math.round(
-      (RING_SIDES[listed] + RING_SIDE.step * (n - listed)) * Math.sqrt(discRadius / DISC_RADIUS),
+      (RING_SIDES[listed] + RING_SIDE.step * (n - listed)) *
+        (discRadius / DISC_RADIUS) ** RING_SIDE.growth,
     ) + (isSigned(run) && executionGraph(run).rounds.length > 2 ? SIGNED_SIZES.side : 0);
   const isSparse = isOral(run) && n <= 5 && largestBundle(run) === 1;
   const tight = isSparse ? Math.round(RING_SIDE.tight * usual) : usual;
@@ -223,7 +234,7 @@ export function layOutGraph(run, room, { isMatrix, focus }) {
   const lane = isSigned(run) ? SIGNED_SIZES.lane : ARROW_OFFSET + (discRadius - DISC_RADIUS) / 2;
   return {
     ...wrap(side),
-    ...layOutRing(run.trace.header.n, side, lane),
+    ...layOutRing(run, side, lane),
     bundles: rounds.flatMap(({ bundles }) => bundles),
     focus,
     discRadius,
