@@ -391,11 +391,17 @@ follow-count =
            *[false] { $a } × A, { $r } × R
         }
 follow-vector =
-    { $isCounted ->
+    { $isComplete ->
         [true] Der Vektor ist vollständig.
        *[false] Der Vektor hat Lücken.
     }
+    .short =
+        { $isComplete ->
+            [true] Vektor komplett
+           *[false] Vektor lückenhaft
+        }
 follow-waiting = keine Entscheidung
+    .short = offen
 follow-cell =
     .unknown = noch nicht bekannt
     .majority = Mehrheit aller Kopien des Berichts
@@ -594,9 +600,15 @@ story-vote =
            *[false] Gleichstand
         }
     .missing =
-        { $count ->
-            [one] 1 fehlender Bericht zählt
-           *[other] { $count } fehlende Berichte zählen
+        { $hasNames ->
+            [true] Er wertet { $count ->
+                [one] 1 fehlenden Bericht
+               *[other] { $count } fehlende Berichte
+            }
+           *[false] { $count ->
+                [one] 1 fehlender Bericht zählt
+               *[other] { $count } fehlende Berichte zählen
+            }
         } als { $default }.
     .no-order = Es kam kein Befehl an. Das wertet { $node } als { $defaultValue }.
 
@@ -770,6 +782,9 @@ om-all-follow-order = was er angeblich beobachtet hat
     .short = Beobachtung
 om-all-follow-votes = sein Vektor: ein Eintrag je General
     .short = sein Vektor
+observing-node = Beobachtung: { $value }
+    .vector = Vektor: { $vector }
+    .plan = Plan: { $value }
 observing-own = eigene Beobachtung
 observing-vectors = Unter dem Lager: sein Vektor.
 observing-flags =
@@ -820,6 +835,15 @@ story-vector = { CAPITALIZE($node) } kam auf den Vektor { $vector }.
            *[false] Sein Plan ist die Mehrheit dieser Einträge: { $value }.
         }
     .agreed = Die loyalen Generäle haben alle den Vektor { $vector }.
+    .different = Die loyalen Generäle kamen auf { $count } verschiedene Vektoren.
+    .completed =
+        { $count } von { $all } { $all ->
+            [one] loyalem General
+           *[other] loyalen Generälen
+        } { $count ->
+            [one] hat
+           *[other] haben
+        } am Ende einen Vektor.
     .common-plan =
         { $isTie ->
             [true] Kein Wert hat darin die Mehrheit, also ist der Ersatzwert ihr Plan: { $value }.
@@ -853,8 +877,8 @@ about-om-all = { core-algorithms.om-all }
     .guarantee-2 = [validity:Gültigkeit]: Der Eintrag eines loyalen Generals ist seine Beobachtung.
         Auch die Einträge der Verräter zählen. Der Plan muss deshalb nicht dem entsprechen, was die
         meisten loyalen Generäle beobachtet haben.
-    .guarantee-3 = [termination:Terminierung]: Jeder loyale General entscheidet sich nach m + 1
-        [round:Runden].
+    .guarantee-3 = [termination:Terminierung]: Jeder loyale General entscheidet sich nach
+        m + 1 [round:Runden].
     .assumption-1 = Es gibt t [traitor:Verräter], wobei t höchstens m ist. Dann reichen 2t + m + 1
         Generäle.
     .assumption-2 = { about-om.assumption-2 }
@@ -863,7 +887,7 @@ about-om-all = { core-algorithms.om-all }
         Nachrichten weiter, jeweils an alle, über die sie noch nicht gelaufen sind. Fehlt eine
         Nachricht, gibt er den Ersatzwert weiter. Das ist Rückzug, sofern das Szenario nicht
         „unbekannt“ festlegt.
-    .step-fold = Schritt 3. Für jeden anderen General bildet er Ebene für Ebene die
-        [majority:Mehrheit] der Berichte. Hat kein Wert mehr als die Hälfte der Stimmen, gilt der
+    .step-fold = Schritt 3. Für jeden anderen General bildet er Ebene für Ebene
+        die [majority:Mehrheit] der Berichte. Hat kein Wert mehr als die Hälfte der Stimmen, gilt der
         Ersatzwert. Zusammen mit seiner eigenen Beobachtung ergibt das seinen Vektor. Dessen Mehrheit
         ist sein Plan. Mit dem Ersatzwert „unbekannt“ gibt es keinen Plan.

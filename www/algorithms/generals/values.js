@@ -5,7 +5,7 @@ import { max } from 'd3-array';
 import { estimateTextWidth } from '../../draw/pen.js';
 import { FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
-import { t, tIfDefined } from '../../i18n/index.js';
+import { t } from '../../i18n/index.js';
 import { hasNamedOrders, literalOf, valueName, valueNames } from '../../trace/votes.js';
 
 /** @import { Header } from '../../pkg/types.js' */
@@ -47,7 +47,9 @@ export function orderArguments(header) {
  * @param {string} value
  */
 export const actionText = (key, value) =>
-  tIfDefined(`${key}.${value}`) ?? t(`${key}.named`, { value: orderName(value) });
+  value === 'a'
+    ? t(`${key}.a`)
+    : t(value === 'r' ? `${key}.r` : `${key}.named`, { value: orderName(value) });
 
 /**
  * The letter of an order, or a cross for `lost`.

@@ -1,16 +1,16 @@
 // Fills the "Details" tab for generals who all observe. It explains a general's vector and plan, and
-// lists the vectors of all loyal generals.
+// lists the vectors of all loyal generals. Screen readers get the same facts in short.
 
 import { groups, range } from 'd3-array';
 import { html } from 'lit';
 import { capitalize, t } from '../../../i18n/index.js';
 import { joinSentences } from '../../../ui/events.js';
 import { nodesPhrase } from '../../../ui/names.js';
-import { coloredText, valueText } from '../../../ui/values.js';
+import { coloredText, plainText, valueText } from '../../../ui/values.js';
 import { section } from '../../../views/details/parts.js';
 import { liesText } from '../../../views/details/reason.js';
 import { details as withCommander } from '../details.js';
-import { messagesTo, silenceEvents } from '../orders.js';
+import { hasPlans, messagesTo, silenceEvents } from '../orders.js';
 import { orderArguments } from '../values.js';
 import { planText, vectorText } from './vectors.js';
 
@@ -22,7 +22,7 @@ import { planText, vectorText } from './vectors.js';
  * @param {number} tick
  * @param {number} node
  */
-export function vectorReason(run, tick, node) {
+function vectorReason(run, tick, node) {
   const { header } = run.trace;
   const observed = t('reason-vector', { value: valueText(header, header.inputs[node]) });
   if (run.index.decision(tick, node) === null)
@@ -32,6 +32,20 @@ export function vectorReason(run, tick, node) {
     t('reason-vector.complete', { vector: vectorText(run, node, Infinity) }),
     planText(run, node, 'story-vector.plan'),
   );
+}
+
+/**
+ * Lists a general's observation, vector and plan, for the description that screen readers get.
+ * @type {NonNullable<import('../../../store/algorithm-ui.js').AlgorithmUi['describeNode']>}
+ */
+export function describeGeneral({ run, now }, node) {
+  const { header } = run.trace;
+  const plan = run.index.decision(now, node);
+  return [
+    t('observing-node', { value: valueText(header, header.inputs[node]) }),
+    plan !== null && t('observing-node.vector', { vector: vectorText(run, node, Infinity) }),
+    plan !== null && hasPlans(run) && t('observing-node.plan', { value: valueText(header, plan) }),
+  ].map((text) => text && plainText(text));
 }
 
 /**

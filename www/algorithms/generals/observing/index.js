@@ -5,10 +5,9 @@
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { defineView } from '../../../ui/view.js';
-import { plainText } from '../../../ui/values.js';
 import { chosenGeneral } from '../follow/lieutenant.js';
-import generals from '../index.js';
-import { details, vectorReason } from './details.js';
+import generals, { EXTRA_PLAY_TIME } from '../index.js';
+import { describeGeneral, details } from './details.js';
 import { hasStage, noStageRenderer, observingRenderer } from './renderer.js';
 import { story } from './story.js';
 
@@ -19,7 +18,7 @@ const toolbar = defineView(() => ({
     stage.layout === 'ring' ? html`<p class="small quiet">${t('observing-no-ring')}</p>` : nothing,
 }));
 
-const { sources, manyRuns, controls, editing, search, clock, eventWording, lesson } = generals;
+const { sources, manyRuns, controls, editing, search, clock, eventWording } = generals;
 
 /** @type {import('../../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
@@ -32,9 +31,9 @@ export default {
   eventWording,
   renderer: (scene) => (hasStage(scene) ? observingRenderer : noStageRenderer),
   viewpoint: { node: chosenGeneral, canFollow: () => true },
-  describeNode: ({ run, now }, node) => [plainText(vectorReason(run, now, node))],
+  describeNode: describeGeneral,
   story,
   details,
   views: { toolbar },
-  lesson: { extraPlayTime: lesson?.extraPlayTime },
+  lesson: { extraPlayTime: EXTRA_PLAY_TIME },
 };

@@ -10,7 +10,7 @@ import { essential, legendEntry } from '../../../views/stage/legend.js';
 import { isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
 import { layOut as layOutCamps, OBSERVED_MARK_SIZE } from '../follow/layout.js';
 import { followRenderer } from '../follow/renderer.js';
-import { drawObservedMark, drawVote } from '../follow/table.js';
+import { drawObservedMark, drawVote, showsVotes } from '../follow/table.js';
 import { hasPlans, OBSERVING_STAGE } from '../orders.js';
 import { roundLabelSize } from '../stage/camps.js';
 import { cityBox, drawBackground } from '../stage/renderer.js';
@@ -37,11 +37,11 @@ export const hasStage = ({ trace: { header } }) =>
   header.n >= OBSERVING_STAGE.min && header.n <= OBSERVING_STAGE.max;
 
 /**
- * Places the city among the camps, as large and as central as possible. Roads cross it only if there
- * is no other way.
+ * Places the city among the camps, as large and as central as possible. If there is no other way, roads
+ * cross it, or it moves into the gap beside a camp with a long label.
  * @param {FollowLayout} layout
  */
-function placeCity({ size, inbox, scenery, route, scale: campScale }) {
+function placeCity({ size, inbox, scenery, parts, route, scale: campScale }) {
   const field = { x: 0, y: 0, width: inbox.x - 8, height: size.height };
   const points = sort(
     range(0, field.width, CITY_STEP).flatMap((x) =>
@@ -49,19 +49,20 @@ function placeCity({ size, inbox, scenery, route, scale: campScale }) {
     ),
     (point) => distanceBetween(point, boxCenter(field)),
   );
-  const firm = [
-    ...scenery,
-    { ...field, width: 9 * roundLabelSize(size), height: roundLabelSize(size) + 6 },
-  ];
+  const roundLabel = {
+    ...field,
+    width: 9 * roundLabelSize(size),
+    height: roundLabelSize(size) + 6,
+  };
   const roads = inbox.senders.flatMap((id) =>
     range(25).map((i) => boxAround(route(id, inbox.node).at(i / 24), 6)),
   );
-  for (const obstacles of [[...firm, ...roads], firm])
+  for (const obstacles of [[...scenery, ...roads], scenery, parts])
     for (const scale of CITY_SCALES.filter((one) => one <= Math.max(campScale, CITY_SCALES[3]))) {
       const cities = points.map((point) => ({ ...point, scale }));
       const box = placeLabel(
         cities.map((city) => ({ ...cityBox(city), city })),
-        [...obstacles],
+        [roundLabel, ...obstacles],
         field,
       );
       if (box) return box.city;
@@ -87,19 +88,23 @@ const vectors = {
     for (const annex of frame.layout.annexes)
       if (!isByzantine(frame, annex.id)) drawVector(pen, frame, annex);
   },
-  legend: (frame) =>
-    [
-      legendEntry(
-        t('observing-own'),
-        (pen) => drawObservedMark(pen, boxAround({ x: 0, y: -3 }, 0)),
-        {
-          width: 2 * OBSERVED_MARK_SIZE,
-        },
-      ),
-      frame.layout.annexes.length > 0 && t('observing-vectors'),
-      t('observing-flags', { hasPlans: hasPlans(frame) }),
-    ].map(essential),
 };
+
+/**
+ * Explains the vectors and the flags.
+ * @param {ObservingFrame} frame
+ */
+function legend(frame) {
+  const { annexes, inbox } = frame.layout;
+  const hasVectors = annexes.some(({ id }) => !isByzantine(frame, id));
+  const drawMark = (/** @type {Pen} */ pen) => drawObservedMark(pen, boxAround({ x: 0, y: -3 }, 0));
+  return [
+    (hasVectors || showsVotes(inbox)) &&
+      legendEntry(t('observing-own'), drawMark, { width: 2 * OBSERVED_MARK_SIZE }),
+    hasVectors && t('observing-vectors'),
+    t('observing-flags', { hasPlans: hasPlans(frame) }),
+  ].map(essential);
+}
 
 /**
  * Draws a general's vector as far as it is certain, and marks the general's own observation.
@@ -135,6 +140,8 @@ export const observingRenderer = {
     { draw: (pen, { layout: { city } }) => city && drawBackground(pen, { layout: { city } }) },
     vectors,
     ...followRenderer.layers,
+    // A small legend omits its last entries, and must keep the key for a lie.
+    { legend },
   ],
 };
 

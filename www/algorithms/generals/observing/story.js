@@ -43,6 +43,19 @@ export const story = defineStory((run, followed) => {
   };
 });
 
+/**
+ * Says how many different vectors the loyal generals have, or else how many of them have one.
+ * @param {Run} run
+ * @param {number[]} decisions their events
+ */
+function vectorCountText(run, decisions) {
+  const { header, events } = run.trace;
+  const vectors = new Set(decisions.map((event) => vectorText(run, events.node[event], Infinity)));
+  if (vectors.size > 1) return t('story-vector.different', { count: vectors.size });
+  const all = header.n - header.faulty.length;
+  return t('story-vector.completed', { count: decisions.length, all });
+}
+
 /** @param {Run} run */
 function endText(run) {
   const { header, events } = run.trace;
@@ -52,7 +65,7 @@ function endText(run) {
     (event) => !header.faulty.includes(events.node[event]),
   );
   if (agreement !== 'held' || termination !== 'held')
-    return hasPlans(run) ? decidedText(run, decisions) : '';
+    return hasPlans(run) ? decidedText(run, decisions) : vectorCountText(run, decisions);
   const node = events.node[decisions[0]];
   return joinSentences(
     t('story-vector.agreed', { vector: vectorText(run, node) }),

@@ -3,10 +3,10 @@
 // `pen.group`.
 
 import { drawPerson, FACE_HEIGHT } from '../../../draw/cast.js';
-import { drawFlag } from '../../../draw/glyphs.js';
+import { drawFlag, FLAG_LEGIBLE_SCALE, flagExtension } from '../../../draw/glyphs.js';
 import { RED } from '../../../draw/styles.js';
 
-/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Box, Pen } from '../../../draw/pen.js' */
 
 /** The SVG paths of a tent: its outline, its shaded half and its opening. */
 const TENT = 'M -25 0 Q -8 -14 0 -42 Q 8 -14 25 0 Z';
@@ -34,6 +34,8 @@ const GENERAL = { x: -30, y: 7, scale: 0.75 };
 export const FACE = { x: GENERAL.x, y: GENERAL.y - FACE_HEIGHT * GENERAL.scale };
 /** Below this scale, a camp is drawn without its general, and a crown or a mask shows the role. */
 export const GENERAL_SCALE_MIN = 0.5;
+/** Below this scale, `drawFlag` leaves out the letter, and lets the flag shrink with its camp. */
+const LETTERED_FLAG_SCALE_MIN = 0.4;
 
 /**
  * Draws a general in front of its tent.
@@ -81,6 +83,20 @@ export function drawBanner(pen, value, scale) {
   pen.move(0, -38).line(0, -82).paint('pole');
   if (value !== null) pen.group({ x: 0.8, y: -82 }, () => drawFlag(pen, value, scale));
   else pen.shape('M 0 -82 Q 4 -76 2 -70 Q 0 -66 1 -62').paint('furled');
+}
+
+/**
+ * Returns the room for a camp's flag, if the names of the values make it longer than usual. Otherwise
+ * the flag stays above the tents, and this box has no width.
+ * @param {string[]} values all that the flag may show
+ * @param {number} scale of the camp
+ * @returns {Box} in px, relative to the foot of the camp
+ */
+export function longFlagBox(values, scale) {
+  const extension = Math.max(...values.map(flagExtension));
+  const flagScale = scale < LETTERED_FLAG_SCALE_MIN ? scale : Math.max(scale, FLAG_LEGIBLE_SCALE);
+  const width = extension > 0 ? (34 + extension) * flagScale : 0;
+  return { x: 0, y: -82 * scale, width, height: 18 * flagScale };
 }
 
 /**
