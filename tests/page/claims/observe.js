@@ -42,6 +42,7 @@ import { markupOf } from '../support/template.js';
  * @property {string} view `title`, `story`, `headline`, `badge`, `event`, `details`, `description` (for screen
  *   readers), `legend`, `caption`, or the name of a picture
  * @property {string} text
+ * @property {string} [shownText] the text before terms.js has replaced the names in it
  * @property {number} tick the moment that it speaks of
  * @property {number} [node] that it is about
  * @property {number} [message] that it is about
@@ -55,7 +56,8 @@ import { markupOf } from '../support/template.js';
 /**
  * A text or a painted path. Its position is that of the text, or the middle of the path.
  * @typedef {Point & { style: string, text?: string, data: Record<string, any>, opacity: number,
- *   points: Point[], isTaken?: boolean }} Mark `data` merges that of all groups around it
+ *   points: Point[], moves: number, hue?: string, isTaken?: boolean }} Mark `data` merges that of all groups around
+ *   it. `moves` counts the separate lines or polygons of its path. terms.js adds the `hue` of a named value
  */
 /**
  * A button that chooses what a faulty node says.
@@ -77,6 +79,8 @@ import { markupOf } from '../support/template.js';
  * @property {number[]} [branch] the path of the selected branch of OM(m)
  * @property {string} [layout] the stage option
  * @property {number} [follow] the stage option
+ * @property {string} [form] the stage option
+ * @property {number} [around] the stage option
  * @property {number | null} followed the node whose viewpoint the page has chosen to show
  * @property {Passage[]} story all its entries
  * @property {Passage[]} passages all that are new at this moment
@@ -127,6 +131,7 @@ export function marksOf(draw) {
   let group = { x: 0, y: 0, scale: 1, opacity: 1, data: {} };
   /** @type {Point[]} */
   let path = [];
+  let moves = 0;
   /** @param {...number} pairs of coordinates */
   function add(...pairs) {
     const { x, y, scale } = group;
@@ -143,12 +148,24 @@ export function marksOf(draw) {
       path.reduce((sum, point) => sum + point[axis], 0) / path.length;
     const { data, opacity } = group;
     if (path.length > 0)
-      marks.push({ style, text, data, opacity, points: path, x: middle('x'), y: middle('y') });
-    path = [];
+      marks.push({
+        style,
+        text,
+        data,
+        opacity,
+        points: path,
+        moves,
+        x: middle('x'),
+        y: middle('y'),
+      });
+    [path, moves] = [[], 0];
   }
   /** @type {Pen} */
   const pen = {
-    move: add,
+    move(x, y) {
+      moves += 1;
+      return add(x, y);
+    },
     line: add,
     curve: (...points) => add(...points.slice(-2)),
     bend: (...points) => add(...points.slice(-2)),
@@ -235,7 +252,7 @@ function headlineIn(store) {
  */
 function reportsOf(scene, node) {
   const { algorithm, family, settings, n } = scene.trace.header;
-  if (family !== 'generals' || node === 0 || n === 1) return {};
+  if (family !== 'generals' || algorithm === 'om-all' || node === 0 || n === 1) return {};
   const tree = algorithm === 'om' && Number(settings.m) > 1 ? reportTree(scene.now, node) : null;
   const parts = [
     inboxContent(scene, node, tree, PANEL.height),
@@ -247,6 +264,10 @@ function reportsOf(scene, node) {
   };
 }
 
+/** @param {Run} run */
+const hasExecutionGraph = ({ trace, ui }) =>
+  trace.header.family === 'generals' && Boolean(ui.views?.diagram);
+
 /**
  * @param {Store} store
  * @param {Run} run
@@ -254,7 +275,8 @@ function reportsOf(scene, node) {
  */
 function diagramsIn(store, run) {
   const { family, has_messages: hasMessages } = run.trace.header;
-  const diagram = { generals: graph, votes }[String(family)]?.picture(store, PANEL);
+  const view = hasExecutionGraph(run) ? graph : family === 'votes' ? votes : undefined;
+  const diagram = view?.picture(store, PANEL);
   const request = /** @type {const} */ ({ timeScaleKind: 'events', zoom: 0, scrollPosition: 0 });
   const scrolled = layOutSpacetime(run, PANEL, request).along(store.state().now) - PANEL.height / 2;
   const layout = layOutSpacetime(run, PANEL, { ...request, scrollPosition: Math.max(0, scrolled) });
@@ -331,8 +353,9 @@ function appliedFaultsIn(store, id) {
 function spokenTableOf(frame) {
   const guarded = fromLayers(frame, 'describe')[0];
   if (!guarded) return undefined;
+  // A table is guarded against updates, but the note about a missing stage is not.
   const [, render] = guarded.values;
-  const markup = markupOf(render());
+  const markup = markupOf(render ? render() : guarded);
   /** @type {(tag: string, outer?: string) => string[]} */
   const elements = (tag, outer = markup) =>
     outer.match(new RegExp(String.raw`<${tag}\b.*?</${tag}\s*>`, 'gs')) ?? [];
@@ -352,6 +375,7 @@ function spokenTableOf(frame) {
 /** @param {Frame} frame */
 function visibleLegendOf(frame) {
   const size = { width: frame.layout.size.width, height: LEGEND_HEIGHT };
+  if (stageLegend(frame).length === 0) return [];
   return marksOf((pen) => drawLegend(pen, stageLegend(frame), size)).flatMap(
     ({ text }) => text ?? [],
   );
@@ -365,6 +389,8 @@ function visibleLegendOf(frame) {
  * @property {number[]} [branch]
  * @property {string} [layout]
  * @property {number} [follow]
+ * @property {string} [form]
+ * @property {number} [around]
  * @property {number} size the index of a size of the stage; any whole number
  * @property {number[]} nodes whose Details and descriptions are read
  * @property {number[]} messages whose Details are read
@@ -381,8 +407,26 @@ export function open(scenario) {
   const run = /** @type {Run} */ (opened.run());
   /** @type {Map<number | null, Passage[]>} by the followed node */
   const stories = new Map();
-  return ({ tick, selection, branch, layout, follow, size, nodes, messages, rows }) => {
-    const options = { branch: branch?.join('-'), layout, follow: follow?.toString() };
+  return ({
+    tick,
+    selection,
+    branch,
+    layout,
+    follow,
+    form,
+    around,
+    size,
+    nodes,
+    messages,
+    rows,
+  }) => {
+    const options = {
+      branch: branch?.join('-'),
+      layout,
+      follow: follow?.toString(),
+      form,
+      around: around?.toString(),
+    };
     const state = { ...opened.state(), now: tick, selection, stage: options, playing: false };
     const store = { ...opened, state: () => state };
     const followed = followedNode(state, run);
@@ -434,7 +478,7 @@ export function open(scenario) {
         ? [passage('caption', votes.noteText(run, PANEL.width))]
         : []),
       passage('inbox', text, { node }),
-      ...(scene.trace.header.family === 'generals' ? messages : []).map((id) =>
+      ...(hasExecutionGraph(run) ? messages : []).map((id) =>
         passage('diagram', textIn(markupOf(graph.messageItem(scene, id))), { message: id }),
       ),
     ];
@@ -449,6 +493,8 @@ export function open(scenario) {
       branch,
       layout,
       follow,
+      form,
+      around,
       followed,
       story,
       passages,

@@ -4,4 +4,4 @@ export const { AREA } = process.env;
 
 /** @param {string} algorithm the value of `alg` */
 export const isInArea = (algorithm) =>
-  !AREA || AREA === (['om', 'sm'].includes(algorithm) ? 'generals' : algorithm);
+  !AREA || AREA === (['om', 'om-all', 'sm'].includes(algorithm) ? 'generals' : algorithm);

@@ -12,7 +12,7 @@ import { boxAround, boxCenter, overlaps } from '../../../www/draw/text-layout.js
 
 /**
  * @typedef {'name' | 'label' | 'text' | 'letter' | 'peer' | 'messenger' | 'camp' | 'flag' | 'tag'
- *   | 'tally' | 'action' | 'horse' | 'arrow' | 'head' | 'face'} Kind
+ *   | 'tally' | 'action' | 'horse' | 'arrow' | 'head' | 'face' | 'banner' | 'entry'} Kind
  */
 /** @typedef {Box & { kind: Kind, what: string, style?: string, owner?: string }} Part */
 
@@ -61,6 +61,8 @@ export const AT_REST = {
   tally: [...TEXTS, 'tag', 'tally', 'camp', 'head'],
   action: [...TEXTS, 'tag', 'tally', 'action', 'camp', 'head', 'arrow'],
   horse: [...TEXTS, 'tag', 'tally', 'action', 'camp', 'head'],
+  banner: [...TEXTS, 'tag', 'action', 'banner', 'entry'],
+  entry: [...TEXTS, 'entry', 'camp'],
 };
 /** The style of the parts that are a block, a miner or the stall, and the boxes of the last two. */
 const LOTTERY_THING = 'lottery';
@@ -68,8 +70,11 @@ const MINER = { x: -23, y: -104, width: 46, height: 104, style: LOTTERY_THING };
 const STALL = { x: -47, y: -91, width: 94, height: 91, style: LOTTERY_THING };
 /** The flag of a message between peers. */
 const FLAG = { x: 0, y: 0, width: 28, height: 18 };
-/** The tents of a camp. */
-const TENTS = { x: -50, y: -44, width: 100, height: 50 };
+/** The tents of a camp: the tall one in the middle, and the row of all three. */
+const TENTS = [
+  { x: -25, y: -44, width: 50, height: 50 },
+  { x: -50, y: -28, width: 100, height: 34 },
+];
 /** The flag or the mask above them. */
 const BANNER = { x: -30, y: -82, width: 62, height: 38 };
 /** A general in front of them, with the crown. */
@@ -87,11 +92,12 @@ function boundsOf(points) {
 }
 
 /**
- * The methods of a pen that find the tags, tallies and arrows of the generals.
+ * The methods of a pen that find the tags, tallies, vectors and arrows of the generals.
  * @param {(kind: Kind, what: string, box: Box) => void} add
  * @param {() => boolean} isArrow whether the pen is drawing an arrow between two generals
+ * @param {() => boolean} isEntry whether it is drawing an entry of a vector
  */
-function figureFinder(add, isArrow) {
+function figureFinder(add, isArrow, isEntry) {
   /** @type {Point[]} */
   let path = [];
   /** @type {(x: number, y: number) => void} */
@@ -110,6 +116,7 @@ function figureFinder(add, isArrow) {
     paint(style) {
       if (style.startsWith('tag.')) add('tag', 'a tag', boundsOf(path));
       else if (style.startsWith('brick.')) add('tally', 'a tally', boundsOf(path));
+      else if (isEntry()) add('entry', 'an entry of a vector', boundsOf(path));
       else if (isArrow() && path.length <= 4) add('head', 'the tip of an arrow', boundsOf(path));
       else if (isArrow()) for (const at of path) add('arrow', 'an arrow', boxAround(at, 0.5));
       path = [];
@@ -132,6 +139,8 @@ function partsOf(picture) {
   let flies = false;
   let isArrow = false;
   let isCarried = false;
+  let isEntry = false;
+  let isCamp = false;
   /** Whether what follows is the word for a general's decision. */
   let isAction = false;
   /**
@@ -155,7 +164,11 @@ function partsOf(picture) {
       width: box.width * now.scale,
       height: box.height * now.scale,
     });
-  const figures = figureFinder(add, () => isArrow);
+  const figures = figureFinder(
+    add,
+    () => isArrow,
+    () => isEntry,
+  );
   /** @type {{ [Key in keyof Pen]?: (...args: Parameters<Pen[Key]>) => void }} */
   const own = {
     ...figures,
@@ -163,12 +176,14 @@ function partsOf(picture) {
       if (name === 'flag-text' && flies) add('flag', `the flag ${text}`, label ?? FLAG);
       // What a rider carries is part of him, like the letter on a flag.
       if (name.startsWith('letter-') && isCarried) return;
-      if (INSIDE.includes(name.split('.')[0]) && KINDS[name] !== 'letter') return;
+      // The name of a value makes the flag of a camp longer than `BANNER`.
+      const isBanner = isCamp && name === 'flag-text' && text.length > 1;
+      if (INSIDE.includes(name.split('.')[0]) && KINDS[name] !== 'letter' && !isBanner) return;
       const style = resolveStyle(name);
       const size = ink?.size ?? style.size ?? 12;
       const width = WIDE * estimateTextWidth(text, size, style.weight);
       const left = { start: 0, middle: width / 2, end: width }[style.anchor ?? 'start'];
-      add(isAction ? 'action' : (KINDS[name] ?? 'text'), text, {
+      add(isBanner ? 'banner' : isAction ? 'action' : (KINDS[name] ?? 'text'), text, {
         style: name,
         x: x - left,
         y: y - HIGH * size,
@@ -197,6 +212,7 @@ function partsOf(picture) {
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
       [radius, label] = [0, null];
       isAction = data?.action !== undefined;
+      isEntry = data?.entry !== undefined;
       if (data) isCarried = 'rider' in data || 'message' in data;
       if (['general', 'commander'].includes(String(data?.person)))
         add('camp', 'a general', GENERAL);
@@ -204,7 +220,7 @@ function partsOf(picture) {
       if (data?.arrow) isArrow = opacity === 1;
       body(pen);
       if (data?.arrow) isArrow = false;
-      isAction = false;
+      [isAction, isEntry] = [false, false];
       if (data) isCarried = false;
       if (data?.node !== undefined && scale === 1) {
         add('peer', `peer ${data.node}`, {
@@ -227,11 +243,12 @@ function partsOf(picture) {
         add('messenger', 'a messenger', boxAround(boxCenter(box), box.width / 4.5));
       if (key.includes(',voter,')) add('face', 'a face', FACE);
       if (key.includes('rider-home')) add('horse', 'a returning horse', box);
-      if (key.startsWith('camp')) for (const part of [TENTS, BANNER]) add('camp', 'a camp', part);
+      if (key.startsWith('camp'))
+        for (const part of [...TENTS, BANNER]) add('camp', 'a camp', part);
       const flew = flies;
-      flies = false;
+      [flies, isCamp] = [false, key.startsWith('camp')];
       body(pen);
-      flies = flew;
+      [flies, isCamp] = [flew, false];
     },
   };
   /** @type {Pen} */
@@ -301,7 +318,7 @@ export function troublesOf(picture, clashes = IN_PASSING) {
   const clipped = parts
     .filter(
       ({ kind, x, y, ...box }) =>
-        [...TEXTS, 'tag', 'tally', 'action'].includes(kind) &&
+        [...TEXTS, 'tag', 'tally', 'action', 'banner', 'entry'].includes(kind) &&
         (x < -1 || y < -1 || x + box.width > width + 1 || y + box.height > height + 1),
     )
     .map(({ what }) => `“${what}” is clipped`);

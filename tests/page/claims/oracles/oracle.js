@@ -8,11 +8,11 @@
  * of the same passage: "General 1 counted ... So it decided ...".
  * @typedef {Passage & { run: RunRecord } & Record<string, any>} Context
  */
+/** @typedef {{ pattern: RegExp, parsers: ((text: string) => any)[] }} Reader a parser for each placeholder */
 /**
  * @typedef {object} SentenceOracle
  * @property {string} name
- * @property {RegExp} pattern
- * @property {((text: string) => any)[]} parsers one for each placeholder
+ * @property {(valueNames: string[]) => Reader} readerFor depends on the names of the run's values
  * @property {((context: Context, ...values: any[]) => unknown) | null} isTrue null for a label
  */
 /**
@@ -26,16 +26,33 @@
 const NOUN = '(?:general|node|miner|client)';
 const LIST = String.raw`\d+(?:, \d+)* and \d+`;
 const NODE = String.raw`(?:the commander|${NOUN} \d+)`;
-const VALUE = '(?:attack|retreat|[a-hrt?])';
 
 /** @param {string} text */
 const numbersIn = (text) => (text.match(/\d+/g) ?? []).map(Number);
 /** @param {string} text */
 const idsIn = (text) => [...(/commander/i.test(text) ? [0] : []), ...numbersIn(text)];
 /** @param {string} text */
-const valueIn = (text) => (text === '?' ? 'u' : text[0].toLowerCase());
-/** @param {string} text */
 const numberIn = (text) => Number(text.replaceAll(',', ''));
+
+/**
+ * The value that a word or a letter stands for, as the CSV has it. A name must match exactly.
+ * @param {string} text
+ * @param {string[]} names of the run's values
+ */
+export function valueIn(text, names) {
+  if (names.length === 0) return text === '?' ? 'u' : text[0].toLowerCase();
+  if (names.includes(text)) return text;
+  return /^(unknown|\?)$/i.test(text) ? 'unknown' : /^r(etreat)?$/i.test(text) ? 'r' : `“${text}”`;
+}
+
+/**
+ * The letter or name that a picture has for a value.
+ * @type {(run: RunRecord, value: string) => string}
+ */
+export function letterOf({ valueNames }, value) {
+  if (valueNames.includes(value)) return value;
+  return ['u', 'unknown'].includes(value) ? '?' : value.toUpperCase();
+}
 
 /**
  * The placeholders of a pattern, each with its regular expression and the value that a predicate gets.
@@ -54,21 +71,6 @@ const PLACEHOLDERS = {
   ],
   /** "0, 2, 5", which ends with "…" if it is shortened. Compare with `areIds`. */
   ids: [String.raw`\d+(?:, \d+)*(?:, …)?`, (text) => text],
-  /** The lower-case letter of the CSV. */
-  value: [VALUE, valueIn],
-  /** "A ×3 · B ×2" becomes `{ a: 3, b: 2 }`. Compare with `areCounts`. */
-  counts: [
-    String.raw`(?:nothing|\d+ different values|${VALUE} ×[\d,]+(?: · ${VALUE} ×[\d,]+)*)`,
-    (text) =>
-      text.endsWith('values')
-        ? { different: parseInt(text) }
-        : Object.fromEntries(
-            Array.from(text.matchAll(/(\S+) ×([\d,]+)/g), ([, value, count]) => [
-              valueIn(value),
-              numberIn(count),
-            ]),
-          ),
-  ],
   /** Compare with `isTime`. */
   time: [String.raw`[\d,]+(?:\.\d+)? m?s`, (text) => text],
   /** A share from 0 to 1. */
@@ -83,12 +85,61 @@ const PLACEHOLDERS = {
 };
 
 /**
- * @param {string} name the pattern
- * @param {SentenceOracle['isTrue']} isTrue
- * @returns {SentenceOracle}
+ * The placeholders that have values in them.
+ * @param {string[]} names of the run's values
+ * @returns {typeof PLACEHOLDERS}
  */
-function compile(name, isTrue) {
-  /** @type {SentenceOracle['parsers']} */
+function valuePlaceholders(names) {
+  const hasNames = names.length > 0;
+  const value = hasNames
+    ? `(?:retreat|unknown|${names.toSorted((a, b) => b.length - a.length).join('|')}|[r?])`
+    : '(?:attack|retreat|[a-hrt?])';
+  const lastValueIn = (/** @type {string} */ text) => valueIn(text.replace(/^.* /, ''), names);
+  return {
+    /** The value as the CSV has it. */
+    value: [value, lastValueIn],
+    /** The value after "decided": "to attack", or "on x". */
+    decision: [`${hasNames ? 'on' : 'to'} ${value}`, lastValueIn],
+    /** The value in "the order to attack", or "the order x". */
+    order: [`the order ${hasNames ? '' : 'to '}${value}`, lastValueIn],
+    /** The value in "attacks", or "chooses x". */
+    action: [
+      `(?:retreats|${hasNames ? `chooses ${value}` : 'attacks'})`,
+      (text) => lastValueIn(text.replace(/^(attack|retreat)s$/, '$1')),
+    ],
+    /** "(A, R, A)" becomes a list of values. If it is shortened, its last item is "…". */
+    vector: [
+      String.raw`\(${value}(?:, ${value})*(?:, …)?\)`,
+      (text) =>
+        text
+          .slice(1, -1)
+          .split(', ')
+          .map((entry) => (entry === '…' ? entry : valueIn(entry, names))),
+    ],
+    /** "A ×3 · B ×2" becomes `{ a: 3, b: 2 }`. Compare with `areCounts`. */
+    counts: [
+      String.raw`(?:nothing|\d+ different values|${value} ×[\d,]+(?: · ${value} ×[\d,]+)*)`,
+      (text) =>
+        text.endsWith('values')
+          ? { different: parseInt(text) }
+          : Object.fromEntries(
+              Array.from(text.matchAll(/(\S+) ×([\d,]+)/g), ([, one, count]) => [
+                valueIn(one, names),
+                numberIn(count),
+              ]),
+            ),
+    ],
+  };
+}
+
+/**
+ * @param {string} name the pattern
+ * @param {string[]} valueNames
+ * @returns {Reader}
+ */
+function compile(name, valueNames) {
+  const placeholders = { ...PLACEHOLDERS, ...valuePlaceholders(valueNames) };
+  /** @type {Reader['parsers']} */
   const parsers = [];
   let depth = 0;
   const source = name.replace(/\{([^}]*)\}|[.*+?^$()\\|[\]]/g, (sign, inner) => {
@@ -96,29 +147,48 @@ function compile(name, isTrue) {
       depth += Number(sign === '[') - Number(sign === ']');
       return { '[': '(?:', ']': ')', '|': depth > 0 ? '|' : '\\|' }[sign] ?? `\\${sign}`;
     }
-    const [expression, parse] = PLACEHOLDERS[inner] ?? [inner, String];
+    const [expression, parse] = placeholders[inner] ?? [inner, String];
     parsers.push(parse);
     return `(${expression})`;
   });
-  return { name, pattern: new RegExp(`${source}(?= |$)`, 'iy'), parsers, isTrue };
+  return { pattern: new RegExp(`${source}(?= |$)`, 'iy'), parsers };
+}
+
+/**
+ * @param {string} name the pattern
+ * @param {SentenceOracle['isTrue']} isTrue
+ * @returns {SentenceOracle}
+ */
+function sentenceOracle(name, isTrue) {
+  /** @type {Map<string, Reader>} */
+  const readers = new Map();
+  const hasValues = /\{(value|decision|order|action|vector|counts)\}/.test(name);
+  return {
+    name,
+    isTrue,
+    readerFor: (valueNames) =>
+      readers.getOrInsertComputed(hasValues ? String(valueNames) : '', () =>
+        compile(name, valueNames),
+      ),
+  };
 }
 
 /**
  * A kind of sentence, with the predicate that decides whether it is true.
  *
- * The pattern is the English text, in any case. `{node}` is one of `PLACEHOLDERS`, and `{won|lost}`
+ * The pattern is the English text, in any case. `{node}` is one of the placeholders above, and `{won|lost}`
  * passes the word that occurs. `[is|are]` and `block[s|]` allow alternatives without passing them.
  * The predicate gets one value for each pair of braces; undefined if that part does not occur.
  * @param {string} pattern
  * @param {NonNullable<SentenceOracle['isTrue']>} isTrue
  */
-export const sentence = (pattern, isTrue) => compile(pattern, isTrue);
+export const sentence = (pattern, isTrue) => sentenceOracle(pattern, isTrue);
 
 /**
  * Texts that say nothing about the run, such as headings.
  * @param {...string} patterns
  */
-export const labels = (...patterns) => patterns.map((pattern) => compile(pattern, null));
+export const labels = (...patterns) => patterns.map((pattern) => sentenceOracle(pattern, null));
 
 /**
  * A kind of fact in a picture, or something that the Story must not leave out.
@@ -152,7 +222,7 @@ export function take(marks = [], style, isWanted = () => true) {
 
 /**
  * @param {Mark} mark
- * @returns {string} the letter of the value whose colour it has
+ * @returns {string} the value whose colour it has
  */
 export const colourOf = ({ style }) => style.split('.')[1];
 

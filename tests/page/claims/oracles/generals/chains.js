@@ -1,13 +1,19 @@
 // Signatures and sets of orders in SM(m), computed from the events as in Lamport, Shostak and Pease
 // (1982), section 4. The core's own `forged_signer` and `add_order` are not used.
 
+import { letterOf } from '../oracle.js';
+
 /** @import { Message, RunRecord } from '../../record.js' */
 
 /** @param {RunRecord} run */
 export const isSigned = ({ algorithm }) => algorithm === 'sm';
 
 /** @param {string} value */
-export const wordOf = (value) => (value === 'a' ? 'attack' : 'retreat');
+export const wordOf = (value) => ({ a: 'attack', r: 'retreat' })[value] ?? value;
+
+/** @type {(value: string) => string} such as "attacks" or "chooses x" */
+export const actionOf = (value) =>
+  ['a', 'r'].includes(value) ? `${wordOf(value)}s` : `chooses ${value}`;
 
 /** @param {{ value: string, path: number[] }} message */
 export const chainOf = ({ value, path }) => [wordOf(value), ...path].join(':');
@@ -76,7 +82,7 @@ export function tagsOf(run, { value, path, outcome, isLate }) {
   if (outcome === 'withhold') return ['missing'];
   if (!['arrive', 'reject'].includes(outcome)) return ['lost'];
   const signers = isSigned(run) ? path : [];
-  const [long, short] = [wordOf(value), value.toUpperCase()].map((order) =>
+  const [long, short] = [wordOf(value), letterOf(run, value)].map((order) =>
     [order, ...signers].join(':'),
   );
   return outcome === 'arrive' ? [long, short] : [`${long} rejected`, `${short} ×`];

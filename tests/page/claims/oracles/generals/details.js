@@ -1,15 +1,29 @@
 // Details of a general: the reason for its decision, its inbox or its tree, and the table of all.
 
-import { areNodes, colourOf, cornersOf, countOf, fact, labels, sentence, take } from '../oracle.js';
+import {
+  areCounts,
+  areNodes,
+  colourOf,
+  cornersOf,
+  countOf,
+  fact,
+  labels,
+  letterOf,
+  sentence,
+  take,
+} from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
 import { falsehoodOf, stopsOf } from '../shared/stage.js';
 import {
+  allObserve,
   arrivalsAt,
   beginsWith,
   COMMANDER,
   decisionOf,
+  defaultOf,
   depthOf,
   flagOf,
+  hasNames,
   isFlat,
   queueOf,
   reportsOf,
@@ -25,7 +39,7 @@ import {
  * @param {string} pattern
  * @param {(general: General, ...values: any[]) => unknown} isTrue
  */
-const aboutGeneral = (pattern, isTrue) =>
+export const aboutGeneral = (pattern, isTrue) =>
   sentence(pattern, (context, ...values) => {
     const { run, tick, node } = context;
     return (
@@ -51,11 +65,14 @@ function votersFor({ run, voteOf, eventOn, relaysOf }, value) {
 }
 
 /**
- * The senders of some of the messages that have reached a general by its decision.
+ * The senders of some of the messages that have reached a general by its decision. If every general
+ * observes, Details names them from their arrival on.
  * @type {(general: General, fits: (message: import('../../record.js').Message) => boolean) => number[]}
  */
-function sendersOf({ run, node }, fits) {
-  const tick = Number(run.all('decide').find((event) => event.node === node)?.tick);
+function sendersOf({ run, node, tick: now }, fits) {
+  const tick = allObserve(run)
+    ? now
+    : Number(run.all('decide').find((event) => event.node === node)?.tick);
   const messages = arrivalsAt(run, tick, node).map(({ message }) => run.messages[message]);
   return messages.filter(fits).map(({ from }) => from);
 }
@@ -69,11 +86,8 @@ const reason = [
     'The commander is a traitor, so it has no real order and can send whatever it likes.',
     ({ run, tick, node }) => node === COMMANDER && run.isByzantine(tick, node),
   ),
-  aboutMessage(
-    'The commander has sent two different orders.',
-    ({ orders }) => orders === 'different',
-  ),
-  aboutGeneral('It has received the order to {value}.', ({ order }, value) => order === value),
+  aboutMessage('The commander has sent different orders.', ({ orders }) => orders === 'different'),
+  aboutGeneral('It has received {order}.', ({ order }, value) => order === value),
   aboutGeneral('It has not decided.', (general) => !decision(general)),
   aboutGeneral(
     'So far, {number} message[ has|s have] reached it in time.',
@@ -96,9 +110,10 @@ const reason = [
     },
   ),
   aboutGeneral(
-    'Nothing arrived in time from {nodes}, [which|so each of them] counts as retreat.',
-    ({ run, silences }, nodes) =>
+    'Nothing arrived in time from {nodes}, [which|so each of them] counts as {value}.',
+    ({ run, silences }, nodes, value) =>
       !isFlat(run) &&
+      value === defaultOf(run) &&
       areNodes(
         nodes,
         silences.filter(({ round }) => round === 1 || depthOf(run) === 1).map(({ peer }) => peer),
@@ -108,6 +123,12 @@ const reason = [
   aboutGeneral(
     'That makes {number} for attack and {number} for retreat.',
     ({ tally }, ...said) => String(tally) === String(said),
+  ),
+  aboutGeneral('That makes {counts}.', ({ votes }, counts) => areCounts(counts, votes)),
+  aboutGeneral(
+    'No value has more than half of the votes, which counts as {value}.',
+    (general, value) =>
+      general.isTie && value === defaultOf(general.run) && value === decision(general),
   ),
   aboutGeneral(
     'A tie counts as retreat.',
@@ -120,7 +141,7 @@ const reason = [
       general.run.settings.tie === 'first' &&
       decision(general) === general.order,
   ),
-  aboutGeneral('So it decides to {value}.', (general, value) => decision(general) === value),
+  aboutGeneral('So it decides {decision}.', (general, value) => decision(general) === value),
   aboutGeneral('{nodes} [has|have] lied to it.', (general, nodes) =>
     areNodes(
       nodes,
@@ -136,7 +157,7 @@ const reason = [
       ),
   ),
   aboutGeneral(
-    'As a traitor, it does not have to act on this, and it may tell the others something different.',
+    'As a traitor, it does not have to [act on this|follow the algorithm], and it may tell the others something different.',
     ({ run, tick, node }) => run.isByzantine(tick, node),
   ),
   aboutGeneral(
@@ -161,8 +182,9 @@ const reason = [
   ),
   aboutGeneral('has no order[,|]', ({ run, tick, node }) => !flagOf(run, tick, node)),
   aboutMessage(
-    'Path {(?:the commander)(?: General \\d+)+}',
-    (message, _, text) => String([COMMANDER, ...text.match(/\d+/g)]) === String(stopsOf(message)),
+    'Path {(?:the commander|General \\d+)(?: General \\d+)+}',
+    (message, _, text) =>
+      String(text.replace('commander', COMMANDER).match(/\d+/g)) === String(stopsOf(message)),
   ),
   aboutMessage(
     'It did not arrive before the time limit.',
@@ -201,14 +223,15 @@ const table = [
 const inbox = [
   sentence('Inbox of {node}', ({ node }, said) => node === said),
   aboutGeneral(
-    '{node}{, traitor|} |[ {attack|retreat|missing}{, a lie|, conflicting orders|, changed|}|]',
-    ({ run, tick, eventOn }, from, traitor, word, remark) => {
+    '{node}{, traitor|} |[ [{value}|{missing}]{, a lie|, conflicting orders|, changed|}|]',
+    ({ run, tick, eventOn }, ...[from, traitor, value, missing, remark]) => {
+      const word = value ?? missing;
       const event = eventOn(from === COMMANDER ? [from] : [COMMANDER, from]);
       const message = run.messages[Number(event?.message ?? -1)];
       const expected = message ? falsehoodOf(message) : '';
       return (
         Boolean(traitor) === run.isByzantine(tick, from) &&
-        (word?.[0] === (event && (event.value ?? 'm')) ||
+        (word === (event && (event.value ?? 'missing')) ||
           (isFlat(run) && !word && !event?.value)) &&
         (remark ?? '') === expected
       );
@@ -219,10 +242,10 @@ const inbox = [
     ({ tally }, ...said) => String(tally) === String(said),
   ),
   aboutGeneral(
-    '{a tie, |}so it {value}s',
-    (general, tie, value) =>
-      decision(general) === value && Boolean(tie) === (general.tally[0] === general.tally[1]),
+    '{a tie, |no majority, |}so it {action}',
+    (general, tie, value) => decision(general) === value && Boolean(tie) === general.isTie,
   ),
+  aboutGeneral('Votes: {counts}', ({ votes }, counts) => areCounts(counts, votes)),
   ...labels(
     'Each leaf is a message. Each inner circle shows the majority of the circles to its right.',
     'Each circle is a message, labelled with its sender’s number. Every message counts as one vote.',
@@ -255,7 +278,7 @@ function circlesOf(run, reports, levels, path = [COMMANDER]) {
   const majority = [
     majorityOn(path),
     path.length > 1 || levels === 1 ? sender : [],
-    majorityOn(path) === '?' ? [] : `${a} : ${r}`,
+    majorityOn(path) === '?' || hasNames(run) ? [] : `${a} : ${r}`,
   ];
   return [majority.flat().join(' '), ...(relays.length > 0 ? [own] : []), ...below];
 }
@@ -277,7 +300,7 @@ function circlesAlong(run, reports, branch, path = [COMMANDER]) {
   const majority = [
     majorityOn(path),
     path.length > 1 ? sender : [],
-    majorityOn(path) === '?'
+    majorityOn(path) === '?' || hasNames(run)
       ? []
       : ['a', 'r'].map((one) => countOf(one, votesOn(path))).join(' : '),
     `OM(${depthOf(run) - (path.length - 1)})`,
@@ -291,6 +314,10 @@ const tree = fact(
   (moment, run, expect) => {
     const { pictures, selection, tick, branch } = moment;
     if (!pictures.tree) return;
+    for (const name of take(pictures.tree, /^flag-text$/)) {
+      const circle = pictures.tree[pictures.tree.indexOf(name) - 1];
+      expect(name.text, letterOf(run, colourOf(circle)), 'the name in a circle');
+    }
     const marks = take(pictures.tree, /^(sure\.|empty-disc|twig|count|run-name)/);
     /** @type {string[]} */
     const circles = [];

@@ -1,21 +1,31 @@
 // The stage of a large army, which follows one lieutenant: the riders, the table of its reports, its
-// votes and its decision. The arrows that replace the riders on the whole ring are here too.
+// votes and its decision. If every general observes, the stage is the same, with a table that is one
+// level deeper. The arrows that replace the riders on the whole ring are here too.
 
 import { group } from 'd3-array';
-import { colourOf, cornersOf, fact, take } from '../oracle.js';
+import { colourOf, cornersOf, fact, letterOf, take } from '../oracle.js';
 import { falsehoodOf, isFalse } from '../shared/stage.js';
 import { wordOf } from './chains.js';
 import { nearest } from './stage.js';
 import {
+  allObserve,
   COMMANDER,
   decisionOf,
+  defaultOf,
   depthOf,
+  hasNames,
+  hasPlans,
+  isCommander,
   isFlat,
   isLargeArmy,
   lieutenantsOf,
+  majorityOf,
   reportsOf,
+  rootOf,
+  showsTable,
+  valuesOf,
 } from './votes.js';
-import { WORDS } from './wordings.js';
+import { wordsFor } from './wordings.js';
 
 /** @import { Mark, Moment } from '../../observe.js' */
 /** @import { Message, RunRecord } from '../../record.js' */
@@ -26,8 +36,9 @@ import { WORDS } from './wordings.js';
  * @typedef {object} Cell
  * @property {number} row the sender
  * @property {number} column the general whose claim the sender has passed on
- * @property {string} value `a`, `r`, `missing`, or `?` until it is known
+ * @property {string} value a value, `missing`, or `?` until it is known
  * @property {boolean} isMajority
+ * @property {boolean} [isOwn] it has the general's own observation
  * @property {Message} [message] the one that it shows
  */
 
@@ -35,12 +46,22 @@ import { WORDS } from './wordings.js';
 const TILES_MAX = 6;
 /** The farthest that a tile is from the horse that carries it, in px. */
 const LOAD_REACH = { x: 170, y: 45 };
-/** A stage of this width has room for any table, in px. */
+/** A stage of this width has room for any table with short values, in px. */
 const WIDE_STAGE = 1000;
+
+/** @param {RunRecord} run */
+const hasLongNames = ({ valueNames }) => valueNames.some(({ length }) => length > 2);
+
+/**
+ * The number of levels of reports below the commander's order or a general's own observation.
+ * @param {RunRecord} run
+ */
+const levelsOf = (run) => depthOf(run) + 1 - rootOf(run).length;
 
 /**
  * The table of a lieutenant, row by row. The cell in column j and row k stands for the path C, j, k,
- * and a cell of the diagonal for the path C, k. The table of OM(1) has only that diagonal.
+ * and a cell of the diagonal for the path C, k. The table of OM(1) has only that diagonal. If
+ * every general observes, the paths have no C, and the general's own observation has a cell too.
  * @type {(run: RunRecord, tick: number, node: number) => Cell[]}
  */
 function cellsOf(run, tick, node) {
@@ -49,19 +70,19 @@ function cellsOf(run, tick, node) {
   const others = lieutenantsOf(run).filter((id) => id !== node);
   /** @type {(row: number, column: number) => Cell} */
   function cellAt(row, column) {
-    const path = [...new Set([COMMANDER, column, row])];
-    if (row !== column && depthOf(run) > 2)
+    const path = [...new Set([...rootOf(run), column, row])];
+    if (row !== column && levelsOf(run) > 2)
       return { row, column, value: majorityOn(path), isMajority: true };
     const event = eventOn(path);
     const message = event?.kind === 'arrive' ? run.messages[event.message] : undefined;
     const value = message?.value ?? (event ? 'missing' : '?');
     return { row, column, value, isMajority: false, message };
   }
-  const columnsOf = (/** @type {number} */ row) => (depthOf(run) === 1 ? [row] : others);
-  return [
-    cellAt(COMMANDER, COMMANDER),
-    ...others.flatMap((row) => columnsOf(row).map((column) => cellAt(row, column))),
-  ];
+  const columnsOf = (/** @type {number} */ row) => (levelsOf(run) === 1 ? [row] : others);
+  const first = allObserve(run)
+    ? { row: node, column: node, value: run.inputs[node], isMajority: false, isOwn: true }
+    : cellAt(COMMANDER, COMMANDER);
+  return [first, ...others.flatMap((row) => columnsOf(row).map((column) => cellAt(row, column)))];
 }
 
 /**
@@ -74,13 +95,17 @@ function viewOf(moment, run, node) {
   const { pictures, tick } = moment;
   // At the very start, the riders have not left their camps.
   const flying = tick > 0 ? run.inFlight(tick) : [];
-  const isCarried = (/** @type {Message} */ { from, to }) => to === node || from === COMMANDER;
+  const isCarried = (/** @type {Message} */ { from, to }) => to === node || isCommander(run, from);
+  const senders = run.nodes.filter((id) => id !== node);
   return {
     ...moment,
     ...reportsOf(run, tick, node),
     node,
-    m: depthOf(run),
-    senders: run.nodes.filter((id) => id !== node),
+    words: wordsFor(run),
+    levels: levelsOf(run),
+    senders,
+    /** The generals that have a row and a column. */
+    ids: allObserve(run) ? run.nodes : senders,
     cells: cellsOf(run, tick, node),
     carried: flying.filter(isCarried),
     omitted: flying.filter((message) => !isCarried(message)),
@@ -99,9 +124,10 @@ function viewOf(moment, run, node) {
  * @param {string} name
  * @param {(view: View, run: RunRecord, expect: Expect) => void} check
  */
-const whileFollowing = (name, check) =>
+export const whileFollowing = (name, check) =>
   fact(`following a lieutenant: ${name}`, (moment, run, expect) => {
-    if (moment.followed !== null) check(viewOf(moment, run, moment.followed), run, expect);
+    if (showsTable(run, moment.followed))
+      check(viewOf(moment, run, Number(moment.followed)), run, expect);
   });
 
 /**
@@ -117,7 +143,7 @@ const expectWordings = (expect, texts, wordings) =>
   );
 
 /** @type {(marks?: Mark[]) => string[]} the style of each shape, and the words of each text */
-const looksOf = (marks = []) => marks.map(({ style, text }) => text ?? style);
+export const looksOf = (marks = []) => marks.map(({ style, text }) => text ?? style);
 
 /** @type {(value: string, text: string, isUntrue?: boolean) => string[]} */
 const tileLooks = (value, text, isUntrue) => [
@@ -126,8 +152,14 @@ const tileLooks = (value, text, isUntrue) => [
   ...(isUntrue ? ['lie-corner'] : []),
 ];
 
+/** @type {(run: RunRecord, value: string, isOwn: boolean) => string[]} a pointer marks an observation */
+export const voteLooks = (run, value, isOwn) => [
+  ...(value === '?' ? ['empty-disc'] : [`plate.${value}`, letterOf(run, value)]),
+  ...(isOwn ? ['ink'] : []),
+];
+
 /** @type {(mark: Mark, at: { x: number, y: number }, axis: 'x' | 'y') => boolean} */
-function spans(mark, at, axis) {
+export function spans(mark, at, axis) {
   const [start, end] = cornersOf(mark);
   return start[axis] < at[axis] && at[axis] < end[axis];
 }
@@ -164,27 +196,37 @@ const choice = [
   fact('in a large army, the stage follows the right lieutenant', (moment, run, expect) => {
     const { pictures, followed, layout } = moment;
     const titles = take(pictures.stage, /./, ({ data }) => 'followed' in data);
-    if (!isLargeArmy(run) || layout === 'ring') return expect([followed, titles], [null, []]);
+    if (!allObserve(run) && (!isLargeArmy(run) || layout === 'ring'))
+      return expect([followed, titles], [null, []]);
     const candidates = candidatesOf(moment, run);
     expect(followed, candidates.find((id) => id === followed) ?? candidates);
-    expect(looksOf(titles), [`General ${followed}`], 'the title');
+    // On a small stage, a long flag may leave room only for the id.
+    const wordings = wordsFor(run)
+      .names(Number(followed))
+      .slice(0, hasLongNames(run) ? 2 : 1);
+    expectWordings(expect, looksOf(titles), showsTable(run, followed) ? [wordings] : []);
   }),
   whileFollowing('the Story prefers what concerns that lieutenant', (view, run, expect) => {
-    const { story, node } = view;
-    const isNamed = (/** @type {string} */ text) => WORDS.receiver(node).test(text);
-    if (run.messages.some(({ isLie, to, departed }) => isLie && to === node && departed < Infinity))
-      for (const { text } of story.filter((entry) => WORDS.lieEntry.test(entry.text)))
+    const { story, node, words } = view;
+    // If every general observes, the Story lists the lies that were chosen one by one, to whomever.
+    const isListed = allObserve(run) && run.settings.strategy === 'honest';
+    const isNamed = (/** @type {string} */ text) => words.receiver(node).test(text);
+    if (
+      !isListed &&
+      run.messages.some(({ isLie, to, departed }) => isLie && to === node && departed < Infinity)
+    )
+      for (const { text } of story.filter((entry) => words.lieEntry.test(entry.text)))
         expect(isNamed(text), true, text);
 
     const withheld = run.all('withhold');
-    const first = withheld.find(({ peer }) => peer === node) ?? withheld[0];
-    const entry = story.find(({ text }) => WORDS.silenceEntry.test(text));
+    const first = withheld.find(({ peer }) => peer === node && !isListed) ?? withheld[0];
+    const entry = story.find(({ text }) => words.silenceEntry.test(text));
     expect(entry?.tick, first?.tick, 'the first withheld message');
     if (entry) expect(isNamed(entry.text), first?.peer === node, entry.text);
 
     const decision = run.all('decide').find((event) => event.node === node);
     if (!decision || !run.correct.includes(node)) return;
-    const explanation = story.find(({ text }) => WORDS.decisionEntry(decision.value).test(text));
+    const explanation = story.find(({ text }) => words.decisionEntry(decision.value).test(text));
     if (explanation?.tick === decision.tick)
       expect(explanation.text.startsWith(`General ${node} `), true, explanation.text);
   }),
@@ -192,7 +234,7 @@ const choice = [
 
 const riders = [
   whileFollowing('one rider carries the messages of a sender and round', (view, run, expect) => {
-    const { marksBy, carried, m } = view;
+    const { marksBy, carried, levels } = view;
     const rideOf = (/** @type {Message} */ { from, to, round }) =>
       `${from} to ${to} in round ${round}`;
     const loads = group(carried, rideOf);
@@ -206,7 +248,10 @@ const riders = [
     for (const { ride, marks } of drawn) {
       const load = loads.get(ride) ?? [];
       // From OM(3) on, a report of a later round has no cell of its own, so it gets no tile either.
-      const hasTiles = load.length <= TILES_MAX && (m <= 2 || load[0]?.round <= 2);
+      const hasCells = levels <= 2 || load[0]?.round <= rootOf(run).length + 1;
+      // Named values have wider tiles, of which fewer fit.
+      const fits = hasNames(run) && load.length > 1 ? tiles.has(load[0].id) : true;
+      const hasTiles = hasCells && fits && load.length <= TILES_MAX;
       const horse = ['rider-rim', load.some(isFalse) ? 'rider-lie' : 'rider'];
       const number = hasTiles ? [] : tileLooks('count', `${load.length}`, load.some(isFalse));
       expect(looksOf(marks), [...horse, ...number], ride);
@@ -216,7 +261,11 @@ const riders = [
     for (const { message, horse } of tiled) {
       const { id, value } = message;
       const marks = (tiles.get(id) ?? []).filter(({ style }) => style !== 'selected');
-      expect(looksOf(marks), tileLooks(value, value.toUpperCase(), isFalse(message)), `tile ${id}`);
+      expect(
+        looksOf(marks),
+        tileLooks(value, letterOf(run, value), isFalse(message)),
+        `tile ${id}`,
+      );
       const isNear = (/** @type {Mark} */ { x, y }) =>
         Math.abs(x - horse.x) < LOAD_REACH.x && Math.abs(y - horse.y) < LOAD_REACH.y;
       expect(marks.every(isNear), true, `the place of tile ${id}`);
@@ -229,7 +278,7 @@ const riders = [
   }),
   fact('on the whole ring, arrows stand for numerous messages', (moment, run, expect) => {
     const { pictures, passages, tick, layout, nodes } = moment;
-    if (layout !== 'ring') return;
+    if (layout !== 'ring' || allObserve(run)) return;
     const flying = run.inFlight(tick);
     const bundled = flying.length > run.nodes.length ? flying : [];
     const pairs = group(bundled, ({ from, to }) => `${from}-${to}`);
@@ -244,18 +293,18 @@ const riders = [
       const headway = (end.x - start.x) * (to.x - from.x) + (end.y - start.y) * (to.y - from.y);
       expect(headway > 0, true, `the direction of ${ends}`);
     }
-    const caption = passages.find(({ text }) => text === WORDS.traffic(flying.length));
+    const caption = passages.find(({ text }) => text === wordsFor(run).traffic(flying.length));
     expect(caption?.view, bundled.length > 0 ? 'legend' : undefined, 'their number');
     if (caption) caption.isTaken = true;
   }),
 ];
 
-/** @type {(cell: Cell, m: number) => string[]} */
-function cellLooks({ row, column, value, message }, m) {
-  const frame = m > 1 && row === column ? ['first-hand'] : [];
+/** @type {(run: RunRecord, cell: Cell) => string[]} */
+function cellLooks(run, { row, column, value, message, isOwn }) {
+  const frame = levelsOf(run) > 1 && row === column && !isOwn ? ['first-hand'] : [];
   if (value === '?') return ['ground', ...frame];
   if (value === 'missing') return [...tileLooks('lost', '×'), ...frame];
-  const text = m === 1 ? wordOf(value) : value.toUpperCase();
+  const text = levelsOf(run) > 1 ? letterOf(run, value) : wordOf(value) + (isOwn ? ' (own)' : '');
   return [...tileLooks(value, text, message && isFalse(message)), ...frame];
 }
 
@@ -263,60 +312,63 @@ function cellLooks({ row, column, value, message }, m) {
  * The lines below the table, each with its wordings.
  * @type {(view: View, run: RunRecord) => string[][]}
  */
-function resultOf({ tick, node, tally: [a, r] }, run) {
+function resultOf({ tick, node, votes, isTie, ids, words }, run) {
   const decision = decisionOf(run, tick, node);
-  const count = decision || (isFlat(run) && a + r > 0) ? [WORDS.count(a, r)] : [];
-  if (run.isByzantine(tick, node)) return [...count, WORDS.traitor];
-  return [...count, decision ? WORDS.conclusion(decision, a === r) : WORDS.undecided];
+  const isCounted = hasPlans(run) && (decision || (isFlat(run) && votes.length > 0));
+  const count = isCounted ? [words.count(votes)] : [];
+  if (run.isByzantine(tick, node)) return [...count, words.traitor];
+  if (!hasPlans(run)) return [words.vector(votes.length === ids.length)];
+  return [...count, decision ? words.conclusion(decision, isTie) : words.undecided];
 }
 
 const inbox = [
   whileFollowing('the headings and names fit what the inbox shows', (view, run, expect) => {
-    const { pictures, tick, marksBy, hasTable, cells, senders, m, width = 0 } = view;
-    if (cells.length === 0 || width > WIDE_STAGE) expect(hasTable, cells.length > 0, 'the table');
-    const hasVotes = !isFlat(run) && (m > 1 || !hasTable);
+    const { pictures, tick, marksBy, hasTable, cells, ids, levels, words, width = 0 } = view;
+    const hasRoom = width > WIDE_STAGE && (ids.length < 8 || !hasLongNames(run));
+    if (cells.length === 0 || hasRoom) expect(hasTable, cells.length > 0, 'the table');
+    const hasVotes = !isFlat(run) && (levels > 1 || !hasTable);
     const headings = hasTable
-      ? [m > 1 ? WORDS.claims : WORDS.order, ...(hasVotes ? [WORDS.majorities] : [])]
-      : [hasVotes ? WORDS.votes : WORDS.totals];
+      ? [levels > 1 ? words.claims : words.order, ...(hasVotes ? [words.majorities] : [])]
+      : [hasVotes ? words.votes : words.totals];
     expectWordings(expect, looksOf(take(pictures.stage, /^axis-text$/)), headings);
-    take(pictures.stage, /^note$/, ({ text }) => hasTable && text === `${WORDS.rows} ↓`);
+    take(pictures.stage, /^note$/, ({ text }) => hasTable && text === `${words.rows} ↓`);
+    for (const { text } of take(pictures.stage, /^row-name$/, ({ data }) => !('row' in data)))
+      expect([text, hasVotes], [words.votesRow, true]);
 
-    const isNamed = { row: hasTable, column: hasTable ? m > 1 : hasVotes };
+    const isNamed = { row: hasTable, column: hasTable ? levels > 1 : hasVotes };
     for (const [key, isDue] of Object.entries(isNamed)) {
       const names = [...marksBy(key).values()].flat();
-      expectWordings(expect, looksOf(names), isDue ? senders.map(WORDS.names) : []);
+      expectWordings(expect, looksOf(names), isDue ? ids.map(words.names) : []);
       for (const [i, { data, style }] of names.entries()) {
-        const expected = [senders[i], run.isByzantine(tick, senders[i])];
+        const expected = [ids[i], run.isByzantine(tick, ids[i])];
         expect([data[key], style.endsWith('traitor')], expected, `the name of a ${key}`);
       }
     }
   }),
-  whileFollowing('a cell shows its report, or the majority of its reports', (view, _, expect) => {
-    const { marksBy, hasTable, cells, m } = view;
+  whileFollowing('a cell shows its report, or the majority of its reports', (view, run, expect) => {
+    const { marksBy, hasTable, cells, levels } = view;
     if (!hasTable) return;
     const drawn = marksBy('cell');
     expect(drawn.size, cells.length, 'the number of cells');
     for (const cell of cells) {
       const what = `row ${cell.row}, column ${cell.column}`;
       const marks = drawn.get(`${cell.row}-${cell.column}`) ?? [];
-      expect(looksOf(marks), cellLooks(cell, m), what);
+      expect(looksOf(marks), cellLooks(run, cell), what);
       if (marks.length === 0) continue;
       const [box] = marks;
       const [corner] = cornersOf(box);
       expect(box.points[0].x > corner.x, cell.isMajority, `the round corners of ${what}`);
       const row = namesAt(view, 'row', (name) => spans(box, name, 'y'));
       const column = namesAt(view, 'column', (name) => spans(box, name, 'x'));
-      expect([row, column], [[cell.row], m > 1 ? [cell.column] : []], `the names at ${what}`);
+      expect([row, column], [[cell.row], levels > 1 ? [cell.column] : []], `the names at ${what}`);
     }
   }),
   whileFollowing('a vote is the majority of its branch', (view, run, expect) => {
-    const { marksBy, hasTable, senders, voteOf, m } = view;
+    const { marksBy, hasTable, ids, node, voteOf, levels } = view;
     const votes = marksBy('vote');
-    expect([...votes.keys()], isFlat(run) || (hasTable && m === 1) ? [] : senders);
+    expect([...votes.keys()], isFlat(run) || (hasTable && levels === 1) ? [] : ids);
     for (const [id, marks] of votes) {
-      const value = voteOf(id);
-      const looks = value === '?' ? ['empty-disc'] : [`plate.${value}`, value.toUpperCase()];
-      expect(looksOf(marks), looks, `vote ${id}`);
+      expect(looksOf(marks), voteLooks(run, voteOf(id), id === node), `vote ${id}`);
       const above = namesAt(
         view,
         'column',
@@ -338,13 +390,18 @@ const inbox = [
     );
   }),
   whileFollowing('the result gives the count, and what follows from it', (view, run, expect) => {
-    const { marksBy, tick, node, tally } = view;
+    const { marksBy, tick, node, votes, isTie, width = 0 } = view;
     const lines = marksBy('result').get(node) ?? [];
-    expectWordings(expect, looksOf(lines), resultOf(view, run));
-    const decision = run.isByzantine(tick, node) ? undefined : decisionOf(run, tick, node);
+    const expected = resultOf(view, run);
+    // The counts of named values are left out if they are too long. The votes above them remain.
+    const isLong = hasNames(run) && expected[0][0].length > (width > WIDE_STAGE ? 36 : 16);
+    if (isLong && expected.length === 2 && lines.length === 1) expected.shift();
+    expectWordings(expect, looksOf(lines), expected);
+    const decision =
+      run.isByzantine(tick, node) || !hasPlans(run) ? undefined : decisionOf(run, tick, node);
     expect(lines.map(colourOf).at(-1), decision, 'its colour');
-    const [a, r] = tally;
-    if (decision && a !== r) expect(decision, a > r ? 'a' : 'r', `the conclusion from ${tally}`);
+    if (decision && !(isFlat(run) && isTie))
+      expect(decision, majorityOf(votes) ?? defaultOf(run), `the conclusion from ${votes}`);
   }),
   whileFollowing('the column of the selected branch is highlighted', (view, _, expect) => {
     const { marksBy, hasTable, branch, node } = view;
@@ -357,15 +414,22 @@ const inbox = [
     );
   }),
   whileFollowing('the camp of a loyal lieutenant shows its decision', (view, run, expect) => {
-    const { marksBy, senders, tick, nodes } = view;
+    const { marksBy, senders, tick, nodes, words, width = 0 } = view;
     const actions = marksBy('action');
+    // If long names or vectors leave no room for these labels, only the flags show the decisions.
+    const isTight = hasLongNames(run) || marksBy('vector').size > 0;
+    if (actions.size === 0 && isTight && width < WIDE_STAGE) return;
     const decided = senders.filter(
-      (id) => id !== COMMANDER && !run.isByzantine(tick, id) && decisionOf(run, tick, id),
+      (id) =>
+        hasPlans(run) &&
+        !isCommander(run, id) &&
+        !run.isByzantine(tick, id) &&
+        decisionOf(run, tick, id),
     );
     expect([...actions.keys()], decided);
     for (const [id, marks] of actions) {
       const value = decisionOf(run, tick, id) ?? '?';
-      expectWordings(expect, looksOf(marks), [WORDS.action(id, value)]);
+      expectWordings(expect, looksOf(marks), [words.action(id, value)]);
       const [label] = marks;
       const camps = nodes.map(({ x, y }) => ({ x, y: y < label.y ? y : Infinity }));
       expect([colourOf(label), nearest(camps, label)], [value, id], label.text);
@@ -375,21 +439,23 @@ const inbox = [
 
 /**
  * What is wrong with the message of a cell; empty if nothing is.
+ * @param {View} view
  * @param {Cell} cell
  */
-function correctionOf({ message }) {
+function correctionOf({ words }, { message }) {
   if (!message) return '';
-  return message.isLie ? WORDS.correction(message.held) : falsehoodOf(message).replace(', ', '');
+  return message.isLie ? words.correction(message.held) : falsehoodOf(message).replace(', ', '');
 }
 
 /** @param {Cell} cell */
 const targetOf = ({ row, column }) => `lie-${row}-about-${column}`;
 
-/** @param {Cell} cell */
-function spokenTextOf(cell) {
-  if (cell.value === '?') return WORDS.unknown;
-  if (cell.value === 'missing') return WORDS.missing;
-  const remark = cell.isMajority ? WORDS.majority : correctionOf(cell);
+/** @type {(view: View, cell: Cell) => string} */
+function spokenTextOf(view, cell) {
+  const { words } = view;
+  if (cell.value === '?') return words.unknown;
+  if (cell.value === 'missing') return words.missing;
+  const remark = cell.isMajority ? words.majority : correctionOf(view, cell);
   return remark ? `${wordOf(cell.value)} (${remark})` : wordOf(cell.value);
 }
 
@@ -400,29 +466,35 @@ function spokenTextOf(cell) {
  * @param {RunRecord} run
  * @returns {{ text: string, symbol?: string, isTrue: boolean, isNeeded?: boolean }[]}
  */
-function legendOf({ pictures, node, omitted, hasTable, m }, run) {
+function legendOf({ pictures, node, omitted, hasTable, levels, words }, run) {
   const isDrawn = (/** @type {string} */ wanted) =>
     pictures.stage.some(({ style }) => style === wanted);
   const hasOwnMessengers = run.settings.messengers === 'own';
   return [
-    ...['a', 'r'].map((value) => ({ text: wordOf(value), symbol: `order-${value}`, isTrue: true })),
+    // The tile of a named value has its name, so it needs no key.
+    ...valuesOf(run).map((value) => ({
+      text: wordOf(value),
+      symbol: `order-${value}`,
+      isTrue: true,
+      isNeeded: !run.valueNames.includes(value),
+    })),
     {
-      text: isFlat(run) ? WORDS.missing : WORDS.missingCounts,
+      text: isFlat(run) ? words.missing : words.missingCounts,
       symbol: 'order-lost',
       isTrue: isDrawn('order-lost'),
     },
     {
-      text: hasOwnMessengers ? WORDS.passing : WORDS.omitted(omitted.length),
+      text: hasOwnMessengers ? words.passing : words.omitted(omitted.length),
       symbol: hasOwnMessengers ? 'rider-home' : undefined,
       isTrue: true,
       isNeeded: omitted.length > 0,
     },
-    { text: WORDS.totals[0], isTrue: isFlat(run), isNeeded: isFlat(run) && hasTable },
-    { text: WORDS.load, symbol: 'order-count', isTrue: isDrawn('order-count') },
-    { text: WORDS.majority, symbol: 'order-a', isTrue: hasTable && m > 2 },
-    { text: WORDS.firstHand, symbol: 'first-hand', isTrue: isDrawn('first-hand') },
+    { text: words.totals[0], isTrue: isFlat(run), isNeeded: isFlat(run) && hasTable },
+    { text: words.load, symbol: 'order-count', isTrue: isDrawn('order-count') },
+    { text: words.majority, symbol: `order-${valuesOf(run)[0]}`, isTrue: hasTable && levels > 2 },
+    { text: words.firstHand, symbol: 'first-hand', isTrue: isDrawn('first-hand') },
     {
-      text: WORDS.blind(node),
+      text: words.blind(node),
       isTrue: run.messages.some(({ isLie }) => isLie),
       isNeeded: pictures.stage.some(({ data }) => run.messages[data.message]?.isLie),
     },
@@ -455,51 +527,59 @@ const explanations = [
     if (omitted.length > 0) expect(isVisible, true, String(visibleLegend));
   }),
   whileFollowing('a note says that every lieutenant does the same', (view, _, expect) => {
-    const { pictures, passages } = view;
+    const { pictures, passages, words } = view;
     const lines = take(pictures.stage, /^note$/, ({ isTaken }) => !isTaken);
-    const caption = passages.find(({ text }) => WORDS.each.includes(text));
+    const caption = passages.find(({ text }) => words.each.includes(text));
     if (caption) caption.isTaken = true;
     const note = [...looksOf(lines), caption?.text ?? []].flat().join(' ');
-    expectWordings(expect, [note], [WORDS.each]);
+    expectWordings(expect, [note], [words.each]);
   }),
   whileFollowing('a hint on a false report says what is wrong', (view, _, expect) => {
-    const { pictures, selection, hasTable, cells, hints } = view;
+    const { pictures, selection, hasTable, cells, hints, words } = view;
     const selected = cells.find(
       ({ message }) => hasTable && selection?.kind === 'message' && message?.id === selection.id,
     );
-    const correction = selected && correctionOf(selected);
+    const correction = selected && correctionOf(view, selected);
     const drawn = take(pictures.stage, /^hint$/, ({ data }) => !data.target);
     expect(looksOf(drawn), correction ? [capitalized(correction)] : []);
     for (const cell of cells.filter((one) => targetOf(one) in hints))
-      expect(hints[targetOf(cell)], capitalized(WORDS.flip(correctionOf(cell))), targetOf(cell));
+      expect(
+        hints[targetOf(cell)],
+        capitalized(words.flip(correctionOf(view, cell), cell.value)),
+        targetOf(cell),
+      );
   }),
   whileFollowing('screen readers get the same table', (view, run, expect) => {
-    const { spokenTable, node, senders, cells, voteOf, m } = view;
+    const { spokenTable, node, ids, cells, voteOf, levels, words } = view;
     const { caption, rows = [], summary } = spokenTable ?? {};
-    expect(caption, WORDS.inbox(node));
+    expect(caption, words.inbox(node));
     expect(
       summary,
       resultOf(view, run)
         .map(([longest]) => longest)
         .join(', '),
     );
-    const [order] = WORDS.order;
-    const head = [WORDS.rows, order, ...(m > 1 ? senders.slice(1).map(WORDS.claim) : [])];
-    const body = senders.map((id) => {
+    const [order] = words.order;
+    const claims = ids.map((id) => (isCommander(run, id) ? order : words.claim(id)));
+    const head = [words.rows, ...(levels > 1 ? claims : [order])];
+    const body = ids.map((id) => {
       const own = cells.filter(({ row }) => row === id);
-      const inColumns = m > 1 ? senders.map((j) => own.find(({ column }) => column === j)) : own;
-      return [WORDS.spokenName(id), ...inColumns.map((cell) => (cell ? spokenTextOf(cell) : ''))];
+      const inColumns = levels > 1 ? ids.map((j) => own.find(({ column }) => column === j)) : own;
+      return [
+        words.spokenName(id),
+        ...inColumns.map((cell) => (cell ? spokenTextOf(view, cell) : '')),
+      ];
     });
-    const votes = senders.map(voteOf).map((vote) => (vote === '?' ? WORDS.unknown : wordOf(vote)));
-    const foot = m > 1 && !isFlat(run) ? [[WORDS.majorities[0], ...votes]] : [];
+    const votes = ids.map(voteOf).map((vote) => (vote === '?' ? words.unknown : wordOf(vote)));
+    const foot = levels > 1 && !isFlat(run) ? [[words.majorities[0], ...votes]] : [];
     expect(
       rows.map((row) => row.map(({ text }) => text).join(' | ')),
       (cells.length > 0 ? [head, ...body, ...foot] : []).map((row) => row.join(' | ')),
     );
-    for (const [i, sender] of senders.entries())
+    for (const [i, sender] of ids.entries())
       for (const [j, { target }] of rows[i + 1]?.slice(1).entries() ?? []) {
         if (!target) continue;
-        expect(target, `lie-${sender}-about-${m > 1 ? senders[j] : sender}`, 'a button');
+        expect(target, `lie-${sender}-about-${levels > 1 ? ids[j] : sender}`, 'a button');
         expect(run.everChosen.includes(sender), true, `the traitor of ${target}`);
       }
   }),

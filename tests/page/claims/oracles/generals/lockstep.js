@@ -3,6 +3,7 @@
 import { fact, sentence, take } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
 import { happened } from '../shared/events.js';
+import { onStage } from '../shared/stage.js';
 import { assumptionOracles } from '../shared/story.js';
 import { depthOf } from './votes.js';
 
@@ -42,14 +43,18 @@ function roundAt(run, tick) {
 }
 
 export const oracles = [
-  fact('only in lockstep, the stage names the current round', ({ pictures, tick }, run, expect) => {
-    const round = roundAt(run, tick);
-    expect(
-      take(pictures.stage, /./, ({ text = '' }) => /^Round/.test(text)).map(({ text }) => text),
-      round ? [`Round ${round} of ${depthOf(run) + 1}`] : [],
-    );
-  }),
+  onStage(
+    'only in lockstep, the stage names the current round',
+    ({ pictures, tick }, run, expect) => {
+      const round = roundAt(run, tick);
+      expect(
+        take(pictures.stage, /./, ({ text = '' }) => /^Round/.test(text)).map(({ text }) => text),
+        round ? [`Round ${round} of ${depthOf(run) + 1}`] : [],
+      );
+    },
+  ),
   fact('the execution graph marks the current round', ({ pictures, tick }, run, expect) => {
+    if (!pictures.diagram) return;
     const marks = pictures.diagram.filter(({ style }) => style === 'current-round');
     const round = tick < run.end && roundAt(run, tick);
     // SM(m) has no panels for later rounds without messages.
@@ -104,7 +109,7 @@ export const oracles = [
         ({ tick, round }) => tick <= (round - 1) * roundLength(context.run),
       ),
   ),
-  ...assumptionOracles(['om', 'sm'], {
+  ...assumptionOracles(['om', 'om-all', 'sm'], {
     'A loyal general’s messages must arrive within their round.': (run) =>
       run.all('late').some(({ peer }) => !run.everChosen.includes(peer)),
   }),

@@ -1,13 +1,25 @@
 // The stage of OM(m): camps and generals, and the riders and arrows of the ring. follow.js checks
 // what replaces the ring in a large army.
 
-import { colourOf, fact, labels, sentence, take } from '../oracle.js';
-import { falsehoodOf, isFalse } from '../shared/stage.js';
-import { isSigned, tagsOf } from './chains.js';
-import { COMMANDER, decisionOf, flagOf, orderOf, queueOf, reportsOf } from './votes.js';
+import { colourOf, fact, labels, letterOf, sentence, take } from '../oracle.js';
+import { falsehoodOf, isFalse, onStage } from '../shared/stage.js';
+import { actionOf, isSigned, tagsOf } from './chains.js';
+import {
+  allObserve,
+  COMMANDER,
+  decisionOf,
+  flagOf,
+  hasNames,
+  isCommander,
+  orderOf,
+  queueOf,
+  reportsOf,
+  valuesOf,
+} from './votes.js';
+import { wordsFor } from './wordings.js';
 
-/** @import { Mark } from '../../observe.js' */
-/** @import { Message } from '../../record.js' */
+/** @import { Mark, Moment } from '../../observe.js' */
+/** @import { Message, RunRecord } from '../../record.js' */
 /** @typedef {{ x: number, y: number }} Point */
 
 /** @type {(one: Point, other: Point) => number} */
@@ -38,12 +50,35 @@ export function arrowStyleOf(messages) {
   return `trail.${values.size > 1 ? 'u' : [...values][0]}`;
 }
 
-/** @type {(marks: Mark[]) => string} the colours and letters of some marks, if they are all one value */
-const valueIn = (marks) =>
-  String([...new Set(marks.map((mark) => mark.text?.toLowerCase() ?? colourOf(mark)))]);
+/**
+ * The values that some marks show by their colours and letters, which should all be the same.
+ * @type {(run: RunRecord, marks: Mark[]) => string}
+ */
+function valueIn(run, marks) {
+  const valueOf = (/** @type {Mark} */ mark) =>
+    mark.text
+      ? (valuesOf(run).find((value) => letterOf(run, value) === mark.text) ?? `“${mark.text}”`)
+      : colourOf(mark);
+  return String([...new Set(marks.map(valueOf))]);
+}
+
+/**
+ * All texts of a moment.
+ * @param {Moment} moment
+ */
+export function textsIn({ story, passages, pictures, toggles, hints, spokenTable }) {
+  const marks = Object.values(pictures).flat();
+  return new Set([
+    ...[...story, ...passages, ...marks, ...toggles, ...(spokenTable?.rows.flat() ?? [])].map(
+      ({ text = '' }) => text,
+    ),
+    ...toggles.map(({ subject }) => subject),
+    ...Object.values(hints),
+  ]);
+}
 
 export const oracles = [
-  fact(
+  onStage(
     'a loyal camp flies its order or its decision, and a traitor has a mask',
     ({ pictures, tick }, run, expect) => {
       for (const node of run.nodes) {
@@ -62,14 +97,13 @@ export const oracles = [
         if (isPerson) {
           expect(has('mask'), isTraitor && !isOutline, `the mask of general ${node}`);
           const coat = isOutline ? '' : isTraitor ? 'red' : 'u';
-          expect(valueIn(take(own, /^coat\./)), coat, `the coat of general ${node}`);
+          expect(valueIn(run, take(own, /^coat\./)), coat, `the coat of general ${node}`);
           take(own, /./, ({ data }) => 'person' in data);
         }
-        const isCommander = node === COMMANDER;
-        expect(has('crown'), isCommander && !isOutline, `the crown of general ${node}`);
+        expect(has('crown'), isCommander(run, node) && !isOutline, `the crown of general ${node}`);
         expect(own[0].opacity < 1, run.isDown(tick, node), `faded general ${node}`);
         expect(
-          valueIn(take(own, /^(flag\.|flag-text|dot\.)/)),
+          valueIn(run, take(own, /^(flag\.|flag-text|dot\.)/)),
           (!isTraitor && flagOf(run, tick, node)) || '',
           `the flag of general ${node}`,
         );
@@ -136,7 +170,10 @@ export const oracles = [
       for (const message of flying) {
         const own = marks.filter(({ data }) => data.message === message.id);
         expect(
-          valueIn(own.filter(({ style }) => /^(flag|dot)/.test(style))),
+          valueIn(
+            run,
+            own.filter(({ style }) => /^(flag|dot)/.test(style)),
+          ),
           message.value,
           `message ${message.id}`,
         );
@@ -151,6 +188,7 @@ export const oracles = [
   fact('a tally counts the votes of its general', ({ pictures, tick }, run, expect) => {
     const marks = take(pictures.stage, /./, ({ data }) => 'tally' in data);
     for (const node of new Set(marks.map(({ data }) => data.tally))) {
+      expect(hasNames(run), false, 'a tally has columns only for attack and retreat');
       const own = marks.filter(({ data }) => data.tally === node);
       const [a, r] = reportsOf(run, tick, node).tally;
       const hasDecided = decisionOf(run, tick, node) !== undefined;
@@ -206,7 +244,7 @@ export const oracles = [
       if (marks.length === 0) return;
       const expected = run.correct.flatMap((node) => {
         const value = node === COMMANDER ? orderOf(run) : decisionOf(run, tick, node);
-        return value ? `${node} ${value} ${value === 'a' ? 'attacks' : 'retreats'}` : [];
+        return value ? `${node} ${value} ${actionOf(value)}` : [];
       });
       expect(tick, run.end);
       // A flagpole begins in the middle of its camp.
@@ -225,7 +263,7 @@ export const oracles = [
     ({ pictures, tick }, run, expect) => {
       const dots = take(pictures.stage, /^dot/, ({ data }) => Object.keys(data).length === 0);
       if (dots.length === 0) return;
-      const drawn = dots.flatMap(({ style, points }) => Array(points.length / 3).fill(style));
+      const drawn = dots.flatMap(({ style, moves }) => Array(moves).fill(style));
       const flying = run
         .inFlight(tick)
         .map((one) => `${isFalse(one) ? 'dot-lie' : 'dot'}.${one.value}`);
@@ -245,5 +283,42 @@ export const oracles = [
   sentence('1 block = {number} votes', ({ run }, size) =>
     run.nodes.slice(1).some((node) => Math.max(...reportsOf(run, run.end, node).tally) > size),
   ),
-  ...labels('the enemy city', 'attack', 'retreat', 'not yet sent', 'riding back', 'both orders'),
+  fact('a hint on the ring or on a flag says what a press does', ({ hints, tick }, run, expect) => {
+    const words = wordsFor(run);
+    for (const [name, hint] of Object.entries(hints)) {
+      const [, from, to, round] = /^lie-(\d+)-(\d+)-round-(\d+)$/.exec(name)?.map(Number) ?? [];
+      const flips = run.messages
+        .filter((one) => one.from === from && one.to === to && one.round === round)
+        .map(({ value }) => words.flip('', value));
+      if (round) expect(hint, flips.find((one) => one === hint) ?? flips, name);
+      if (!name.startsWith('flag')) continue;
+      expect(hint, allObserve(run) ? 'Change the observation' : 'Change the order', name);
+      expect(run.isByzantine(tick, Number(name.match(/\d+/))), false, name);
+    }
+  }),
+  fact('each named value has a colour of its own', ({ pictures }, run, expect) => {
+    if (!hasNames(run)) return;
+    const coloured = Object.values(pictures)
+      .flat()
+      .filter(({ hue }) => hue);
+    const pairs = [
+      ...new Set(coloured.map(({ hue, style }) => `${hue} ${style.match(/[^.-]+$/)}`)),
+    ];
+    for (const part of [0, 1])
+      expect(new Set(pairs.map((pair) => pair.split(' ')[part])).size, pairs.length, String(pairs));
+  }),
+  fact('no text speaks of a value that the run does not have', (moment, run, expect) => {
+    if (!hasNames(run)) return;
+    const absent = valuesOf(run).includes('r') ? /unknown/i : /retreat/i;
+    for (const text of textsIn(moment))
+      expect(/attack|opposite|\btie\b|both orders/i.test(text) || absent.test(text), false, text);
+  }),
+  // A legend lists values, and so does the note above a tree.
+  sentence('{value}', ({ run, view, mark }, value) =>
+    view === 'legend' && mark
+      ? [colourOf(mark), mark.style.replace('order-', '')].includes(value)
+      : ['diagram', 'inbox'].includes(view) && valuesOf(run).includes(value),
+  ),
+  sentence('{both|different} orders', ({ run }, word) => (word === 'both') !== hasNames(run)),
+  ...labels('the enemy city', 'not yet sent', 'riding back'),
 ];

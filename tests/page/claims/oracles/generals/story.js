@@ -3,15 +3,21 @@
 import { areCounts, areNodes, fact, isTime, labels, sentence } from '../oracle.js';
 import { happened, isSent, ofNode, ofPair, valueSent } from '../shared/events.js';
 import { assumptionOracles, isLieReported, untilViolation } from '../shared/story.js';
+import { wordOf } from './chains.js';
 import { isLockstep, isUntimed, roundLength } from './lockstep.js';
 import {
+  allObserve,
   COMMANDER,
   decisionOf,
+  defaultOf,
   depthOf,
+  isCommander,
   isFlat,
   lieutenantsOf,
+  majorityOf,
   orderOf,
   reportsOf,
+  valuesOf,
 } from './votes.js';
 
 /** @import { Message, RunRecord } from '../../record.js' */
@@ -29,7 +35,7 @@ function isShownAt(run, { departed, ended }, tick) {
 }
 
 /** @param {RunRecord} run */
-const correctLieutenants = ({ correct }) => correct.filter((node) => node !== COMMANDER);
+const correctLieutenants = (run) => run.correct.filter((node) => !isCommander(run, node));
 
 /** @type {(run: RunRecord, tick: number) => number[]} */
 const loyalLieutenants = (run, tick) =>
@@ -75,26 +81,29 @@ export const isLabelled = ({ label }, round) => label === undefined || label ===
 
 /**
  * Whether a quotation such as "General 2 said that the commander said attack" is this message.
- * @type {(quotation: string, message: Message) => boolean}
+ * @type {(run: RunRecord, quotation: string, message: Message) => boolean}
  */
-function isQuoted(quotation, { path, value }) {
+function isQuoted(run, quotation, { path, value }) {
   const names = path
     .slice(0, -1)
-    .map((id) => (id === COMMANDER ? 'the commander' : `general ${id}`));
-  const word = value === 'a' ? 'attack' : 'retreat';
-  return quotation.toLowerCase() === `${names.reverse().join(' said that ')} said ${word}`;
+    .map((id) => (isCommander(run, id) ? 'the commander' : `General ${id}`));
+  return (
+    quotation.replace(/^The/, 'the') ===
+    `${names.reverse().join(' said that ')} said ${wordOf(value)}`
+  );
 }
 
 /** @param {RunRecord} run */
-const traitorsOf = (run) => untilViolation(run).faulty.length;
+export const traitorsOf = (run) => untilViolation(run).faulty.length;
 /** @param {RunRecord} run */
-function hasTooFewGenerals(run) {
+export function hasTooFewGenerals(run) {
   const [n, t] = [run.nodes.length, traitorsOf(run)];
   // Section 2 of the paper is about every rule, and Lemma 1 only about that of OM(m).
-  return run.algorithm === 'om' && (n <= 3 * t || (!isFlat(run) && n <= 2 * t + depthOf(run)));
+  return run.algorithm !== 'sm' && (n <= 3 * t || (!isFlat(run) && n <= 2 * t + depthOf(run)));
 }
 /** With fewer than two loyal generals, no lie can violate a property. */
-const hasTwoLoyal = (/** @type {RunRecord} */ run) => run.nodes.length - traitorsOf(run) >= 2;
+export const hasTwoLoyal = (/** @type {RunRecord} */ run) =>
+  run.nodes.length - traitorsOf(run) >= 2;
 
 const start = [
   sentence('{nodes} [is a traitor|are traitors].', ({ run }, nodes) =>
@@ -123,13 +132,13 @@ const sendsOf = (run) =>
     .filter(({ message }) => !(isLockstep(run) && run.messages[message].faults.includes('inject')));
 
 /** @type {(context: Context, round: number) => boolean} */
-const beginsRound = (context, round) =>
+export const beginsRound = (context, round) =>
   !hasOverlap(context.run) &&
   isLabelled(context, round) &&
   sendsOf(context.run).find((event) => event.round === round)?.tick === context.tick;
 
 /** Whether a round begins, and something has arrived in the round before it. */
-const passesOn = (context, round) =>
+export const passesOn = (context, round) =>
   beginsRound(context, round) &&
   context.run.messages.some((one) => one.round === round - 1 && one.outcome === 'arrive');
 
@@ -137,7 +146,7 @@ const passesOn = (context, round) =>
  * Whether an entry of the Story is at the moment of a message, and names its round.
  * @type {(context: Context, message: Message) => boolean}
  */
-const isEntryOf = (context, message) =>
+export const isEntryOf = (context, message) =>
   isShownAt(context.run, message, context.tick) && isLabelled(context, message.round);
 
 /**
@@ -151,10 +160,34 @@ function fateOf({ outcome }) {
 
 /**
  * The general whose order a report is about: the first lieutenant that has passed it on, or the
- * commander if that lieutenant is the sender.
- * @param {Message} report
+ * commander if that lieutenant is the sender. If every general observes, it is the one from which the
+ * sender has the report.
+ * @type {(run: RunRecord, report: Message) => number | undefined}
  */
-const subjectOf = ({ path }) => (path.length > 2 ? path[1] : COMMANDER);
+const subjectOf = (run, { path }) =>
+  allObserve(run) ? path.at(-2) : path.length > 2 ? path[1] : COMMANDER;
+
+/** @type {(context: Context, nodes: number[], value: string) => boolean} */
+const isOrdered = (context, nodes, value) =>
+  context.view === 'event'
+    ? isSent(context, COMMANDER, nodes[0], value)
+    : isLabelled(context, 1) && areNodes(nodes, orderedTo(context, value));
+
+/**
+ * Whether a general has just decided a value, which follows from its votes.
+ * @type {(context: Context, node: number, saysTie: boolean, value: string) => boolean}
+ */
+function isCountedDecision(context, node, saysTie, value) {
+  const { run, tick } = context;
+  const { votes, isTie } = reportsOf(run, tick, node);
+  context.node = node;
+  return (
+    isLabelled(context, depthOf(run) + 1) &&
+    saysTie === isTie &&
+    (value === (majorityOf(votes) ?? defaultOf(run)) || (isTie && isFlat(run))) &&
+    happened(context, 'decide', { node, value })
+  );
+}
 
 const rounds = [
   sentence(
@@ -162,14 +195,11 @@ const rounds = [
     (context, value) =>
       isLabelled(context, 1) && areNodes(lieutenantsOf(context.run), orderedTo(context, value)),
   ),
-  sentence('The commander ordered {nodes} to {value}.', (context, nodes, value) =>
-    context.view === 'event'
-      ? isSent(context, COMMANDER, nodes[0], value)
-      : isLabelled(context, 1) && areNodes(nodes, orderedTo(context, value)),
-  ),
+  sentence('The commander ordered {nodes} to {value}.', isOrdered),
+  sentence('It told {nodes} to {value}.', isOrdered),
   sentence(
-    'It told {nodes} to {value}.',
-    (context, nodes, value) => isLabelled(context, 1) && areNodes(nodes, orderedTo(context, value)),
+    '[The commander sent the order|It sent] {value} to [everyone|{nodes}].',
+    (context, value, nodes = lieutenantsOf(context.run)) => isOrdered(context, nodes, value),
   ),
   sentence(
     'The commander gave different orders.',
@@ -208,7 +238,7 @@ const rounds = [
       context.run.messages.some(
         (lie) =>
           lie.isLie &&
-          String([lie.from, lie.to, subjectOf(lie), lie.value, lie.held]) ===
+          String([lie.from, lie.to, subjectOf(context.run, lie), lie.value, lie.held]) ===
             String([from, to, subject, value, held]) &&
           isEntryOf(context, lie) &&
           // A headline has only the first sentence.
@@ -216,27 +246,31 @@ const rounds = [
       ),
   ),
   sentence(
-    '{number} missing report[ counts|s count] as retreat.',
-    ({ run, tick, node = -1 }, count) =>
+    '[{number} missing report[ counts|s count]|It counts {number} missing report[s|]] as {value}.',
+    ({ run, tick, node = -1 }, first, count = first, value) =>
       !isFlat(run) &&
-      reportsOf(run, tick, node).silences.filter(({ round }) => round > 1).length === count,
+      value === defaultOf(run) &&
+      reportsOf(run, tick, node).silences.filter(({ peer }) => !isCommander(run, peer)).length ===
+        count,
   ),
   sentence(
-    'No order arrived, which {node} counts as retreat.',
-    ({ run, tick }, node) =>
-      !isFlat(run) && reportsOf(run, tick, node).eventOn([COMMANDER])?.kind === 'silence',
+    'No order arrived, which {node} counts as {value}.',
+    ({ run, tick }, node, value) =>
+      !isFlat(run) &&
+      value === defaultOf(run) &&
+      reportsOf(run, tick, node).eventOn([COMMANDER])?.kind === 'silence',
   ),
   sentence(
-    '{node} counted {number} for attack and {number} for retreat[ ({a tie})|], so it decided to {value}.',
-    (context, node, ...[a, r, tie, value]) => {
-      context.node = node;
-      return (
-        String(reportsOf(context.run, context.tick, node).tally) === String([a, r]) &&
-        isLabelled(context, depthOf(context.run) + 1) &&
-        (tie ? a === r : value === (a > r ? 'a' : 'r') && a !== r) &&
-        happened(context, 'decide', { node, value })
-      );
-    },
+    '{node} counted {number} for attack and {number} for retreat[ ({a tie})|], so it decided {decision}.',
+    (context, node, ...[a, r, tie, value]) =>
+      String(reportsOf(context.run, context.tick, node).tally) === String([a, r]) &&
+      isCountedDecision(context, node, Boolean(tie), value),
+  ),
+  sentence(
+    '{node} counted {counts}[ ({no majority})|], so it decided {decision}.',
+    (context, node, ...[counts, tie, value]) =>
+      areCounts(counts, reportsOf(context.run, context.tick, node).votes) &&
+      isCountedDecision(context, node, Boolean(tie), value),
   ),
   sentence(
     '{number} of {number} loyal lieutenant[s|] [has|have] decided.',
@@ -258,7 +292,7 @@ const rounds = [
             true,
             text,
           );
-        else if (!/ordered|decided/.test(text))
+        else if (!/ordered|sent the order|decided|vector/.test(text))
           expect(
             run.events.some(
               (one) => one.tick === tick && one.path.length > 0 && `round ${one.round}` === label,
@@ -278,7 +312,7 @@ const rounds = [
       const isAnnounced = story
         .slice(0, i + 1)
         .some((one) => one.text.startsWith(`Round ${round}`) || one.text === OVERLAP);
-      if (round > 1 && !/decided/.test(text)) expect(isAnnounced, true, text);
+      if (round > 1 && !/decided|ended with/.test(text)) expect(isAnnounced, true, text);
     });
   }),
   fact('the Story says at most once that the rounds overlap', ({ story }, _, expect) =>
@@ -297,30 +331,34 @@ const hasSomebodyDecided = (context, value) =>
   lieutenantsOf(context.run).some((node) => hasDecided(context, node, value));
 
 const end = [
-  sentence('The loyal lieutenants made different decisions.', (context) =>
-    ['a', 'r'].every((value) => hasSomebodyDecided(context, value)),
+  sentence(
+    'The loyal lieutenants made different decisions.',
+    (context) =>
+      valuesOf(context.run).filter((value) => hasSomebodyDecided(context, value)).length > 1,
   ),
   sentence(
     'At least one loyal lieutenant did not follow the loyal commander’s order.',
     (context) =>
       !context.run.faultyAtStart.includes(COMMANDER) &&
-      hasSomebodyDecided(context, orderOf(context.run) === 'a' ? 'r' : 'a'),
+      valuesOf(context.run).some(
+        (value) => value !== orderOf(context.run) && hasSomebodyDecided(context, value),
+      ),
   ),
   sentence(
-    'The loyal lieutenants decided to {value}, following the commander’s order.',
+    'The loyal lieutenants decided {decision}, following the commander’s order.',
     (context, value) =>
       allDecide(context, value) &&
       value === orderOf(context.run) &&
       context.run.correct.includes(COMMANDER),
   ),
   sentence(
-    'The loyal lieutenants decided to {value}. Agreement only requires them to agree with each other, not with the commander.',
+    'The loyal lieutenants decided {decision}. Agreement only requires them to agree with each other, not with the commander.',
     (context, value) =>
       allDecide(context, value) &&
       value !== orderOf(context.run) &&
       context.run.correct.includes(COMMANDER),
   ),
-  sentence('The loyal [generals|lieutenants] decided to {value}.', allDecide),
+  sentence('The loyal [generals|lieutenants] decided {decision}.', allDecide),
   sentence('The commander was a traitor.', ({ run }) => run.faultyAtStart.includes(COMMANDER)),
   sentence(
     'The commander became a traitor during the run.',
@@ -328,24 +366,26 @@ const end = [
   ),
   sentence('The commander has crashed.', ({ run, tick }) => run.isCrashed(tick, COMMANDER)),
   sentence(
-    'Every lieutenant was a traitor or crashed.',
+    'Every [lieutenant|general] was a traitor or crashed.',
     ({ run }) => correctLieutenants(run).length === 0,
   ),
-  sentence('The loyal lieutenants made these decisions: {counts}.', ({ run, tick }, counts) =>
-    areCounts(
-      counts,
-      correctLieutenants(run).flatMap((node) => decisionOf(run, tick, node) ?? []),
-    ),
+  sentence(
+    'The loyal [lieutenants|generals] made these decisions: {counts}.',
+    ({ run, tick }, counts) =>
+      areCounts(
+        counts,
+        correctLieutenants(run).flatMap((node) => decisionOf(run, tick, node) ?? []),
+      ),
   ),
   sentence(
-    '{node} decided to {value}, but {node} decided to {value}.',
+    '{node} decided {decision}, but {node} decided {decision}.',
     (context, one, value, other, otherValue) =>
       value !== otherValue &&
       hasDecided(context, one, value) &&
       hasDecided(context, other, otherValue),
   ),
   sentence(
-    'The commander was loyal and gave the order to {value}, but {node} decided to {value}.',
+    'The commander was loyal and gave {order}, but {node} decided {decision}.',
     (context, order, node, value) =>
       order === orderOf(context.run) &&
       order !== value &&
@@ -355,7 +395,7 @@ const end = [
 ];
 
 const assumptions = [
-  ...assumptionOracles(['om', 'sm'], {
+  ...assumptionOracles(['om', 'om-all', 'sm'], {
     'The generals must decide by the rule of OM instead of counting every message.': isFlat,
     'All messages must arrive before the time limit.': (run) =>
       run.all('cut').length > 0 ||
@@ -369,6 +409,8 @@ const assumptions = [
   sentence(
     'OM({number}) needs at least {number} generals to tolerate {number} traitor[s|].',
     ({ run }, ...[m, needed, traitors]) =>
+      // If every general observes, a smaller army need not fail.
+      !allObserve(run) &&
       m === depthOf(run) &&
       traitors === traitorsOf(run) &&
       needed === 2 * traitors + m + 1 &&
@@ -378,7 +420,7 @@ const assumptions = [
     '{OM|SM}({number}) tolerates [no|at most {number}] traitor[s|], but this run had {number}{ by the time it failed|}.',
     ({ run }, ...[name, m, tolerated = 0, traitors, failure]) =>
       Boolean(failure) === run.report.violations.length > 0 &&
-      name.toLowerCase() === run.algorithm &&
+      run.algorithm.startsWith(name.toLowerCase()) &&
       m === depthOf(run) &&
       tolerated === m &&
       traitors === traitorsOf(run) &&
@@ -402,6 +444,7 @@ const assumptions = [
   sentence(
     'No property was violated, but this algorithm needs more {generals|rounds} to tolerate {number} traitor[s|].',
     ({ run }, what, traitors) =>
+      !allObserve(run) &&
       run.report.violations.length === 0 &&
       traitors === traitorsOf(run) &&
       hasTwoLoyal(run) &&
@@ -465,13 +508,13 @@ const events = [
   ofNode('{node} became a traitor.', 'corrupt'),
   ofNode('{node} became loyal, but still counts as a traitor in the verdicts.', 'restore'),
   ofPair('A message from {node} to {node} came too late.', 'cut'),
-  sentence('{node} decided to {value}.', (context, node, value) =>
+  sentence('{node} decided {decision}.', (context, node, value) =>
     happened(context, 'decide', { node, value }),
   ),
   ofPair('A messenger set out from {node} to {node} with the message “{value}”.', 'depart'),
   sentence('{node} told {node}: “{text}”.', (context, node, peer, quotation) =>
     happened(context, 'send', { node, peer }, (event) =>
-      isQuoted(quotation, {
+      isQuoted(context.run, quotation, {
         ...context.run.messages[event.message],
         value: valueSent(context, event),
       }),
@@ -481,11 +524,11 @@ const events = [
     const { run, event } = context;
     const message = run.messages[event.message];
     const value = event.kind === 'send' ? valueSent(context, event) : message.value;
-    return isQuoted(quotation, { ...message, value });
+    return isQuoted(run, quotation, { ...message, value });
   }),
   sentence('{node} heard from {node}: “{text}”.', (context, node, peer, quotation) =>
     happened(context, 'arrive', { node, peer }, ({ message }) =>
-      isQuoted(quotation, context.run.messages[message]),
+      isQuoted(context.run, quotation, context.run.messages[message]),
     ),
   ),
 ];

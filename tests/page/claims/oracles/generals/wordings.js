@@ -1,34 +1,84 @@
 // The English texts that the oracles of follow.js expect. A list has the wordings of one text from
 // long to short, and the stage may use any of them.
 
-import { wordOf } from './chains.js';
-import { COMMANDER } from './votes.js';
+import { countOf, letterOf } from '../oracle.js';
+import { actionOf, wordOf } from './chains.js';
+import { allObserve, defaultOf, hasNames, isCommander, valueAfter } from './votes.js';
 
-export const WORDS = {
-  // The headings of the inbox, and the names of its rows and columns.
+/** @import { RunRecord } from '../../record.js' */
+
+/** @param {RunRecord} run */
+export const wordsFor = (run) => ({
+  ...WORDS,
+  ...valueWords(run),
+  ...(allObserve(run) ? OBSERVING_WORDS : {}),
+  /** @param {number} id */
+  names: (id) => (isCommander(run, id) ? ['Commander', 'C'] : [`General ${id}`, `${id}`]),
+  /** @param {number} id */
+  spokenName: (id) => (isCommander(run, id) ? 'The commander' : `General ${id}`),
+});
+
+/**
+ * The texts that depend on the values of a run.
+ * @param {RunRecord} run
+ */
+function valueWords(run) {
+  const fallback = defaultOf(run);
+  const withoutMajority = hasNames(run) ? `${letterOf(run, fallback)} if none` : 'R in a tie';
+  return {
+    majorities: [
+      `the majority of each column (${withoutMajority})`,
+      `majority (${withoutMajority})`,
+    ],
+    /** @param {string[]} votes */
+    count(votes) {
+      const [a, r] = ['a', 'r'].map((value) => countOf(value, votes));
+      if (!hasNames(run)) return [`${a} for attack, ${r} for retreat`, `${a} × A, ${r} × R`];
+      const counted = [fallback, ...run.valueNames].filter((value) => votes.includes(value));
+      return [counted.map((value) => `${wordOf(value)} ×${countOf(value, votes)}`).join(' · ')];
+    },
+    /** @type {(value: string, isTie: boolean) => string[]} */
+    conclusion: (value, isTie) => [
+      ...(isTie ? [`${hasNames(run) ? 'no majority' : 'a tie'}, so it ${actionOf(value)}`] : []),
+      `so it ${actionOf(value)}`,
+      wordOf(value),
+    ],
+    /** @type {(id: number, value: string) => string[]} */
+    action: (id, value) => [
+      `General ${id} ${actionOf(value)}`,
+      `${id}: ${wordOf(value)}`,
+      `${id}: ${letterOf(run, value)}`,
+    ],
+    missingCounts: `missing, counts as ${wordOf(fallback)}`,
+    /**
+     * @param {string} correction empty for a true report
+     * @param {string} value what the report says now
+     */
+    flip(correction, value) {
+      const next = hasNames(run) ? wordOf(valueAfter(run, value)) : 'the opposite';
+      if (correction) return `${correction}. Press to make the traitor say ${next}.`;
+      return hasNames(run) ? `Say ${next} instead` : `Say ${next}`;
+    },
+  };
+}
+
+const WORDS = {
+  // The headings of the inbox.
   claims: ['the order each general claims to have received', 'order claimed by'],
   order: ['the commander’s order', 'the order'],
-  majorities: ['the majority of each column (R in a tie)', 'majority (R in a tie)'],
   votes: ['one vote for each general', 'one vote each'],
+  votesRow: 'Votes',
   totals: ['Each message is one vote.', 'one vote per message'],
   rows: 'reported by',
-  /** @param {number} id */
-  names: (id) => (id === COMMANDER ? ['Commander', 'C'] : [`General ${id}`, `${id}`]),
 
   // The results.
-  /** @type {(a: number, r: number) => string[]} */
-  count: (a, r) => [`${a} for attack, ${r} for retreat`, `${a} × A, ${r} × R`],
-  /** @type {(value: string, isTie: boolean) => string[]} */
-  conclusion: (value, isTie) =>
-    (isTie ? ['a tie, so', 'so'] : ['so']).map((start) => `${start} it ${wordOf(value)}s`),
-  undecided: ['no decision'],
+  undecided: ['no decision', 'undecided'],
   traitor: ['A traitor can do anything.', 'Traitor'],
-  /** @type {(id: number, value: string) => string[]} */
-  action: (id, value) => [
-    `General ${id} ${wordOf(value)}s`,
-    `${id}: ${wordOf(value)}`,
-    `${id}: ${value.toUpperCase()}`,
-  ],
+  /** @param {boolean} isComplete */
+  vector: (isComplete) =>
+    isComplete
+      ? ['The vector is complete.', 'vector complete']
+      : ['The vector is incomplete.', 'vector incomplete'],
 
   // The legend.
   each: [
@@ -36,7 +86,6 @@ export const WORDS = {
     'Each lieutenant has its own table.',
   ],
   missing: 'missing',
-  missingCounts: 'missing, counts as retreat',
   passing: 'riding to another general',
   load: 'number of reports',
   majority: 'majority of all copies of a report',
@@ -54,24 +103,34 @@ export const WORDS = {
   // The hints.
   /** @param {string} held */
   correction: (held) => `should have been ${wordOf(held)}`,
-  /** @param {string} correction empty for a true report */
-  flip: (correction) =>
-    correction ? `${correction}. Press to make the traitor say the opposite.` : 'Say the opposite',
 
   // The table for screen readers.
   /** @param {number} id */
   inbox: (id) => `Inbox of General ${id}`,
   /** @param {number} id */
   claim: (id) => `the order that General ${id} claims to have received`,
-  /** @param {number} id */
-  spokenName: (id) => (id === COMMANDER ? 'The commander' : `General ${id}`),
   unknown: 'not yet known',
 
   // How to recognise entries of the Story. The oracles of story.js check their whole sentences.
   lieEntry: / lied\b/,
   silenceEntry: /sent nothing/,
   /** @param {string} value */
-  decisionEntry: (value) => new RegExp(`so it decided to ${wordOf(value)}`),
+  decisionEntry: (value) => new RegExp(String.raw`so it decided (to|on) ${wordOf(value)}\.`),
   /** @param {number} id */
   receiver: (id) => new RegExp(String.raw`(told|to) General ${id}\b`),
+};
+
+/** What differs if every general observes. */
+const OBSERVING_WORDS = {
+  claims: ['what each general claims to have observed', 'observed by'],
+  order: ['what it claims to have observed', 'observation'],
+  votes: ['its vector: one entry for each general', 'its vector'],
+  votesRow: 'Vector',
+  each: [
+    'Every general fills in its own table in the same way.',
+    'Each general has its own table.',
+  ],
+  /** @param {number} id */
+  claim: (id) => `what General ${id} claims to have observed`,
+  decisionEntry: () => /ended with the vector/,
 };

@@ -1,7 +1,7 @@
 // The claims of free play: the toggles of a faulty node, and the words above a side of a comparison.
 // tests/page/comparison.test.js checks the titles of a comparison, which need two scenarios.
 
-import { fact, isTime, sentence } from '../oracle.js';
+import { fact, isTime, sentence, valueIn } from '../oracle.js';
 
 /** @import { Message } from '../../record.js' */
 
@@ -12,13 +12,10 @@ const nodesIn = (text) =>
 /** @type {(message: Message) => string} */
 const saidIn = ({ outcome, value }) => (outcome === 'withhold' ? 'nothing' : value);
 
-/** @type {(word: string) => string} */
-const valueIn = (word) => (word === 'nothing' ? word : word[0].toLowerCase());
-
 /**
  * Whether the subject of a toggle names the generals through whom a report has come.
  * @param {string} subject such as "What General 2 heard from the commander"
- * @param {number[]} path from the commander to the sender
+ * @param {number[]} path from the first general to the sender
  */
 function namesPath(subject, path) {
   const [last, ...earlier] = nodesIn(subject);
@@ -36,7 +33,8 @@ export const oracles = [
           run.everChosen.includes(node) &&
           first.kind !== 'inject',
       );
-      const says = (/** @type {Message} */ one) => saidIn(one) === valueIn(word);
+      const said = word === 'nothing' ? word : valueIn(word, run.valueNames);
+      const says = (/** @type {Message} */ one) => saidIn(one) === said;
       if (receiver === 'To all') {
         // Its value is that of the toggles below it, which are checked one by one.
         const below = toggles.filter(

@@ -1,6 +1,6 @@
 // The space-time diagram: an arrow for each message, and marks for values and decisions.
 
-import { colourOf, fact, isTime, sentence, take } from '../oracle.js';
+import { colourOf, fact, isTime, letterOf, sentence, take } from '../oracle.js';
 import { isFalse, stopsOf } from './stage.js';
 
 /** @import { Mark, Moment } from '../../observe.js' */
@@ -122,9 +122,17 @@ export const oracles = [
         );
       expect(exists, true, `${mark.style} of node ${node}`);
       const letter = marks[marks.indexOf(mark) + 1];
-      if (kind !== 'decide' || !LETTER.test(letter?.text ?? '')) continue;
+      const { text = '' } = letter ?? {};
+      // In a narrow lane, the name of a value is shortened.
+      const start = text.replace(/…$/, '');
+      const isName =
+        start && run.valueNames.some((name) => name.startsWith(start)) && !('node' in letter.data);
+      if (kind !== 'decide' || !(LETTER.test(text) || isName)) continue;
       letter.isTaken = true;
-      expect(letter.text, colourOf(mark).toUpperCase());
+      expect(
+        start,
+        letterOf(run, colourOf(mark)).slice(0, start === text ? undefined : start.length),
+      );
     }
   }),
   inDiagram('a node has its number, its value and its mask', (marks, { tick }, run, expect) => {
@@ -159,7 +167,7 @@ export const oracles = [
     for (const { text, style } of take(marks, /^label-(strong|lie)$/)) {
       const texts = selected
         .filter((message) => isFalse(message) === (style === 'label-lie'))
-        .flatMap((message) => labelsOf(message));
+        .flatMap((message) => labelsOf(run, message));
       expect(texts.includes(String(text)), true, `“${text}”`);
     }
   }),
@@ -185,11 +193,12 @@ export const oracles = [
 
 /**
  * The labels that are true of a message.
+ * @param {RunRecord} run
  * @param {import('../../record.js').Message} message
  */
-function labelsOf(message) {
+function labelsOf(run, message) {
   const [value, held] = [message.value, message.held].map((one) =>
-    one?.toUpperCase().replace('U', '?'),
+    one ? letterOf(run, one) : undefined,
   );
   const failure = {
     lose: 'lost',

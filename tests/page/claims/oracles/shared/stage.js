@@ -81,8 +81,20 @@ function isGroup({ run, tick, node }, said) {
   return areNodes(said, group) || (run.clients > 0 && areNodes(said, [...group, run.nodes.length]));
 }
 
+/**
+ * A fact about the nodes on the stage. Some sizes of `om-all` have a note instead of a stage.
+ * @type {typeof fact}
+ */
+export const onStage = (name, check) =>
+  fact(name, (moment, run, expect) => {
+    if (run.algorithm !== 'om-all' || hasObservingStage(run)) check(moment, run, expect);
+  });
+
+/** @param {RunRecord} run of `om-all` */
+export const hasObservingStage = ({ nodes }) => nodes.length >= 3 && nodes.length <= 10;
+
 export const oracles = [
-  fact(
+  onStage(
     'nodes have the same tint, or no wall between them, if no partition separates them',
     ({ pictures, tick, nodes }, run, expect) => {
       take(pictures.stage, /^group-(mark|number)/);
@@ -106,14 +118,14 @@ export const oracles = [
         expect(tinted.filter(Boolean).sort(), groups.sort());
     },
   ),
-  fact('a cross marks exactly the crashed nodes', ({ pictures, tick }, run, expect) => {
+  onStage('a cross marks exactly the crashed nodes', ({ pictures, tick }, run, expect) => {
     const crosses = pictures.stage.filter(({ data }) => 'crashed' in data);
     expect(
       [...new Set(crosses.map(({ data }) => data.crashed))],
       [...Array(run.nodes.length + run.clients).keys()].filter((node) => run.isCrashed(tick, node)),
     );
   }),
-  fact(
+  onStage(
     'a stroke and the description mark exactly the offline nodes',
     ({ pictures, passages, tick }, run, expect) => {
       const offline = [...Array(run.nodes.length + run.clients).keys()].filter(

@@ -223,10 +223,10 @@ export const oracles = [
   ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
   ...labels('This run breaks [one|several] of the algorithm’s assumptions:'),
-  ...assumptionOracles(['om', 'sm', 'ben-or'], NETWORK_ASSUMPTIONS),
+  ...assumptionOracles(['om', 'om-all', 'sm', 'ben-or'], NETWORK_ASSUMPTIONS),
 
   fact('a headline is one sentence of at most 100 characters', ({ passages }, _, expect) => {
-    for (const { view, text } of passages) {
+    for (const { view, text: inTerms, shownText: text = inTerms } of passages) {
       const [first] = text.split(/(?<=\S[.?!]) /);
       if (view === 'headline') expect(text, first);
       // After a step with an arrow key, the first sentence about an event is the headline.
@@ -238,7 +238,8 @@ export const oracles = [
     for (const { text } of story) expect(/\bfail|was cheated|is violated/.test(text), false, text);
   }),
   fact('no sentence ends with a number where the next begins with one', ({ story }, _, expect) => {
-    for (const { text } of story) expect(/\d\. \d/.test(text), false, text);
+    for (const { text: inTerms, shownText: text = inTerms } of story)
+      expect(/\d\. \d/.test(text), false, text);
   }),
   fact('the Story is in the order of time, from the start to the end', ({ story }, run, expect) => {
     const ticks = story.map(({ tick }) => tick);
@@ -283,8 +284,8 @@ export const oracles = [
     const [first] = (drawn.length > 0 ? drawn : lies).sort((a, b) => a.departed - b.departed);
     const report = story.find(
       ({ text }) =>
-        / lied\b|commander (ordered|gave|signed|is a traitor)/i.test(text) &&
-        (first.from === 0 || / lied\b/.test(text)),
+        / lied\b|commander (ordered|gave|sent the order|signed|is a traitor)/i.test(text) &&
+        ((first.from === 0 && run.algorithm !== 'om-all') || / lied\b/.test(text)),
     );
     expect(report !== undefined && report.tick <= first.ended, true, `message ${first.id}`);
   }),

@@ -28,8 +28,8 @@ export const UNSEEN_DOUBLE_SPEND = 'The merchant has seen no double spend';
  * @type {Record<string, RegExp>}
  */
 export const PLAIN_VIOLATIONS = {
-  agreement: /lieutenants made different decisions/,
-  validity: /did not follow the loyal/,
+  agreement: /lieutenants made different decisions|have different vectors/,
+  validity: /did not follow the loyal|A vector is wrong/,
   convergence: /still disagree|never agree|hold different versions/,
   no_double_spend: /merchant was cheated/,
 };
