@@ -267,6 +267,24 @@ test('a press on a loyal general’s cell selects its message, and edits nothing
   assert.deepEqual([selection?.kind, path, to, scenario], ['message', [0, 4, 3], 2, SEVEN]);
 });
 
+test('a press on a round cell of OM(3) selects the branch behind it', async () => {
+  const scenario = `${OM}&n=7&m=3&faulty=6&messengers=lockstep`;
+  for (const [row, column] of [
+    [3, 4],
+    [4, 3],
+    [6, 1],
+  ]) {
+    const page = await open(scenario, 'follow=2');
+    const cell = marksIn(page.currentFrame()).find(({ data }) => data.cell === `${row}-${column}`);
+    await page.clickAt(cell ?? assert.fail('no cell'));
+    const { selection, stage, scenario: edited } = page.state();
+    assert.deepEqual(
+      [selection?.kind, selection?.id, stage.branch, edited],
+      ['node', 2, `0-${column}-${row}`, scenario],
+    );
+  }
+});
+
 /**
  * Finds the rider who carries a message to General 2.
  * @param {Run} run

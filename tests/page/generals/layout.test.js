@@ -6,9 +6,12 @@ import { test } from 'node:test';
 import { cross, range } from 'd3-array';
 import { placeActions } from '../../../www/algorithms/generals/stage/actions.js';
 import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
-import { buildFrame, layOut } from '../../../www/views/stage/frame.js';
+import { buildFrame, drawFrame, layOut } from '../../../www/views/stage/frame.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
-import { storeAt } from '../support/store.js';
+import { sampleOf } from '../support/level.js';
+import { AT_REST, measure, troublesOf } from '../support/placed.js';
+import { load, storeAt } from '../support/store.js';
+import { frameAt, SCREENS } from './screens.js';
 
 /** @import { CampFrame } from '../../../www/algorithms/generals/stage/renderer.js' */
 
@@ -56,5 +59,21 @@ for (const [n, size] of cross(range(3, 9), SIZES)) {
       return overlaps(tents[0], { x, y: y - 45 * riderScale, width: 24, height: 15 });
     });
     assert.deepEqual(covering, []);
+  });
+}
+
+const NAMED = cross(['WWW,mmm,MWM', 'sea,air', 'x,y,z&default=unknown'], range(3, 9));
+
+for (const [values, n] of sampleOf(NAMED, { quick: 5 })) {
+  const scenario = `v=2&alg=om&n=${n}&m=1&t=1&strategy=flip&values=${values}&messengers=lockstep`;
+  test(`the names on flags and labels cover nothing, and stay on the stage: ${scenario}`, () => {
+    const run = load(scenario);
+    const troubles = Object.entries(SCREENS).flatMap(([screen, size]) => {
+      const frame = frameAt(run, size, { stage: { layout: 'ring' } });
+      const picture = { size, draw: (/** @type {any} */ pen) => drawFrame(pen, frame) };
+      const found = [...troublesOf(picture, AT_REST), ...measure(picture).smallTexts];
+      return found.map((trouble) => `${screen}: ${trouble}`);
+    });
+    assert.deepEqual(troubles, []);
   });
 }

@@ -9,8 +9,10 @@ import { buildFrame, drawFrame, layOut } from '../../../www/views/stage/frame.js
 import { fromLayers } from '../../../www/views/stage/scene.js';
 import { marksOf } from '../claims/observe.js';
 import { sampleOf } from '../support/level.js';
+import { AT_REST, measure, troublesOf } from '../support/placed.js';
 import { sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
+import { frameAt, SCREENS } from './screens.js';
 
 /** The stage without its legend in windows of 1280 x 600 and 390 x 664 px, down to a lesson's. */
 const SIZES = cross([820, 390], [220, 260, 290, 325, 365], (width, height) => ({ width, height }));
@@ -28,6 +30,18 @@ const STRATEGIES = [
 ];
 const TRAITORS = range(1, 15).map((bits) => range(4).filter((node) => bits & (1 << node)));
 
+/**
+ * The messages of some traitors that have no label, each as its sender and receiver.
+ * @param {ReturnType<typeof frameAt>} frame
+ * @param {number[]} traitors
+ */
+function unlabelledIn(frame, traitors) {
+  const labels = fromLayers(frame, 'targets').map(({ name }) => name);
+  return cross(traitors, [1, 2, 3]).filter(
+    ([from, to]) => from !== to && !labels.some((name) => name?.startsWith(`lie-${from}-${to}`)),
+  );
+}
+
 for (const language of ['de', 'en'])
   test(`among four generals, each message of a traitor has its label in ${language}`, async () => {
     await setLanguage(language);
@@ -36,14 +50,29 @@ for (const language of ['de', 'en'])
       return { scenario, traitors, run: load(scenario) };
     });
     for (const [size, { scenario, traitors, run }] of cross(SIZES, runs)) {
-      const scene = sceneAt(run, { now: run.trace.header.ticks });
-      const frame = buildFrame(scene, layOut(scene, size));
-      const labels = fromLayers(frame, 'targets').map(({ name }) => name);
-      const unlabelled = cross(traitors, [1, 2, 3]).filter(
-        ([from, to]) =>
-          from !== to && !labels.some((name) => name?.startsWith(`lie-${from}-${to}`)),
-      );
+      const unlabelled = unlabelledIn(frameAt(run, size), traitors);
       assert.deepEqual(unlabelled, [], `${scenario} at ${size.width} x ${size.height}`);
+    }
+  });
+
+for (const values of sampleOf(['sea,air,sky', 'x,y,z', '1,20,300&default=unknown'], { quick: 3 }))
+  test(`among four generals with the values ${values}, each lie has a legible label`, () => {
+    for (const traitors of [[0], [1], [2], [3], [0, 2], [1, 3]]) {
+      const scenario = `v=2&alg=om&n=4&m=1&faulty=${traitors}&strategy=equivocate&values=${values}`;
+      const run = load(`${scenario}&messengers=lockstep`);
+      for (const [screen, size] of Object.entries(SCREENS)) {
+        const frame = frameAt(run, size);
+        const picture = { size, draw: (/** @type {any} */ pen) => drawFrame(pen, frame) };
+        assert.deepEqual(
+          [
+            ...unlabelledIn(frame, traitors),
+            ...troublesOf(picture, AT_REST),
+            ...measure(picture).smallTexts,
+          ],
+          [],
+          `${scenario} on ${screen}`,
+        );
+      }
     }
   });
 

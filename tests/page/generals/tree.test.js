@@ -72,7 +72,7 @@ test('the tree has a position for every report, each with its message and its se
       assert.equal(messages.to[id], 3);
       assert.equal(messages.from[id], level.from[position]);
       assert.equal(messages.round[id], depth + 1);
-      assert.equal('ra'[messages.value[id]], level.heard[position]);
+      assert.equal(level.heard[position], String(messages.value[id]));
     }),
   );
 });
@@ -88,7 +88,8 @@ test('the root answers what the run decides', () => {
     for (let node = 1; node < n; node++) {
       const { reportTree, run } = sceneOf(text, node);
       const { recursive } = /** @type {any} */ (run.report);
-      assert.equal(reportTree.levels[0].answer, recursive.decisions[node], `${text} ${node}`);
+      const answer = run.trace.header.values[Number(reportTree.levels[0].answer)];
+      assert.equal(answer, recursive.decisions[node], `${text} ${node}`);
     }
   }
 });
