@@ -87,8 +87,11 @@ function subjectOf({ scenario, show: { worlds, parts, view, follow } }, isNarrow
   if (worlds.length > 0) return worlds.map((_, i) => `[data-world="${i}"]`);
   if (parts.includes('chart')) return ['.runs-figure'];
   if (view === 'blocks') return ['.block-levels'];
-  // From six generals on, the inbox is part of the animation. A drawn army has at least six.
-  const hasSideInbox = follow !== null && Number(new URLSearchParams(scenario).get('n') ?? 6) < 6;
+  // From six generals on, and if all observe, the inbox is part of the animation. A drawn army has at
+  // least six.
+  const keys = new URLSearchParams(scenario);
+  const hasSideInbox =
+    follow !== null && Number(keys.get('n') ?? 6) < 6 && keys.get('alg') !== 'om-all';
   return [SUBJECT_BY_VIEW[view], ...(hasSideInbox ? ['#stage .inbox'] : [])];
 }
 

@@ -18,7 +18,7 @@ const SCREENS = [
   [720, 600],
   [740, 330],
 ];
-const SAMPLE = ['seven-two', 'crash-gossip'];
+const SAMPLE = ['seven-two', 'crash-gossip', 'troop-strengths'];
 const examples = [...scenarios()].filter(
   ([name]) => !UNSENT.includes(name) && (IS_LONG || SAMPLE.includes(name)),
 );

@@ -134,7 +134,7 @@ slowTest('every scenario runs', () => {
 test('each result of the two notebooks links to a run', () => {
   const text = guide('origins');
   const lastCells = [...text.matchAll(/\| (\[[^|]*\]) \|$/gm)];
-  assert.equal(lastCells.length, 64);
+  assert.equal(lastCells.length, 65);
   for (const link of lastCells.flatMap(([, cell]) => cell.split(', '))) {
     const definition = text.split(`\n${link.replace('[]', '')}: `)[1];
     assert.match(definition, /^\S*#v=2&/, link);

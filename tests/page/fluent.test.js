@@ -160,6 +160,7 @@ test('every id that the page uses is defined', () => {
 
 /** The families and algorithms that have sentences of their own. */
 const OWNERS = [
+  'om-all',
   'generals',
   'votes',
   'payments',

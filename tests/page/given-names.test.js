@@ -40,6 +40,7 @@ test('the execution graph and the tree of reports show the first letters', () =>
     ['An', 'Bo', 'Cl', 'Do'],
   );
   assert.deepEqual(textsOf(tree, /^twig/), ['An', 'Cl', 'Do']);
+  assert.ok(diagram.some(({ text }) => text?.includes('An told me')));
 });
 
 test('blocks and miners have names on a phone too', () => {

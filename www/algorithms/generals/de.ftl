@@ -221,22 +221,21 @@ node-general = General { $name }
 node-commander = der Befehlshaber
 
 graph-commander = B
-    .legend = B: Befehlshaber
-sm-graph-commander =
-    .legend = 0: Befehlshaber
+    .legend = { $commander }: Befehlshaber
 graph-title = Ausführungsgraph. Wähle Nachrichten mit den Pfeiltasten aus.
 graph-hint = Wähle einen Pfeil oder ein Feld, um seine Nachrichten zu sehen.
     .arrows = Wähle einen Pfeil oder Leutnant.
 graph-form = Die Form des Graphen
     .arrows = Pfeile
     .matrix = Matrix
+graph-no-majority = Ohne Mehrheit: { $default }.
 graph-focus = Nur die Nachrichten, die zur Entscheidung von { $node } führen.
 graph-round = Runde { $number }
     .says =
         { $number ->
             [1] der Befehl
-            [2] „B sagte mir …“
-            [3] „… sagt, B sagte ihm …“
+            [2] „{ $commander } sagte mir …“
+            [3] „… sagt, { $commander } sagte ihm …“
            *[other] noch einmal weitergegeben
         }
     .count =
@@ -259,7 +258,7 @@ graph-column =
     .heard = gehört, gesamt
     .votes = Stimmen
     .majority = je Zeile gilt die Mehrheit
-    .own = Befehl von B ({ $defaultLetter }, falls er fehlt)
+    .own = Befehl von { $commander } ({ $defaultLetter }, falls er fehlt)
     .decision = Entschluss
     .legend = Jede Zeile zeigt die Stimmen, die ein Leutnant zählt.
 graph-lost = kam nicht rechtzeitig an
@@ -414,7 +413,7 @@ follow-missing = fehlt, zählt als { $default }
 follow-own = { $value } (eigene)
 follow-first-hand = aus erster Hand
 follow-load = Anzahl der Berichte
-follow-blind = { CAPITALIZE($node) } weiß nicht, wer lügt.
+follow-blind = { CAPITALIZE($node) } sieht die roten Marken nicht.
 follow-passing = reitet zu einem anderen General
 follow-omitted =
     { $count ->
@@ -789,9 +788,10 @@ observing-own = eigene Beobachtung
 observing-vectors = Unter dem Lager: sein Vektor.
 observing-flags =
     { $hasPlans ->
-        [true] Fahnen: erst die Beobachtung, dann der Plan.
+        [true] Fahnen: der Plan, bis dahin die Beobachtung.
        *[false] Fahnen: die Beobachtung.
     }
+observing-press = Drücke einen Bericht des Verräters, um ihn zu ändern.
 observing-no-ring = Wenn alle beobachten, gibt es keinen Ring, denn er hätte zu viele Pfeile. Wähle
     einen General aus, um seine Nachrichten zu sehen.
 observing-no-stage = Dieser Lauf hat { $n ->
@@ -869,7 +869,7 @@ property-vector-termination = Jeder loyale General schließt seinen Vektor ab, s
     ausfällt.
 
 about-om-all = { core-algorithms.om-all }
-    .summary = Niemand hat den Befehl. Jeder [general:General] beobachtet den Feind und sendet seine
+    .summary = Niemand hat das Kommando. Jeder [general:General] beobachtet den Feind und sendet seine
         Beobachtung mit OM(m) an die anderen. Am Ende hat jeder einen Vektor mit einem Eintrag für
         jeden General. Dieses Problem heißt interaktive Konsistenz.
     .guarantee-1 = [agreement:Übereinstimmung]: Alle loyalen Generäle haben denselben Vektor und damit

@@ -3,7 +3,6 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { pairs } from 'd3-array';
-import { reportsAbout } from '../remarks/generals.js';
 import { count, tally } from '../remarks/moment.js';
 import { chainOf, chainTo, hasPayment, isCheated } from '../remarks/payments.js';
 
@@ -84,24 +83,6 @@ export const PREDICATES = {
       new Set(decisions(end, end.record.correct)).size === 1,
     'For example, each of six nodes waits for five messages but still needs only four to match.':
       checkedBy('an example of the definition'),
-  },
-  'every-general.4': {
-    'Try to give two loyal generals different vectors.': (end) =>
-      new Set([0, 1, 2].map((id) => String(end.record.report.nodes[id].vector))).size === 1,
-    'No lie works. A loyal general gets three reports about each other general.': (end) =>
-      [0, 1, 2].every((to) =>
-        [0, 1, 2, 3].every((other) => other === to || reportsAbout(end, to, other).length === 3),
-      ),
-    'The reports about a loyal general come from that general, from the third loyal one, and from you. Two true reports outvote yours, so the entry is correct. This is called validity.':
-      (end) =>
-        [0, 1, 2].every((to) =>
-          [0, 1, 2].every(
-            (other) =>
-              other === to || count(reportsAbout(end, to, other), end.record.inputs[other]) >= 2,
-          ),
-        ),
-    'The reports about you are what you told Alan, Bea and Carl. They pass these on truthfully, so everyone has the same three.':
-      (end) => [0, 1, 2].every((to) => reportsAbout(end, to, 3) === tally(end.sent({ path: [3] }))),
   },
   'lottery.4': {
     'Split the network, and watch how the chain grows.': (end) =>

@@ -35,7 +35,7 @@ function rowOf(moment, general) {
 const vectorOf = ({ record }, general) => record.report.nodes[general].vector.join('');
 
 /** @type {(moment: Moment, general: number, other: number) => string} sorted */
-export const reportsAbout = ({ heard }, to, other) =>
+const reportsAbout = ({ heard }, to, other) =>
   tally(heard({ to }).filter(({ path }) => path[0] === other));
 
 /** @type {(moment: Moment, general: number) => string} the same votes, sorted */
@@ -184,7 +184,7 @@ export const GENERALS = {
       now.values('decide') === 'aaaa',
     'Dan reports retreat to Bea, but attack to Alan and Carl.': ({ now }) =>
       brief(now.sent({ from: 3 })) === '30a 31r 32a',
-    'Bea counts a tie and retreats, while Alan and Carl attack.': ({ now }) =>
+    'Bea’s vector is tied, so she retreats, while Alan and Carl attack.': ({ now }) =>
       vectorOf(now, 1) === 'aarr' && now.values('decide').startsWith('ara'),
     'In round 2, Alan and Carl tell Bea what Dan told them.': ({ then }) =>
       brief([0, 2].flatMap((relay) => then.sent({ path: [3, relay], to: 1 }))) === '01a 21a' &&
@@ -192,6 +192,11 @@ export const GENERALS = {
     'Two of the three reports about Dan say attack, so Bea enters attack for Dan, as Alan and Carl do.':
       ({ now }) =>
         reportsAbout(now, 1, 3) === 'aar' && [0, 1, 2].every((id) => vectorOf(now, id)[3] === 'a'),
+    'Dan tells Bea that Alan observed retreat, but Carl passes on the truth.': ({ then }) =>
+      then.record.inputs[0] === 'a' &&
+      brief([2, 3].flatMap((relay) => then.sent({ path: [0, relay], to: 1 }))) === '21a 31r',
+    'Two true reports outvote the lie, so Bea enters attack for Alan.': ({ now }) =>
+      reportsAbout(now, 1, 0) === 'aar' && vectorOf(now, 1)[0] === 'a',
     'In round 2, the loyal generals pass on the three different numbers that Dan has told them.': ({
       then,
     }) => [0, 1, 2].map((relay) => tally(then.sent({ path: [3, relay] }))).join() === '44,55,66',

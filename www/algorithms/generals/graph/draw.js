@@ -8,7 +8,7 @@ import { boxAround, boxCenter, overlaps, FONT_SIZE_MIN } from '../../../draw/tex
 import { t, tFor } from '../../../i18n/index.js';
 import { lockstepRound } from '../../../trace/lockstep.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { literalOf } from '../../../trace/votes.js';
+import { hasNamedOrders, literalOf } from '../../../trace/votes.js';
 import { nodePhrase } from '../../../ui/names.js';
 import {
   drawLegend,
@@ -24,6 +24,7 @@ import { hasVotes, LINE_HEIGHT, MARGIN, ROW_NAMES_WIDTH, roundSubtitle } from '.
 import { drawColumnName, drawFault, drawSelectable, faultIn, nameStyle } from './marks.js';
 import { drawRing } from './ring.js';
 import {
+  commanderLabel,
   selectedBundle,
   endedMessages,
   executionGraph,
@@ -216,6 +217,7 @@ function legendEntries(graph) {
     if (outcome === 'lost' || !literalOf(outcome))
       pen.text(outcomeLetter(outcome), 0, 4.3, tileStyle('letter', outcome));
   };
+  const commander = commanderLabel(run);
   const lieText = tFor(header, falseMessageKey(index));
   const lie = layout.isMatrix
     ? symbol(lieText, (pen) => traceCorner(pen, square, square.width).paint('lie-corner'))
@@ -240,13 +242,14 @@ function legendEntries(graph) {
       symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),
     index.faults.hasCrash && symbol(t('stage-crashed'), (pen) => drawFault(pen, 'crashed', ORIGIN)),
     showsVotes &&
-      symbol(t('graph-column.own', orderArguments(header)), (pen) =>
+      symbol(t('graph-column.own', { commander, ...orderArguments(header) }), (pen) =>
         addRect(pen, square).paint('own-vote'),
       ),
     ...Array.from(new Set(columns.map(({ isEqual }) => isEqual)), (isEqual) =>
       symbol(equalityText(isEqual), (pen) => drawEquality(pen, isEqual)),
     ),
-    { text: tFor(header, 'graph-commander.legend') },
+    hasNamedOrders(header) && { text: t('graph-no-majority', orderArguments(header)) },
+    { text: t('graph-commander.legend', { commander }) },
     showsVotes && { text: t('graph-column.legend') },
   ].flatMap((one) => one || []);
 }

@@ -13,7 +13,7 @@ import { cacheRoutes, straightRoute } from '../../../views/stage/route.js';
 import { COMMANDER, usesFlatMajority, isOral, isSigned } from '../orders.js';
 import { letterWidth } from '../values.js';
 import { largestBundle, shownRounds } from './form.js';
-import { executionGraph } from './rounds.js';
+import { commanderLabel, executionGraph } from './rounds.js';
 
 /** @import { Box, Size } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -55,7 +55,7 @@ const RING_SIDES = [0, 130, 130, 170, 215, 300, 330, 360];
  * A ring of OM(m) with one message per arrow may shrink to the share `tight` to avoid scrolling.
  * With larger discs, a ring grows by their factor to the power `growth`.
  */
-const RING_SIDE = { max: 380, step: 60, tight: 0.76, growth: 0.6 };
+const RING_SIDE = { max: 380, step: 60, tight: 0.72, growth: 0.6 };
 /** The radius of the disc for a message on an arrow, in px, unless a value's name needs more. */
 const DISC_RADIUS = 9;
 /**
@@ -102,7 +102,8 @@ const nameRoom = ({ trace: { header } }) =>
 export function roundSubtitle(run, { number, bundles }, isMatrix) {
   if (isSigned(run)) return t('graph-round.signed', { number });
   if (!isOral(run)) return t('stage-receipt', { number: number - 1 });
-  if (number <= 2 || !isMatrix) return t('graph-round.says', { number });
+  if (number <= 2 || !isMatrix)
+    return t('graph-round.says', { number, commander: commanderLabel(run) });
   const counts = bundles.map(({ ids }) => ids.length);
   return t('graph-round.count', {
     count: Math.max(0, ...counts),

@@ -82,5 +82,6 @@ export const details = {
       sections: vectorList(run, now),
     };
   },
-  message: withCommander.message,
+  // The core's kind and fields speak of an order.
+  message: (context, id) => ({ ...withCommander.message?.(context, id), hidesFields: true }),
 };

@@ -10,7 +10,7 @@ import { essential, legendEntry } from '../../../views/stage/legend.js';
 import { isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
 import { layOut as layOutCamps, OBSERVED_MARK_SIZE } from '../follow/layout.js';
 import { followRenderer } from '../follow/renderer.js';
-import { drawObservedMark, drawVote, showsVotes } from '../follow/table.js';
+import { drawObservedMark, drawVote, inboxTargets, showsVotes } from '../follow/table.js';
 import { hasPlans, OBSERVING_STAGE } from '../orders.js';
 import { roundLabelSize } from '../stage/camps.js';
 import { cityBox, drawBackground } from '../stage/renderer.js';
@@ -97,12 +97,15 @@ const vectors = {
 function legend(frame) {
   const { annexes, inbox } = frame.layout;
   const hasVectors = annexes.some(({ id }) => !isByzantine(frame, id));
+  const choosesLies =
+    frame.gestures.includes('lies') && frame.trace.header.settings.strategy === 'honest';
   const drawMark = (/** @type {Pen} */ pen) => drawObservedMark(pen, boxAround({ x: 0, y: -3 }, 0));
   return [
     (hasVectors || showsVotes(inbox)) &&
       legendEntry(t('observing-own'), drawMark, { width: 2 * OBSERVED_MARK_SIZE }),
     hasVectors && t('observing-vectors'),
     t('observing-flags', { hasPlans: hasPlans(frame) }),
+    choosesLies && inboxTargets(frame).some(({ edit }) => edit) && t('observing-press'),
   ].map(essential);
 }
 

@@ -196,8 +196,7 @@ const story = [
   ),
   fact('no text speaks of a commander, or of a plan without plans', (moment, run, expect) => {
     for (const text of textsIn(moment)) {
-      // "Kind: order" is the name that the trace has for the messages of round 1.
-      expect(/commander|lieutenant|(?<!Kind: )\border/i.test(text), false, text);
+      expect(/commander|lieutenant|\border/i.test(text), false, text);
       if (!hasPlans(run)) expect(/\bplan\b|chooses|these decisions/.test(text), false, text);
     }
   }),
@@ -215,7 +214,13 @@ const definitions = [
     (context) =>
       context.verdict === 'violated'
         ? hasWrongEntry(context)
-        : haveObservations(context.run, correctVectors(context), context.run.correct),
+        : haveObservations(
+            context.run,
+            correctVectors(context),
+            context.run.correct.filter(
+              (id) => !context.run.all('crash').some(({ node }) => node === id),
+            ),
+          ),
   ),
   sentence(
     'In this run, every general is a traitor or has crashed, or no loyal general has decided.',
@@ -321,8 +326,13 @@ const stage = [
     if (entry) entry.isTaken = true;
   }),
   sentence(
-    'Flags: {first the observation, then the plan|the observation}.',
+    'Flags: {the plan, or until then the observation|the observation}.',
     ({ run }, text) => text.includes('plan') === hasPlans(run),
+  ),
+  sentence('Press a traitor’s report to change it.', ({ run, tick, followed }) =>
+    run.messages.some(
+      ({ from, to, ended }) => to === followed && ended <= tick && run.everChosen.includes(from),
+    ),
   ),
   fact('an army without a stage has a note that says why', (moment, run, expect) => {
     if (hasObservingStage(run)) return;
@@ -340,6 +350,7 @@ export const oracles = [...story, ...definitions, ...events, ...details, ...stag
 const STRATEGIES = strategiesOf('om-all');
 /** For each number of generals, the values of m to draw from. No run has over 2,000 messages. */
 const DEPTHS = {
+  1: [0],
   2: [0],
   3: [0, 1, 1, 1],
   4: [0, 1, 1, 1, 1, 2, 2],
