@@ -26,9 +26,7 @@ fn program(source: &str, settings: &str) -> Run {
 fn changes(run: &Run, property: &str) -> Vec<(u64, Verdict, Vec<u32>)> {
     let events = run.judgement().events.into_iter();
     let events = events.filter(|event| event.property == property && event.subject.is_none());
-    events
-        .map(|it| (it.tick, it.verdict, it.violation.map(|it| it.nodes).unwrap_or_default()))
-        .collect()
+    events.map(|it| (it.tick, it.verdict, it.violation.map_or_default(|it| it.nodes))).collect()
 }
 
 /// The tick, node and value of each event of a kind.

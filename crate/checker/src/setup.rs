@@ -77,7 +77,7 @@ pub fn complete_scenario_text(registry: &'static Registry, text: &str) -> String
 }
 
 fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Errors> {
-    let got = settings.get(key).map(|value| value.to_display_text()).unwrap_or_default();
+    let got = settings.get(key).map_or_default(|value| value.to_display_text());
     Err(vec![InputError::bad_value(key, &got, allowed)])
 }
 

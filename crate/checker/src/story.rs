@@ -325,7 +325,7 @@ fn of_handler(run: &Run, step: Step) -> StoryStep {
         node: handler.node,
         peer,
         round: round.filter(|_| round_matters).unwrap_or(0),
-        value: argument.as_ref().map(text::format_value).unwrap_or_default(),
+        value: argument.as_ref().map_or_default(text::format_value),
         fault: fault.unwrap_or_default(),
         changes,
         lines: effects.lines.into_iter().collect(),

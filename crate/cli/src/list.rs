@@ -54,7 +54,7 @@ pub(crate) fn unknown_name_error(
 ) -> Error {
     let synonym = SYNONYMS.iter().find(|(other, _)| name.eq_ignore_ascii_case(other));
     let similar = synonym.map(|&(_, name)| name).or_else(|| nearest_name(name, names));
-    let advice = similar.map(|name| format!(" Did you mean {name}?")).unwrap_or_default();
+    let advice = similar.map_or_default(|name| format!(" Did you mean {name}?"));
     Error::Usage(format!("“{name}” is {what}.{advice} Run `bivouac list` to see all names."))
 }
 

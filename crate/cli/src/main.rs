@@ -115,7 +115,7 @@ fn parse(words: Vec<OsString>) -> Result<Command> {
         Ok(line) => return Ok(line.command),
         Err(error) => error,
     };
-    let option = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
+    let option = error.get(ContextKind::InvalidArg).map_or_default(ToString::to_string);
     let key = option.trim_start_matches('-');
     if error.kind() != clap::error::ErrorKind::UnknownArgument
         || bivouac::REGISTRY.params.role(key).is_none()

@@ -109,7 +109,7 @@ fn print_history(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
             command.client.to_string(),
             texts::one_line(&command.operation.to_string()),
             time(command.requested),
-            command.answered.map(time).unwrap_or_default(),
+            command.answered.map_or_default(time),
             texts::one_line(&result.unwrap_or_default()),
         ]
     };

@@ -62,7 +62,7 @@ pub(crate) fn violation_message(violation: &Violation) -> String {
         "one": values.first(),
         "other": values.last(),
         "item": violation.item,
-        "error": violation.error.as_ref().map(error_message).unwrap_or_default(),
+        "error": violation.error.as_ref().map_or_default(error_message),
     });
     let mut text = translate_tagged("violation", "reason", &placeholders).trim_end().to_owned();
     if let Some(end) = violation.end {

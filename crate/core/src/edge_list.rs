@@ -171,7 +171,7 @@ impl EdgeList {
 
         let mut list = Self::from_rows(&rows, &layout)?;
         let [source, target] = layout.labels(rows[0])?.map(|it| quote(&unescape(it)));
-        let header = layout.header.map(|row| quote(row.text)).unwrap_or_default();
+        let header = layout.header.map_or_default(|row| quote(row.text));
         list.quotes = EdgeQuotes { title: quote(&title), header, source, target, ..list.quotes };
         list.counts.columns =
             rows.iter().filter_map(|&row| layout.further_columns(row).next()).count();

@@ -104,7 +104,7 @@ impl Program {
         });
         match methods.next() {
             Some(method) => {
-                let location = method.body.first().map(|first| first.location).unwrap_or_default();
+                let location = method.body.first().map_or_default(|first| first.location);
                 Err(Error::new(location, Problem::PropertyPlace { name: method.name.to_string() }))
             }
             None => Ok(names),

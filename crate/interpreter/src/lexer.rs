@@ -264,7 +264,7 @@ impl<'a> Lexer<'a> {
         let octal = zeros && digits.starts_with('0') && digits.bytes().any(|byte| byte != b'0');
         let plain = digits.bytes().all(|b| b.is_ascii_digit() || b".eE+-".contains(&b));
         let token = if let Some(int) = BigInt::parse_bytes(digits.as_bytes(), radix) {
-            Some(Token::Int(int)).filter(|_| !octal)
+            (!octal).then_some(Token::Int(int))
         } else {
             digits.parse().ok().filter(|_| radix == 10 && plain).map(Token::Float)
         };

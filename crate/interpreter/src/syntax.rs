@@ -233,6 +233,6 @@ mod tests {
         let changed = |line| Vec::from_iter(&mentions[&line].changed);
         assert_eq!(changed(2), ["state", "term"]);
         assert_eq!(changed(3), ["votes"]);
-        assert!(changed(4).is_empty());
+        assert_eq!(changed(4), [] as [&std::string::String; 0]);
     }
 }

@@ -293,8 +293,8 @@ fn build_header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
         fields_truncated: trace.descriptions().truncated,
         change_kinds: &CHANGE_NAMES,
         changes_truncated: trace.changes().truncated,
-        regions: regions.map(|it| it.names.clone()).unwrap_or_default(),
-        region_of: regions.map(|it| it.of.clone()).unwrap_or_default(),
+        regions: regions.map_or_default(|it| it.names.clone()),
+        region_of: regions.map_or_default(|it| it.of.clone()),
         extension,
         tables,
     }

@@ -509,7 +509,7 @@ fn link(Selector { from, to, which }: Selector) -> String {
 
 /// Formats `-word-value`, or returns an empty string if there is no value.
 fn keyword_and_value(word: &str, value: Option<impl Display>) -> String {
-    value.map(|value| format!("-{word}-{value}")).unwrap_or_default()
+    value.map_or_default(|value| format!("-{word}-{value}"))
 }
 
 fn format_list(ids: &[impl Display]) -> String {

@@ -152,7 +152,7 @@ impl TryRng for Draws {
 /// numbers on every machine.
 fn seeded_generator(seed: u64, purpose: Purpose) -> ChaCha8Rng {
     let mut key = [0; 32];
-    for (index, chunk) in key.chunks_exact_mut(8).enumerate() {
+    for (index, chunk) in key.as_chunks_mut::<8>().0.iter_mut().enumerate() {
         chunk.copy_from_slice(&draw(seed, purpose, &[index as u64]).to_le_bytes());
     }
     ChaCha8Rng::from_seed(key)

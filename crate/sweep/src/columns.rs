@@ -119,7 +119,7 @@ impl<'a> Columns<'a> {
             fields.extend([share, low, high].map(|number| format_real((of > 0).then_some(number))));
         }
         for name in self.lengths.iter().chain(&self.measures) {
-            fields.extend(row.summary(name).map(summary).unwrap_or_default());
+            fields.extend(row.summary(name).map_or_default(summary));
         }
         for (name, letter) in &self.letters {
             let count = row.values.get(name).and_then(|counts| counts.get(letter));
@@ -130,10 +130,10 @@ impl<'a> Columns<'a> {
 }
 
 fn summary(&Summary { n, mean, p50, p90, p99, max, .. }: &Summary) -> [String; 6] {
-    let int = |number: Option<u64>| number.map(|it| it.to_string()).unwrap_or_default();
+    let int = |number: Option<u64>| number.map_or_default(|it| it.to_string());
     [n.to_string(), format_real(mean), int(p50), int(p90), int(p99), int(max)]
 }
 
 fn format_real(number: Option<f64>) -> String {
-    number.map(|it| rounding::format_decimal(it, 6, &[0.0, 1.0])).unwrap_or_default()
+    number.map_or_default(|it| rounding::format_decimal(it, 6, &[0.0, 1.0]))
 }

@@ -236,11 +236,11 @@ impl Grid {
         let is_valid = parsed.errors.is_empty();
         cell.info.get_or_init(|| {
             let scenario = parsed.scenario.as_ref();
-            let properties = scenario.map(Scenario::properties).unwrap_or_default();
+            let properties = scenario.map_or_default(Scenario::properties);
             CellInfo {
                 seed: scenario.filter(|_| is_valid).map_or(1, |scenario| scenario.seed),
                 properties: properties.into_iter().map(|it| it.name).collect(),
-                extra_measures: scenario.map(|it| it.extra_measures.clone()).unwrap_or_default(),
+                extra_measures: scenario.map_or_default(|it| it.extra_measures.clone()),
             }
         });
         parsed.scenario.filter(|_| is_valid)

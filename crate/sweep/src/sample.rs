@@ -245,7 +245,7 @@ mod tests {
 
     #[test]
     fn an_invalid_scenario_has_no_runs_and_a_bound_that_is_not_met_is_named() {
-        assert!(set("v=2&alg=om&n=3&t=4", "all", None).seeds.is_empty());
+        assert_eq!(set("v=2&alg=om&n=3&t=4", "all", None).seeds, [] as [std::string::String; 0]);
         assert_eq!(set("v=2&alg=om&n=4&t=1", "all", None).beyond, None);
         assert_eq!(set("v=2&alg=om&n=3&t=1", "all", None).beyond, Some("n>=3t+1"));
     }

@@ -386,7 +386,7 @@ fn an_unknown_key_and_a_wrong_checksum_are_errors() {
 fn a_link_that_was_cut_is_noticed_at_every_length() {
     let rest = "alg=om&n=7&t=2&order=retreat&strategy=flip&seed=42";
     let link = format!("v=2&c={}&{rest}", checksum(rest));
-    assert!(preview(&REGISTRY, &link, Source::Link).notices.is_empty());
+    assert_eq!(preview(&REGISTRY, &link, Source::Link).notices, [] as [bivouac::Notice; 0]);
     for length in "v=2&c=0000".len()..link.len() {
         let preview = preview(&REGISTRY, &link[..length], Source::Link);
         let noticed = preview.notices.contains(&Notice::Cut);

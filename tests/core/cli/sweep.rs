@@ -220,7 +220,7 @@ fn commas_separate_values_and_a_list_has_brackets() {
     assert_eq!(cells("loss=0.1"), ["0.1"]);
     let crashes = "crash-1-at-0.5ms,crash-2-at-1s";
     assert_eq!(cells(&format!("schedule=[{crashes}],drop-0-to-1")), [crashes, "drop-0-to-1"]);
-    assert!(cells("t=1,2&traitors=3").is_empty());
+    assert_eq!(cells("t=1,2&traitors=3"), [] as [serde_json::Value; 0]);
 }
 
 /// The program ends with its timer. Without jitter, the one order of a commander takes 10 ms.

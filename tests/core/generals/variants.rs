@@ -31,8 +31,8 @@ impl Army {
         let n = pick.between(2, 7);
         let m = pick.between(0, (n - 2).min(3));
         // Small letters such as `u` and `t` are markers in other algorithms.
-        let names = ["x", "1", "u", "t", "Yes", "007", "A", "b"];
-        let named = &names[..[0, 0, 0, 2, 3, 3, 5, 8][pick.between(0, 7) as usize]];
+        let pool = ["x", "1", "u", "t", "Yes", "007", "A", "b"];
+        let named = &pool[..[0, 0, 0, 2, 3, 3, 5, 8][pick.between(0, 7) as usize]];
         let default = if named.is_empty() { "r" } else { pick.one_of(&["r", "unknown"]) };
         let values = [if named.is_empty() { &["a"] } else { named }, &[default]].concat();
         let count = pick.between(0, n.min(3));

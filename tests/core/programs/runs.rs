@@ -268,7 +268,7 @@ fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
     };
     assert_eq!(value("input"), Some("'b'"));
     assert!(value("votes").expect("votes").starts_with('['), "{end:?}");
-    assert!(!end.lines.is_empty());
+    assert_ne!(end.lines, [] as [u32; 0]);
 }
 
 /// Ongaro and Ousterhout: a leader commits nothing without most of the servers, and these elect

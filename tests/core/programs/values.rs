@@ -111,7 +111,7 @@ fn among_letters_another_decision_is_invalid_where_any_value_is_valid() {
         let program = format!("def start(me): me.decide({value})");
         let mistaken = run(&scenario(&program, "n=2&inputs=a,b&problem=agreement"));
         assert_eq!(mistaken.report().verdict["validity"], Verdict::Violated);
-        assert!(!mistaken.report().violations[0].nodes.is_empty());
+        assert_ne!(mistaken.report().violations[0].nodes, [] as [u32; 0]);
         let meant = run(&scenario(&program, "n=2&inputs=a,a&problem=custom"));
         assert_eq!(meant.report().verdict.get("validity"), None);
     }

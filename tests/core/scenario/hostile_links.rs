@@ -131,7 +131,7 @@ fn a_scenario_that_opens_runs_and_keeps_its_text() {
             let run = Run::start_from_text(&REGISTRY, &parsed.scenario)
                 .expect("a previewed scenario")
                 .finish();
-            assert!(!run.trace().digest().is_empty());
+            assert_ne!(run.trace().digest(), "");
         }
     }
 }

@@ -127,7 +127,7 @@ pub(crate) fn python(bytes: &[u8]) {
     }
     if let Ok(mut run) = Run::start_from_text(&REGISTRY, &scenario) {
         run.advance(20);
-        assert!(!run.report().digest.is_empty());
+        assert_ne!(run.report().digest, "");
     }
 }
 

@@ -106,8 +106,7 @@ pub(super) fn build_report(
             round_range.map_or(0, |(last, first)| (last - first).min(Round::MAX.into()) as Round);
         let inputs = follow_up::consensus_inputs(scenario, &decided)
             .filter(|_| engine.trace().keeps_all_events());
-        let decide =
-            inputs.map(|it| follow_up::follow_up_scenarios(scenario, &it)).unwrap_or_default();
+        let decide = inputs.map_or_default(|it| follow_up::follow_up_scenarios(scenario, &it));
         Outcome { decided, rounds, decide, settled: None }
     })
 }

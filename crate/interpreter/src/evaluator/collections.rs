@@ -53,7 +53,7 @@ impl Evaluator<'_> {
                 let text = text.clone();
                 let position = self.resolve_index(index, length as usize)?;
                 self.spend(position / cost::BYTES_PER_STEP)?;
-                self.new_str(text.chars().nth(position).map(String::from).unwrap_or_default())
+                self.new_str(text.chars().nth(position).map_or_default(String::from))
             }
             Object::List(_) | Object::Tuple(_) | Object::Range(_) => Ok(self
                 .item_at(handle, self.resolve_position(index, length)?)

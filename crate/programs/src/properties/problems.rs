@@ -74,7 +74,7 @@ impl RunState {
 
     fn name(&self, value: Value) -> String {
         let names = self.shared.borrow().values.borrow().names();
-        names.get(usize::from(value.0)).map(ToString::to_string).unwrap_or_default()
+        names.get(usize::from(value.0)).map_or_default(ToString::to_string)
     }
 
     fn wrong(&self, reason: ViolationReason, nodes: &[NodeId], values: &[Value]) -> Violation {

@@ -63,6 +63,6 @@ pub fn record_call_history(scenario: &Scenario, property: &str) -> Option<CallHi
     Some(CallHistory {
         handlers: recorder.handlers.clone(),
         writers: recorder.journal.writers.clone(),
-        read: python.as_ref().map(|python| python.fields_read_by(property)).unwrap_or_default(),
+        read: python.as_ref().map_or_default(|python| python.fields_read_by(property)),
     })
 }

@@ -145,7 +145,7 @@ fn pair_stubs(n: u32, degree: u32, stream: &mut Stream) -> Option<GraphBuilder> 
     while !stubs.is_empty() {
         let mut unpaired = Vec::new();
         stream.shuffle(&mut stubs);
-        for pair in stubs.chunks_exact(2) {
+        for pair in stubs.as_chunks::<2>().0 {
             if pair[0] == pair[1] || !graph.connect((pair[0], pair[1])) {
                 unpaired.extend_from_slice(pair);
             }

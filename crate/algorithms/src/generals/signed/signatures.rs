@@ -83,6 +83,6 @@ impl Message for SignedOrder {
     }
 
     fn fields(&self) -> Fields {
-        self.forged_signer.map(|id| Fields::of("forged_signer", id)).unwrap_or_default()
+        self.forged_signer.map_or_default(|id| Fields::of("forged_signer", id))
     }
 }
