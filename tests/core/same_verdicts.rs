@@ -22,7 +22,8 @@ use crate::support::search;
 const MODEL: [&str; 5] = ["faults=", "timing=", "channels=", "trusted=", "t_max="];
 
 /// Built-in algorithms, each with faults that it tolerates only in some runs.
-const BUILT_IN: [&str; 7] = [
+const BUILT_IN: [&str; 8] = [
+    "alg=om-all&n=3&t=1&values=x,y,z",
     "alg=om&n=4&t=2&m=1",
     "alg=sm&n=4&t=2&m=1",
     "alg=majority&n=5&t=2&stop=decided&rounds=20",

@@ -16,6 +16,9 @@ const loyalDecisions = (run) =>
     .filter(({ node }) => run.correct.includes(node))
     .map(({ value }) => value);
 
+/** @param {RunRecord} run the different vectors of the loyal generals, as texts */
+const vectorsOf = (run) => new Set(run.correct.map((id) => String(run.report.nodes[id].vector)));
+
 /**
  * Whether the generals are as many as this, and whether the traitors among them always say retreat.
  * @type {(run: RunRecord, n: number, traitors: number) => boolean}
@@ -70,6 +73,16 @@ const PREDICATES = {
   'paper-figure-2': (run) => run.nodes.length === 3 && isFigure(run, 0, 'a:0>1 r:0>2 r:0:2>1'),
   'paper-figure-3': (run) =>
     isFigure(run, 3, 'a:0>1 a:0>2 a:0>3 a:0:1>2 r:0:3>2') && String(loyalDecisions(run)) === 'a,a',
+  'paper-figure-4': (run) =>
+    isFigure(run, 0, 'x:0>1 y:0>2 z:0>3 x:0:1>2 y:0:2>3 z:0:3>1') &&
+    String(loyalDecisions(run)) === 'r,r,r',
+  'four-scouts': (run) =>
+    String(
+      run.messages.filter(({ isLie }) => isLie).map(({ path, to }) => `${path.join(':')}>${to}`),
+    ) === '3>1,1:3>0' && vectorsOf(run).size === 1,
+  'troop-strengths': (run) =>
+    new Set(run.messages.filter(({ path }) => String(path) === '2').map(({ value }) => value))
+      .size === 3 && String([...vectorsOf(run)]) === '1,2,unknown,4',
   'three-signed': (run) =>
     isArmy(run, 3, 1) && run.all('reject').some(({ node, peer }) => node === 1 && peer === 2),
   'paper-figure-5': (run) =>
@@ -133,7 +146,8 @@ const PREDICATES = {
 
 slowTest('each example of the three algorithms has a predicate, which is true of its run', () => {
   const examples = EXAMPLES.filter(
-    ({ text }) => /alg=(om|sm|neighbours|lottery)&/.test(text) && parse(text).errors.length === 0,
+    ({ text }) =>
+      /alg=(om|om-all|sm|neighbours|lottery)&/.test(text) && parse(text).errors.length === 0,
   );
   assert.deepEqual(examples.map(({ name }) => name).sort(), Object.keys(PREDICATES).sort());
   const untrue = examples.filter(({ name, text }) => !PREDICATES[name](recordOf(text)));

@@ -24,11 +24,11 @@ const OTHER_VALUES: &str = "n=7 m=1 t=1 faulty=1 delay=70ms jitter=0.7 regions=0
     power=9,1,1,1,1,1 blocks=3 block_time=70ms winners=2 confirmations=9 gamma=1 payments=2 \
     interval=70ms fanout=1 ttl=0 f=1 miss=1 sample=2";
 
-/// The digest, the verdicts and the nodes that they are about; `None` if the text is refused.
+/// The digest, the verdicts, the nodes that they are about, and what these have heard by name; `None` if the text is refused.
 fn result(text: &str) -> Option<Value> {
     let report = Run::start_from_text(&REGISTRY, text).ok()?.finish().report();
-    let correct: Vec<_> = report.nodes.iter().map(|node| node.correct).collect();
-    Some(json!([report.digest, report.verdict, correct]))
+    let nodes: Vec<_> = report.nodes.iter().map(|node| (node.correct, &node.heard)).collect();
+    Some(json!([report.digest, report.verdict, nodes]))
 }
 
 /// The keys of which a notice says that they have no effect.

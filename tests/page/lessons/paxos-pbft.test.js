@@ -281,12 +281,15 @@ slowTest(
     const targets = faultyMessageGroups(load(plain), 0)
       .filter(({ tick }) => tick <= (goal?.until ?? Infinity))
       .flatMap(({ messages }) => messages.map(({ target }) => target));
+    const { header } = load(plain).trace;
     const choices = 2 ** targets.length;
     for (const language of Object.keys(LANGUAGES))
       assert.ok(lessonText('pbft', language).includes(` ${choices} `));
     for (let choice = 0; choice < choices; choice++) {
       const lies = targets.filter((_, bit) => choice & (1 << bit));
-      const text = withParams(plain, { schedule: lies.map((target) => lieEntry(target, 'b')) });
+      const text = withParams(plain, {
+        schedule: lies.map((target) => lieEntry(header, target, 'b')),
+      });
       const [, ...decisions] = load(text).report.decisions;
       assert.ok(decisions[0] && decisions.every((one) => one === decisions[0]), text);
     }
