@@ -55,9 +55,9 @@ for (const algorithm of BUILT_IN) {
     await open(page, 'v=2&alg=leader&n=3');
     await openAlgorithm(page, algorithm);
     // Neighbours also have controls for the tie, whom to ask and how liars lie, and generals have
-    // one for signatures.
-    const most = { neighbours: 9, om: 7 }[algorithm] ?? 6;
-    if (algorithm === 'neighbours') await page.locator('.more-controls').click();
+    // them for signatures and values.
+    const most = { neighbours: 9, om: 8 }[algorithm] ?? 6;
+    if (['neighbours', 'om'].includes(algorithm)) await page.locator('.more-controls').click();
     const fields = page.locator('[data-control] :is(input, select)');
     for (const end of /** @type {const} */ (['last', 'first'])) {
       // A control can bring another one, so they are counted again after each.

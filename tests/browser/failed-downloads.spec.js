@@ -94,7 +94,7 @@ async function visitTexts(page, see) {
   await page.locator('[data-action=homework]').click();
   await see('[data-action=save-homework]');
   await page.keyboard.press('Escape');
-  for (const algorithm of ['neighbours', 'ben-or', 'gossip', 'lottery', 'raft']) {
+  for (const algorithm of ['om-all', 'neighbours', 'ben-or', 'gossip', 'lottery', 'raft']) {
     await goTo(page, `v=2&alg=${algorithm}&n=5`);
     await see(`[data-digest="${run(`v=2&alg=${algorithm}&n=5`).report.digest}"]`);
   }
@@ -140,6 +140,8 @@ async function visitViews(page, see) {
   await see('[data-control=tie]');
   await goTo(page, 'lesson=three-generals.2');
   await see('.world-title');
+  await goTo(page, 'lesson=attacks.10');
+  await see('#stage .runs-figure');
   await goTo(page, `lesson-text=${pack(stepWith('$n > 3f$'))}.1`);
   await see('#lesson math');
 }

@@ -95,7 +95,7 @@ test('the execution graph tells the paths of a square, and can be enlarged', asy
   const list = page.locator('.graph-messages');
   await graph.press('ArrowLeft');
   await expect(list).toContainText('Round 3: General 5 to General 6');
-  await expect(list.getByRole('button')).toHaveCount(4);
+  await expect(list.getByRole('listitem')).toHaveCount(4);
   await expect(list).toContainText('C › 1 › 5 › 6: retreat, a lie');
   await page.getByRole('button', { name: 'Enlarge' }).click();
   await expect(stageOf(page)).toBeHidden();

@@ -13,10 +13,10 @@ import { expect, test } from './support/test.js';
 
 const RUNS = {
   generals: 'v=2&alg=om&n=7&faulty=0,3&messengers=lockstep',
-  observers: 'v=2&alg=om-all&n=4&t=1&values=x,y,z',
   neighbours: 'v=2&alg=neighbours&n=9&graph=random&t=1',
   lottery: 'v=2&alg=lottery&n=3&t=1&strategy=private&blocks=8',
   program: "v=2&alg=raft&n=3&schedule=request-2-at-50ms('x')",
+  observers: 'v=2&alg=om-all&n=4&t=1&values=x,y,z',
 };
 const BROWSER = { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' };
 /** The smoothing of edges may change a colour channel of the thumbnail by this much, out of 255. */

@@ -94,7 +94,7 @@ const STEPS = {
     await page.check();
     assert.ok(page.state().check.report, `${page.state().check.message} ${scenario}`);
     // A general who turned traitor during the run is one from the start in the search.
-    const hasGoneOn = page.state().notices.some(({ message }) => /so it tried other/.test(message));
+    const hasGoneOn = page.state().notices.some(({ message }) => /so it tried/.test(message));
     if (!/corrupt/.test(scenario) && !hasGoneOn) assert.deepEqual(experiment(), before, scenario);
     if (page.state().check.report?.violation)
       assert.ok(page.run()?.report.violations.length, scenario);

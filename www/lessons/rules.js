@@ -32,6 +32,8 @@ export function rulesFor(lesson, step) {
     canEditFreely: false,
     canMove: !isFrozen && parts.some((part) => NODE_ACTION_PARTS.includes(part)),
     gestures: parts.flatMap((part) => GESTURES_BY_PART[part] ?? []),
+    // A chosen winner shows its result at once, so that the next one builds on it.
+    ...(parts.includes('winners') && { editTick: Infinity }),
     // A user who has changed the settings wants to see the result.
     pausesAtRemarks: Object.keys(settings).length === 0,
     ...step?.task?.kind.rules?.(step.task, lesson, step),
