@@ -31,6 +31,11 @@ export const PAGE_PARAMETERS = [
   'message',
   'entry',
   'counterexample',
+  'show',
+  'against',
+  'and',
+  'runs',
+  'with',
 ];
 const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);
 /** Matches the tracking parameters that mail and chat tools append to links. */

@@ -85,12 +85,15 @@ impl InputArguments {
         Ok(Link { page: moment.with(link.page), ..link })
     }
 
+    /// Whether an argument of its own, and not a link or scenario, sets `key`.
+    pub(crate) fn sets(&self, key: &str) -> bool {
+        self.words.iter().any(|word| !word.contains('&') && Pairs::of(word).has(key))
+    }
+
     /// Replaces the network of the scenario `text` with that of `--edges`, if it is given.
     fn with_edges(&self, text: String) -> Result<String> {
         let Some(path) = &self.edges else { return Ok(text) };
-        let is_argument = |key: &str| {
-            self.words.iter().any(|word| !word.contains('&') && Pairs::of(word).has(key))
-        };
+        let is_argument = |key: &str| self.sets(key);
         if let Some(key) = ["n", "edges", "graph"].into_iter().find(|key| is_argument(key)) {
             return Err(Error::Usage(format!(
                 "--edges already defines the network, so it cannot be combined with the `{key}` \

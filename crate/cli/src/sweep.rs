@@ -8,6 +8,7 @@ use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::table::{Destination, Each, TableWriter};
 use crate::threads::Threads;
 use crate::{progress, texts};
+use bivouac::scenario::{Pairs, unescape};
 use bivouac::sweep::{
     Cell, Columns, DURATION_MEASURE, Grid, SeedBlock, Share, run_block, run_block_in_engine,
 };
@@ -22,13 +23,18 @@ use std::{io, iter};
 /// This bounds the memory use.
 const BLOCKS_PER_THREAD: usize = 64;
 
+/// The number of runs in each cell, if neither `--seeds` nor a link gives one.
+const DEFAULT_SEEDS: u64 = 100;
+
 /// What to sweep.
 #[derive(clap::Args)]
 pub(crate) struct SweepArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// Vary a setting over a range or list of values, such as `n=4..16` or `loss=0,0.05`. Repeat
-    /// this option to run every combination of several settings. Each combination is called a cell.
+    /// Vary a setting over a range or list of values, such as `n=4..16` or `loss=0,0.05`. A range
+    /// may have a step, as in `power=0.1..0.45:0.05` or `delay=10ms..1s:10ms`. Repeat this option to
+    /// run every combination of several settings. Each combination is called a cell. Without this
+    /// option, a link to a chart of "Many runs" computes that chart.
     ///
     /// To vary two settings together, join their names and their values with hyphens, as in `--vary
     /// n-t=9-3,4-2`. If a value is itself a list, enclose it in brackets, as in `--vary
@@ -36,9 +42,9 @@ pub(crate) struct SweepArguments {
     #[arg(long)]
     vary: Vec<String>,
     /// The number of runs for each combination of settings. Each run uses a different seed, derived
-    /// from the scenario's seed.
-    #[arg(long, default_value_t = 100, allow_negative_numbers = true)]
-    seeds: u64,
+    /// from the scenario's seed. The default is 100, or the number in a link to a chart.
+    #[arg(long, allow_negative_numbers = true)]
+    seeds: Option<u64>,
     /// What each row of the table represents.
     #[arg(long, value_enum, default_value_t = Each::Cell, default_value_if("shard", ArgPredicate::IsPresent, "run"))]
     each: Each,
@@ -91,9 +97,46 @@ impl Shard {
     }
 }
 
+/// The scenario and the axes of a sweep, and the number of runs in each cell.
+struct Sweep {
+    text: String,
+    axes: Vec<String>,
+    seeds: u64,
+}
+
+impl Sweep {
+    /// Reads the sweep from the options or else, if the scenario is a link to a chart, from that.
+    fn read(arguments: &SweepArguments) -> Result<Self> {
+        let text = arguments.input.scenario_text()?;
+        let link = arguments.input.link()?.page;
+        let chart =
+            if link.has("against") && arguments.vary.is_empty() { link } else { Pairs::default() };
+        let value = |key| chart.get(key).map(|raw| unescape(raw).unwrap_or_else(|| raw.into()));
+        let linked_axes = ["and", "against"].into_iter().filter_map(value);
+        let runs = value("runs").map(|runs| {
+            runs.parse().map_err(|_| Error::Usage(format!("runs: “{runs}” is not a whole number.")))
+        });
+        // `with` has the settings in which the chart's runs differ from the link's run. An empty
+        // value removes a setting.
+        let changes = Pairs::of(&value("with").unwrap_or_default())
+            .without(|key, _| arguments.input.sets(key));
+        let changed = input::with_settings(&text, &changes.to_string());
+        let is_removed = |key: &str, _: &str| changes.get(key) == Some("");
+        Ok(Self {
+            text: if changed == text {
+                text
+            } else {
+                Pairs::of(&changed).without(is_removed).to_string()
+            },
+            axes: arguments.vary.iter().cloned().chain(linked_axes).collect(),
+            seeds: arguments.seeds.map(Ok).or(runs).unwrap_or(Ok(DEFAULT_SEEDS))?,
+        })
+    }
+}
+
 /// Runs the sweep. Returns the exit code.
 pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
-    let text = arguments.input.scenario_text()?;
+    let Sweep { text, axes, seeds } = Sweep::read(arguments)?;
     let is_duration = |name: &String| name == DURATION_MEASURE.name;
     if arguments.each == Each::Run && !arguments.measures.iter().all(is_duration) {
         return Err(Error::Usage(texts::static_text("sweep", "measures_of_runs").into()));
@@ -101,7 +144,7 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
     if arguments.each == Each::Cell && arguments.shard.is_some() {
         return Err(Error::Usage(texts::static_text("sweep", "shard_of_cells").into()));
     }
-    let mut grid = Grid::new(&REGISTRY, &text, &arguments.vary, arguments.seeds)?;
+    let mut grid = Grid::new(&REGISTRY, &text, &axes, seeds)?;
     grid.needs_duration = arguments.measures.iter().any(is_duration);
     if !check(&text, &grid) {
         return Ok(EXIT_INPUT);
@@ -200,6 +243,7 @@ fn check(text: &str, grid: &Grid) -> bool {
         | Notice::Overridden { .. }
         | Notice::Ineffective { .. }
         | Notice::NoPayment
+        | Notice::SharesLikeCounts { .. }
         | Notice::AttackObstacle { .. } => previews().all(|other| other.notices.contains(notice)),
         _ => true,
     });

@@ -50,15 +50,16 @@ pub enum Request {
     /// What the program of `node` did in its last handler call up to `tick`. A null `node` means
     /// any node.
     ProgramCall { tick: f64, node: Option<u32> },
-    /// Lists the scenario for each combination of settings in a sweep. Each of `axes` is a setting
-    /// to vary, such as `n=4,7,10`.
-    Cells { text: String, axes: Vec<String> },
-    /// Executes the runs numbered `from..to` of a scenario, each with its own seed. Returns each
-    /// seed with the run's result called `fact`, such as a property's verdict or `rounds`.
-    Sample { text: String, fact: String, from: u32, to: u32 },
-    /// Summarises the results of `Sample`: as the share of runs with the value `marked`, or else as
-    /// their mean.
-    RunSet { text: String, fact: String, marked: Option<String>, runs: Vec<(String, String)> },
+    /// Lists the points of a chart. Each of `axes` is a setting to vary, such as `n=4,7,10`.
+    ChartGrid { text: String, axes: Vec<String> },
+    /// Executes the runs numbered `from..to` of a point, and returns their totals and the
+    /// milliseconds that they took. The chart shows the result `fact`, such as `rounds`.
+    ChartRuns { text: String, fact: String, from: u32, to: u32 },
+    /// Adds up the `totals` of different runs of a point. Returns their sum and a summary: the share
+    /// of runs with the result `marked`, or else their mean.
+    ChartPoint { text: String, fact: String, marked: Option<String>, totals: Vec<String> },
+    /// The table that `bivouac sweep` writes as CSV, from the `totals` of each point.
+    ChartTable { text: String, axes: Vec<String>, totals: Vec<String> },
     /// Computes the answer to a lesson's question about a scenario.
     Question { question: String, text: String },
     /// Draws the settings of a scenario from `ranges`, and solves a worksheet's `blanks` for it.

@@ -31,7 +31,12 @@ type Roots = (
     (assignment::Assignment, assignment::AssignmentError, assignment::Grade),
     (crate::questions::QuestionAnswer, bivouac_interpreter::Problem),
     (bivouac_interpreter::TracebackEntry, protocol::theorem::Assumption),
-    (preview::ParsedScenario, lottery::proof_of_work::Hashing),
+    (
+        preview::ParsedScenario,
+        lottery::proof_of_work::Hashing,
+        crate::sweep::ChartGrid,
+        crate::sweep::ChartError,
+    ),
     (crate::edge_list::EdgeList, crate::edge_list::EdgeListError),
     (crate::exercises::Exercise, crate::exercises::NoExercise, check::Counterexample),
     Extensions,

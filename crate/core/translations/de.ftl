@@ -34,6 +34,8 @@ core-notices =
             [shares] {" "}Jeder Wert braucht eine eigene Zahl, etwa 0.7,0.3.
            *[power] {""}
         }
+    .SHARES_LIKE_COUNTS = shares: „{ $got }“ legt Wahrscheinlichkeiten fest, die Anzahlen schwanken
+        also von Lauf zu Lauf. Für genau diese Anzahlen schreibe counts={ $got }.
     .E_CUT = Die Prüfsumme dieses Links stimmt nicht. Vermutlich wurde er abgeschnitten oder
         verändert.
     .REPAIRED = Ein anderes Programm hatte in diesem Link Zeichen eingefügt oder geändert. Bivouac
@@ -194,6 +196,9 @@ core-allowed =
     .share = einen Anteil von 0 bis { $max } in Schritten von { $step }, etwa 0.05 oder 5%
     .count = eine ganze Zahl von 0 bis { $max }, einen Anteil wie 0.2 oder 20% (in Schritten von
         0.000001) oder „random“
+    .torus = einen Torus nur, wenn die Knoten ein fast quadratisches Gitter mit mindestens drei
+        Zeilen füllen (die nächsten Größen: { $nearest })
+    .counts = eine Zahl von 0 bis { $total } oder { $count } Zahlen mit der Summe { $total }
     .even_up_to = eine gerade Zahl von 0 bis { $max }
     .choice = einen dieser Werte: { $values }
     .one_of = einen dieser Werte: { $values }
@@ -283,7 +288,8 @@ core-allowed =
         das Zeichen { $code }, das aus einer Textverarbeitung stammen könnte
     .toml_string = einen nicht leeren String in Anführungszeichen
     .cases = 1 bis { $max } Tabellen, jede unter der Überschrift [[case]]
-    .axis = einen Bereich (n=4..16), eine Liste (n=4,7,10), Listen in Klammern (faulty=[0,1],[5,6])
+    .axis = einen Bereich (n=4..16), einen Bereich mit Schrittweite (loss=0..0.5:0.1 oder
+        delay=10ms..1s:10ms), eine Liste (n=4,7,10), Listen in Klammern (faulty=[0,1],[5,6])
         oder n-t=9-3,4-2 für Einstellungen, die gemeinsam variieren
     .program = ein Programm mit höchstens { $max } Zeichen, ohne Steuerzeichen
     .program_error = Zeile { $line }, Spalte { $column }: { $problem }
@@ -478,6 +484,9 @@ core-help =
     .shares = Die relative Wahrscheinlichkeit jedes Anfangswerts, beginnend mit „a“. Bei „70,30“
         beginnt ein Knoten zum Beispiel in 70 % der Fälle mit „a“ und in 30 % mit „b“. Standardmäßig
         sind alle Werte gleich wahrscheinlich.
+    .counts = Wie viele Knoten genau mit jedem Wert beginnen, etwa „280,270“. Sie werden zufällig
+        verteilt. Eine einzelne Zahl gilt für „a“, und die anderen Werte teilen sich die übrigen
+        Knoten.
     .f = Wie viele fehlerhafte Knoten der Algorithmus tolerieren soll. Jeder Knoten wartet nur auf
         Nachrichten von n - f der n Knoten, weil die übrigen vielleicht nie antworten.
     .rule = Wie viele Stimmen ein Wert braucht, um zu gewinnen: mehr als die Hälfte, mehr als jeder
@@ -495,8 +504,10 @@ core-help =
         entschieden haben.
     .strategy = Was fehlerhafte Knoten den anderen sagen.
     .graph = Die Topologie des Netzes. Sie legt fest, welche Knoten verbunden sind.
-    .p = Die Wahrscheinlichkeit, dass zwei beliebige Knoten verbunden sind.
-    .degree = Wie viele Nachbarn jeder Knoten hat.
+    .p = Die Wahrscheinlichkeit, dass zwei beliebige Knoten verbunden sind. In einem
+        Small-World-Netz ist es die Wahrscheinlichkeit, dass eine Kante umgelegt wird.
+    .degree = Wie viele Nachbarn jeder Knoten hat. In einem skalenfreien Netz oder einem
+        Small-World-Netz ist es der Durchschnitt, der gerade sein muss.
     .edges = Die Knotenpaare, die miteinander verbunden sind, etwa „0-1,1-2“. Diese Angabe ersetzt
         „graph“.
     .graph_seed = Der Seed, mit dem ein zufälliger Graph erzeugt wird.
@@ -673,6 +684,8 @@ core-measures =
     .faulty_blocks = Die Anzahl der Blöcke in der längsten Kette, die von fehlerhaften Knoten
         stammen. Liegt ein eigennütziger Miner am Ende vorn, zählt seine Kette nur bis zur Höhe der
         öffentlichen Kette.
+    .faulty_pm = Der Anteil der fehlerhaften Knoten an den Blöcken der längsten Kette, in Promille.
+        Das ist der Ertrag eines eigennützigen Miners.
     .shipped = Die Anzahl der Zahlungen, für die der Händler die Ware geliefert hat.
     .shipped_lost = Die Anzahl der Zahlungen, die am Ende in der Kette des Händlers fehlen, obwohl
         er die Ware geliefert hat.

@@ -10,7 +10,7 @@ use crate::{Family, Registry, Scenario};
 use bivouac_scenario::{Extension, InputError, Notice, ParamValue, ParsedEntry, Source};
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
-use bivouac_sim::{NodeId, Tick};
+use bivouac_sim::{MILLION, NodeId, Tick};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -195,6 +195,18 @@ fn shared_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
         .into_iter()
         .chain(unused_notices(scenario))
         .chain(overridden_notices(scenario))
+        .chain(shares_notice(scenario))
+}
+
+/// A notice if the user has probably given `shares` in place of `counts`.
+fn shares_notice(scenario: &Scenario) -> Option<Notice> {
+    let settings = &scenario.settings;
+    let shares = settings.get("shares").filter(|_| settings.has_param("counts"))?;
+    let ParamValue::Weights(weights) = &shares else { return None };
+    let are_counts = weights.iter().all(|weight| weight.is_multiple_of(MILLION))
+        && weights.iter().sum::<u64>() == u64::from(scenario.n) * MILLION;
+    (are_counts && !settings.has("inputs"))
+        .then(|| Notice::SharesLikeCounts { got: shares.to_display_text() })
 }
 
 /// A notice for each given setting that has no effect, because another setting that it needs is
@@ -209,7 +221,7 @@ fn unused_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
         if param.key == "faulty" && settings.choice("faulty").is_some() && !settings.has("t") {
             return Some(Notice::Unused { key: param.key, needs: vec!["t".into()] });
         }
-        if param.key == "power" && excludes_miners(scenario) {
+        if param.key == "power" && !is_chosen("draw", &["manual"]) && excludes_miners(scenario) {
             return None;
         }
         // A miner that becomes honest publishes its blocks, whatever its strategy was.
@@ -223,11 +235,11 @@ fn unused_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     })
 }
 
-/// Whether the setting `power` gives some miner no mining power. Such a miner never wins, whatever
-/// `draw` is.
+/// Whether the setting `power` gives some miner no mining power. Such a miner never wins by
+/// chance, whatever `draw` is.
 fn excludes_miners(scenario: &Scenario) -> bool {
     let Some(ParamValue::Weights(weights)) = scenario.settings.get("power") else { return false };
-    weights.contains(&0) || weights == [bivouac_sim::MILLION]
+    weights.contains(&0) || weights == [MILLION]
 }
 
 /// The settings that were given, but have no effect because another setting overrides them.

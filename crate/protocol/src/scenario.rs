@@ -243,10 +243,7 @@ impl Scenario {
         let is_program = self.has_program();
         self.protocol.derived_default(self, key).or_else(|| match key {
             "graph_seed" => Some(self.graph_seed.to_string()),
-            "degree" => match self.graph {
-                Graph::Regular { degree } => Some(degree.to_string()),
-                _ => None,
-            },
+            "degree" => self.graph.degree().map(|degree| degree.to_string()),
             "faults" if !is_program => Some("byzantine".into()),
             "timing" if !is_program => Some("sync".into()),
             _ => None,

@@ -30,6 +30,18 @@ pub enum Allowed {
         /// The largest allowed value.
         max: u32,
     },
+    /// A torus only if the nodes fill a grid of at least three rows.
+    Torus {
+        /// The closest sizes that do, such as `n=12`.
+        nearest: Vec<String>,
+    },
+    /// The number of nodes that start with the first value, or with each value.
+    Counts {
+        /// The number of values.
+        count: u32,
+        /// The number of nodes, which the list must add up to.
+        total: u32,
+    },
     /// One of a fixed list of names, with a suggestion for what was probably meant.
     Nearest {
         /// The allowed names.

@@ -159,6 +159,11 @@ pub enum Notice {
         /// The share that was probably meant, such as `0.4`.
         meant: String,
     },
+    /// The key `shares` has whole numbers that add up to n. They look like counts, but are weights.
+    SharesLikeCounts {
+        /// The list, such as `280,270`.
+        got: String,
+    },
     /// The link's checksum does not match its content, so the link was truncated or edited.
     #[serde(rename = "E_CUT")]
     Cut,

@@ -5,7 +5,7 @@ use crate::text::unescape;
 
 /// The keys of a link that configure the page and are not part of the scenario. The type check of
 /// the page fails if its copy in `www/platform/link.js` differs.
-pub const PAGE_KEYS: [&str; 18] = [
+pub const PAGE_KEYS: [&str; 23] = [
     "controls",
     "autoplay",
     "slide",
@@ -24,6 +24,11 @@ pub const PAGE_KEYS: [&str; 18] = [
     "message",
     "entry",
     "counterexample",
+    "show",
+    "against",
+    "and",
+    "runs",
+    "with",
 ];
 
 /// The key that holds the earlier run of a comparison.

@@ -3,7 +3,7 @@
 use crate::allowed::Allowed;
 use crate::param_types::ParamValue;
 use crate::{ParamReader, choice};
-use bivouac_sim::network::topology::Graph;
+use bivouac_sim::network::topology::{Graph, is_torus_size};
 use bivouac_sim::network::{Churn, Latency, Messengers, NetworkConfig, Normal, Regions};
 use bivouac_sim::rng::{Purpose, below, draw};
 use bivouac_sim::{MILLION, Tick};
@@ -12,7 +12,7 @@ use bivouac_sim::{MILLION, Tick};
 /// simulator p2psimpy (see `docs/origins.md`).
 pub const P2PSIMPY: &str = "p2psimpy";
 
-/// How many neighbours a node of a regular graph has by default, if there are enough nodes.
+/// How many neighbours a node has by default in a graph with a `degree`, if there are enough nodes.
 const DEFAULT_DEGREE: u32 = 4;
 
 /// The maximum number of regions in a latency table.
@@ -65,6 +65,12 @@ choice! {
         Regular = "regular",
         /// Node 0 is linked to every other node.
         Star = "star",
+        /// A full grid whose opposite borders are joined.
+        Torus = "torus",
+        /// A random graph with a few hubs (Barabási and Albert).
+        ScaleFree = "scale_free",
+        /// A ring lattice in which some edges are rewired at random (Watts and Strogatz).
+        SmallWorld = "small_world",
     }
 }
 
@@ -161,14 +167,34 @@ impl ParamReader<'_> {
                 return Graph::Listed(edges);
             }
         }
+        let p = self.settings.share("p").unwrap_or(0);
         match self.settings.choice("graph").map_or(GraphKind::Complete, GraphKind::from_name) {
             GraphKind::Complete => Graph::Complete,
             GraphKind::Ring => Graph::Ring,
             GraphKind::Star => Graph::Star,
             GraphKind::Grid => Graph::Grid,
-            GraphKind::Random => Graph::Random { p: self.settings.share("p").unwrap_or(0) },
+            GraphKind::Random => Graph::Random { p },
             GraphKind::Regular => self.regular(n),
+            GraphKind::Torus if is_torus_size(n) => Graph::Torus,
+            GraphKind::Torus => {
+                let smaller = (1..n).rfind(|&size| is_torus_size(size));
+                let larger = (n..=2 * n + 9).find(|&size| is_torus_size(size));
+                let nearest = [smaller, larger].into_iter().flatten().map(|it| format!("n={it}"));
+                self.reject_value("graph", Allowed::Torus { nearest: nearest.collect() });
+                self.read_graph(n)
+            }
+            GraphKind::ScaleFree => Graph::ScaleFree { degree: self.even_degree(n) },
+            GraphKind::SmallWorld => Graph::SmallWorld { degree: self.even_degree(n), p },
         }
+    }
+
+    /// Reads `degree` for a graph in which each node brings half as many edges.
+    fn even_degree(&mut self, n: u32) -> u32 {
+        let max = (n - 1) / 2 * 2;
+        if self.settings.int("degree").is_some_and(|it| it > max.into() || !it.is_multiple_of(2)) {
+            self.reject_value("degree", Allowed::EvenUpTo { max });
+        }
+        self.settings.int("degree").map_or(DEFAULT_DEGREE.min(max), |degree| degree as u32)
     }
 
     fn regular(&mut self, n: u32) -> Graph {

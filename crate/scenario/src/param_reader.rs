@@ -156,8 +156,8 @@ impl ParamReader<'_> {
         self.settings.strings("names")
     }
 
-    /// Reads each node's input value from `inputs`, or draws it at random with the weights in
-    /// `shares`. Returns an empty list if the protocol has no inputs.
+    /// Reads each node's input value from `inputs` or `counts`, or draws it at random with the
+    /// weights in `shares`. Returns an empty list if the protocol has no inputs.
     pub fn read_inputs(&mut self, n: u32, values: u8, seed: u64) -> Vec<Value> {
         if !self.settings.has_param("inputs") {
             return Vec::new();
@@ -165,7 +165,32 @@ impl ParamReader<'_> {
         let shares = self.read_weights("shares", values.into());
         let random_input =
             |node: NodeId| pick_value(&shares, draw(seed, Purpose::INPUT, &[u64::from(node)]));
-        self.listed_inputs(n, values).unwrap_or_else(|| (0..n).map(random_input).collect())
+        let counted = self.counted_inputs(n, values, seed);
+        let given = counted.or_else(|| self.listed_inputs(n, values));
+        given.unwrap_or_else(|| (0..n).map(random_input).collect())
+    }
+
+    /// Places as many of each value at random as `counts` says. A single number is the count of the
+    /// first value. The others then share the rest, and earlier ones get any remainder.
+    fn counted_inputs(&mut self, n: u32, values: u8, seed: u64) -> Option<Vec<Value>> {
+        let ParamValue::Numbers(mut counts) = self.settings.get("counts")? else { return None };
+        if let Some(other) = ["inputs", "shares"].into_iter().find(|key| self.settings.has(key)) {
+            self.reject_value("counts", Allowed::Either { one: "counts", other });
+            return None;
+        }
+        if let [first] = counts[..] {
+            let (rest, others) = (n.saturating_sub(first), u32::from(values) - 1);
+            counts
+                .extend((0..others).map(|index| rest / others + u32::from(index < rest % others)));
+        }
+        if counts.len() != usize::from(values) || counts.iter().sum::<u32>() != n {
+            self.reject_value("counts", Allowed::Counts { count: values.into(), total: n });
+            return None;
+        }
+        let repeat = |(value, count)| std::iter::repeat_n(Value(value), count as usize);
+        let mut inputs: Vec<Value> = (0..values).zip(counts).flat_map(repeat).collect();
+        Stream::new(seed, Purpose::INPUT).shuffle(&mut inputs);
+        Some(inputs)
     }
 
     /// Reads the nodes' starting values from a setting such as `inputs=a,b,a`. The list must have

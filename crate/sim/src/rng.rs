@@ -66,6 +66,8 @@ impl Purpose {
     pub const SAMPLE: Self = Self(27);
     /// Draws the node of each turn, for the setting `update=random`.
     pub const RANDOM_TURN: Self = Self(28);
+    /// Draws whether noise replaces a vote, and with which value.
+    pub const NOISE: Self = Self(29);
     /// Draws when and where the client of a replicated log makes a request.
     pub const LOG_REQUEST: Self = Self(40);
     /// Draws a client's commands: the pause before each, the node that it asks first, and the

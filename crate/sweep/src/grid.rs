@@ -1,9 +1,10 @@
 //! The definition of a sweep: a scenario, the settings that vary, and how many seeds are run for
 //! each combination of their values. Such a combination is called a cell.
 
+use crate::axis::Axis;
 use bivouac_protocol::Registry;
 use bivouac_protocol::monitor::Name;
-use bivouac_protocol::rewriting::{is_constant, plain_text, with_constants};
+use bivouac_protocol::rewriting::{plain_text, with_constants};
 use bivouac_protocol::{Algorithm, Scenario, Speed};
 use bivouac_scenario::Pairs;
 use bivouac_scenario::{Allowed, InputError, ParamType, Source};
@@ -29,14 +30,6 @@ pub struct Grid {
     /// the faster methods that skip the engine.
     pub needs_duration: bool,
     cells: Vec<Cell>,
-}
-
-/// One dimension of a sweep: one or more keys that vary together, and the list of values that they
-/// take.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Axis {
-    keys: Vec<String>,
-    values: Vec<Vec<String>>,
 }
 
 /// One cell of a sweep's grid: a combination of one value for each key that varies.
@@ -74,9 +67,9 @@ pub struct SeedBlock {
 /// The number of runs in one unit of work (`SeedBlock`) of a sweep.
 const RUNS_PER_BLOCK: u64 = 64;
 /// The maximum number of combinations of settings in a sweep, and of seeds for each combination.
-const CELLS_MAX: usize = 1_000_000;
+pub(crate) const CELLS_MAX: usize = 1_000_000;
 const SEEDS_MAX: u64 = 1_000_000_000;
-const CELL_LIMIT: Allowed = Allowed::Entries { max: CELLS_MAX };
+pub(crate) const CELL_LIMIT: Allowed = Allowed::Entries { max: CELLS_MAX };
 
 impl Grid {
     /// Defines a sweep from a scenario, the settings to vary (`axes`), and the number of seeds for
@@ -252,7 +245,7 @@ impl Grid {
     }
 
     /// The text of the base scenario, with the keys in `values` set to the given values.
-    fn text_with(&self, values: &[(String, String)]) -> String {
+    pub(crate) fn text_with(&self, values: &[(String, String)]) -> String {
         let pairs = Pairs::of(&self.scenario).with(values.iter().cloned().collect());
         with_constants(self.registry, pairs.to_string())
     }
@@ -262,90 +255,6 @@ impl Cell {
     /// The text of the scenario with this combination of settings, without a seed.
     pub fn text(&self) -> &str {
         &self.text
-    }
-}
-
-impl Axis {
-    /// Parses an axis such as `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.
-    ///
-    /// # Errors
-    ///
-    /// If the text is malformed, or its range is too long.
-    pub fn read(registry: &Registry, text: &str) -> Result<Self, InputError> {
-        let invalid = || InputError::bad_value("vary", text, Allowed::Axis);
-        let (keys, values) = text.split_once('=').ok_or_else(invalid)?;
-        let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
-        // Validate the keys before the values, so that a long range is not expanded for a key that
-        // cannot exist.
-        let is_lower_case =
-            |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
-        if !keys
-            .iter()
-            .all(|key| is_constant(registry, key) || (!key.is_empty() && is_lower_case(key)))
-            || values.contains('&')
-        {
-            return Err(invalid());
-        }
-        let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
-            Some((low, high)) => expand_range(low, high)
-                .map_err(|allowed| InputError::bad_value("vary", text, allowed))?,
-            None => split_outside_brackets(values, ',').ok_or_else(invalid)?,
-        };
-        let value = |text: &String| {
-            let list = text.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']'));
-            (!text.trim().is_empty()).then(|| list.unwrap_or(text.trim()).to_owned())
-        };
-        let split_values = |cell: String| {
-            let texts =
-                if keys.len() == 1 { vec![cell] } else { split_outside_brackets(&cell, '-')? };
-            (texts.len() == keys.len()).then(|| texts.iter().map(value).collect())?
-        };
-        let values =
-            cells.into_iter().map(split_values).collect::<Option<_>>().ok_or_else(invalid)?;
-        Ok(Self { keys, values })
-    }
-
-    /// The number of values that the keys take.
-    pub fn value_count(&self) -> usize {
-        self.values.len()
-    }
-
-    /// Each key with its value number `index`.
-    pub fn settings(&self, index: usize) -> impl Iterator<Item = (String, String)> {
-        self.keys.iter().cloned().zip(self.values[index].iter().cloned())
-    }
-}
-
-/// Splits `text` at each `separator` outside brackets and parentheses. Returns `None` if they are
-/// unbalanced. Brackets inside a quoted string are ignored.
-fn split_outside_brackets(text: &str, separator: char) -> Option<Vec<String>> {
-    let mut pieces = vec![String::new()];
-    let mut depth = 0_usize;
-    let mut is_quoted = false;
-    for character in text.chars() {
-        match character {
-            '\'' if depth > 0 => is_quoted = !is_quoted,
-            '[' | '(' if !is_quoted => depth += 1,
-            ']' | ')' if !is_quoted => depth = depth.checked_sub(1)?,
-            _ if character == separator && depth == 0 => {
-                pieces.push(String::new());
-                continue;
-            }
-            _ => {}
-        }
-        pieces.last_mut()?.push(character);
-    }
-    (depth == 0).then_some(pieces)
-}
-
-fn expand_range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
-    let read = |text: &str| text.parse::<u64>().map_err(|_| Allowed::Axis);
-    let low = read(low)?;
-    let high = read(high)?;
-    match high.checked_sub(low) {
-        None => Err(Allowed::Axis),
-        Some(steps) if steps >= CELLS_MAX as u64 => Err(CELL_LIMIT),
-        Some(_) => Ok((low..=high).map(|value| value.to_string()).collect()),
     }
 }
 

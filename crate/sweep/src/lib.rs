@@ -5,15 +5,19 @@
 //! may be run in any order, on any number of threads or machines, because all totals are integers
 //! and so do not depend on the order. Threads and files are up to the caller.
 
+mod axis;
+mod chart;
 mod columns;
 mod grid;
 mod sample;
 mod sums;
 mod table;
 
+pub use axis::Axis;
 pub use bivouac_protocol::run_result::RunResult;
+pub use chart::{ChartError, ChartGrid, ChartPoint, Totals, chart_table};
 pub use columns::{Columns, DISTRIBUTION_SUFFIXES, SHARE_SUFFIXES};
-pub use grid::{Axis, Cell, Grid, SeedBlock};
+pub use grid::{Cell, Grid, SeedBlock};
 pub use sample::{
     ERROR_PLACEHOLDER, RunSet, look_up_result, missing_result, result_with, sample, sample_by,
 };

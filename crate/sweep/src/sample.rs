@@ -3,7 +3,7 @@
 //! question of a lesson.
 
 use crate::grid::Grid;
-use crate::table::Share;
+use crate::table::{Share, Z_SCORE_95};
 use crate::{DURATION_MEASURE, rounded_milliseconds};
 use bivouac_algorithms::lottery::formulas::{Formula, formula};
 use bivouac_protocol::Registry;
@@ -12,6 +12,7 @@ use bivouac_protocol::monitor::Verdict;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::theorem::conditions;
 use serde::Serialize;
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The text that stands in place of a run's verdict or number if the run had an error.
@@ -24,13 +25,16 @@ pub const ERROR_PLACEHOLDER: &str = "error";
 pub struct RunSet {
     /// The scenario, without a seed.
     pub scenario: String,
-    /// The seed of each run as a decimal string. Empty if the scenario is invalid or too large.
+    /// The seed of each listed run as a decimal string. A chart lists only its first runs. Empty if
+    /// the scenario is invalid or too large.
     pub seeds: Vec<String>,
     /// Which result was collected from each run: the name of a property, `all` for all properties
     /// together, `rounds`, `messages` or a measure.
     pub fact: String,
-    /// The collected result of each run: a verdict, a number, a letter or `error`.
+    /// The collected result of each listed run: a verdict, a number, a letter or `error`.
     pub values: Vec<String>,
+    /// The distinct results of all runs.
+    pub outcomes: Vec<Outcome>,
     /// What is asked about the values: `percent`, `greatest` or `mean`.
     pub statistic: &'static str,
     /// For `percent`, the value that is counted. For `greatest`, the maximum.
@@ -40,11 +44,42 @@ pub struct RunSet {
     pub share: Option<Share>,
     /// The mean of the values that are numbers.
     pub mean: Option<f64>,
+    /// The 95 % confidence interval of `mean`, if there are at least five numbers.
+    pub interval: Option<(f64, f64)>,
     /// The value that a formula from the literature predicts, if one applies. For `percent` it is a
     /// share, not a percentage.
     pub formula: Option<Formula>,
     /// The name of the first condition of the algorithm's theorem that the scenario does not meet.
     pub beyond: Option<&'static str>,
+}
+
+/// One result, and the runs that have it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Outcome {
+    /// A verdict, a number, a letter or `error`.
+    pub value: String,
+    /// The number of runs with this result.
+    pub count: u32,
+    /// The seed of the first of them, as a decimal string.
+    pub seed: String,
+}
+
+/// The mean of the outcomes that are numbers, and its 95 % confidence interval.
+fn mean_with_interval(outcomes: &[Outcome]) -> Option<(f64, Option<(f64, f64)>)> {
+    let number = |it: &Outcome| Some((it.value.parse::<u64>().ok()? as f64, f64::from(it.count)));
+    let numbers: Vec<_> = outcomes.iter().filter_map(number).collect();
+    let sum = |term: &dyn Fn(f64) -> f64| -> f64 {
+        numbers.iter().map(|&(value, count)| count * term(value)).sum()
+    };
+    let n = Some(sum(&|_| 1.0)).filter(|&n| n > 0.0)?;
+    let mean = sum(&|value| value) / n;
+    let variance = sum(&|value| (value - mean) * (value - mean)) / (n - 1.0);
+    // The 97.5 % point of Student's distribution (Abramowitz and Stegun, 26.7.5), to within 0.3 %.
+    let freedom = n - 1.0;
+    let student = Z_SCORE_95 + (2.372_3 + (2.822_5 + 2.555_8 / freedom) / freedom) / freedom;
+    let margin = student * (variance / n).sqrt();
+    Some((mean, (n >= 5.0).then_some((mean - margin, mean + margin))))
 }
 
 impl RunSet {
@@ -57,11 +92,36 @@ impl RunSet {
         marked: Option<String>,
         runs: Vec<(String, String)>,
     ) -> Self {
-        let (seeds, values): (Vec<_>, Vec<_>) = runs.into_iter().unzip();
-        let count = |wanted: &str| values.iter().filter(|value| *value == wanted).count() as u64;
+        let mut outcomes = BTreeMap::new();
+        for (seed, value) in &runs {
+            let first = || Outcome { value: value.clone(), count: 0, seed: seed.clone() };
+            outcomes.entry(value).or_insert_with(first).count += 1;
+        }
+        let outcomes = outcomes.into_values().collect();
+        Self::of_outcomes(registry, text, fact, marked, outcomes).listing(runs)
+    }
+
+    /// Lists `runs`, which are pairs of seed and value.
+    pub(crate) fn listing(self, runs: Vec<(String, String)>) -> Self {
+        let (seeds, values) = runs.into_iter().unzip();
+        Self { seeds, values, ..self }
+    }
+
+    /// Like [`Self::new`], for runs that are already counted. It lists none of them.
+    pub(crate) fn of_outcomes(
+        registry: &'static Registry,
+        text: &str,
+        fact: &str,
+        marked: Option<String>,
+        outcomes: Vec<Outcome>,
+    ) -> Self {
+        let count = |wanted: &str| {
+            outcomes.iter().find(|it| it.value == wanted).map_or(0, |it| u64::from(it.count))
+        };
+        let total: u64 = outcomes.iter().map(|it| u64::from(it.count)).sum();
         let unfinished = if fact == "winner" { count(Verdict::Open.name()) } else { 0 };
-        let judged = values.len() as u64 - count(Verdict::Vacuous.name()) - unfinished;
-        let numbers: Vec<f64> = values.iter().filter_map(|value| value.parse().ok()).collect();
+        let judged = total - count(Verdict::Vacuous.name()) - unfinished;
+        let (mean, interval) = mean_with_interval(&outcomes).unzip();
         let scenario = Scenario::parse(registry, text).ok();
         // A published formula predicts a mean. It can be compared with a share of runs only for
         // Rosenfeld's formula, because its measure is either 0 or 1 in each run.
@@ -78,39 +138,48 @@ impl RunSet {
             fact: fact.into(),
             statistic: if marked.is_some() { "percent" } else { "mean" },
             share: share.map(|marked| Share::with_interval(count(marked), judged)),
-            mean: (!numbers.is_empty()).then(|| numbers.iter().sum::<f64>() / numbers.len() as f64),
+            mean,
+            interval: interval.flatten(),
             formula: scenario.and_then(|scenario| formula(&scenario, fact)).filter(applies),
             beyond: unmet.map(|condition| condition.name),
-            seeds,
-            values,
+            seeds: Vec::new(),
+            values: Vec::new(),
+            outcomes,
             marked,
         }
     }
 }
 
 /// Executes the runs numbered `runs`, and returns each seed with the run's verdict or number called
-/// `name`. A run without that result gives `vacuous`. The value is `open` for the `rounds` of a run
-/// that does not terminate, for the `winner` if a limit ended the run before it had one, and for
-/// `shipped_lost` if the run ended while a double spend was still possible.
+/// `name`, as a chart counts it.
 pub fn sample(
     registry: &'static Registry,
     text: &str,
     name: &str,
     runs: Range<u64>,
 ) -> Vec<(String, String)> {
-    sample_by(registry, text, name, runs, |result| {
-        if name == "all" {
-            return Some(verdict_text(worst_verdict(result), result));
-        }
-        if name == "rounds" && !result.terminated && result.error.is_none() {
-            return Some(Verdict::Open.name().into());
-        }
-        let is_cut_off = result.verdict.get("no_double_spend") == Some(Verdict::Open);
-        if name == "shipped_lost" && is_cut_off && result.measures.get(name) == Some(&0) {
-            return Some(Verdict::Open.name().into());
-        }
-        look_up_result(registry, result, name).or_else(|| Some(missing_result(result, name).into()))
-    })
+    sample_by(registry, text, name, runs, |result| Some(charted_result(registry, result, name)))
+}
+
+/// A run's verdict or number called `name`. A run without that result gives `vacuous`. The value is
+/// `open` for the `rounds` of a run that does not terminate, for the `winner` if a limit ended the
+/// run before it had one, and for `shipped_lost` if the run ended while a double spend was still
+/// possible.
+pub(crate) fn charted_result(
+    registry: &'static Registry,
+    result: &RunResult,
+    name: &str,
+) -> String {
+    if name == "all" {
+        return verdict_text(worst_verdict(result), result);
+    }
+    let is_endless = name == "rounds" && !result.terminated && result.error.is_none();
+    let is_cut_off = result.verdict.get("no_double_spend") == Some(Verdict::Open);
+    if is_endless || (name == "shipped_lost" && is_cut_off && result.measures.get(name) == Some(&0))
+    {
+        return Verdict::Open.name().into();
+    }
+    look_up_result(registry, result, name).unwrap_or_else(|| missing_result(result, name).into())
 }
 
 /// What stands for the measure `name` in a run that lacks it: `open` for the `winner` of a vote
@@ -151,7 +220,7 @@ pub fn sample_by(
 
 /// Wraps a scenario in a sweep that varies nothing, so that its runs get the same seeds as they
 /// would in a real sweep. Any run number may be used with it.
-fn single_cell_grid(registry: &'static Registry, text: &str) -> Grid {
+pub(crate) fn single_cell_grid(registry: &'static Registry, text: &str) -> Grid {
     Grid::new(registry, text, &[], 1).expect("a grid of one cell")
 }
 

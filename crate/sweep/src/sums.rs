@@ -3,6 +3,7 @@
 
 use bivouac_protocol::monitor::Verdict;
 use bivouac_protocol::run_result::RunResult;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// How often each whole number occurred.
@@ -12,7 +13,7 @@ pub(crate) type Histogram = BTreeMap<u64, u64>;
 type ByVerdict<T> = [T; Verdict::ALL.len()];
 
 /// The accumulated results of some of a sweep's runs, all with the same combination of settings.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sums {
     /// How many runs there were.
     pub runs: u64,
@@ -47,7 +48,7 @@ impl Sums {
 
     /// Adds the result of the run numbered `index`. `None` means that the run was invalid or too
     /// large.
-    fn add(&mut self, index: u64, result: Option<&RunResult>) {
+    pub(crate) fn add(&mut self, index: u64, result: Option<&RunResult>) {
         let Some(result) = result else {
             self.refused += 1;
             return;

@@ -78,7 +78,7 @@ pub struct Summary {
 }
 
 /// The 97.5 % point of the normal distribution.
-const Z_SCORE_95: f64 = 1.959_963_984_540_054;
+pub(crate) const Z_SCORE_95: f64 = 1.959_963_984_540_054;
 
 /// The verdicts for which a sweep's table reports the share of runs. Runs in which the property is
 /// vacuous are left out of these shares.

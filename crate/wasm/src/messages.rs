@@ -24,6 +24,7 @@ import type { Description, InputError, Preview, ProgramCall, Progress, QuestionA
 
 import type { Assignment, AssignmentError, Grade, HashedBlock, Hashing, RunSet } from './types.js';
 import type { Counterexample, EdgeList, EdgeListError, Exercise, NoExercise } from './types.js';
+import type { ChartError, ChartGrid } from './types.js';
 
 export type { Request };
 
@@ -44,9 +45,10 @@ export interface Answers {
   hash_block: HashedBlock;
   program_call: ProgramCall | null;
   counterexample: Counterexample | null;
-  cells: string[];
-  sample: [seed: string, value: string][];
-  run_set: RunSet;
+  chart_grid: { Ok: ChartGrid } | { Err: ChartError };
+  chart_runs: [totals: string, ms: number];
+  chart_point: [totals: string, runs: RunSet];
+  chart_table: string[][];
   question: QuestionAnswer;
   exercise: { Ok: Exercise } | { Err: NoExercise };
   /** 64 random bits, as text. */

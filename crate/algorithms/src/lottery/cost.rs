@@ -15,8 +15,11 @@ pub(super) fn estimate_message_count(scenario: &Scenario) -> u128 {
         DrawMode::Normal => scenario.n,
         DrawMode::Slots => lottery.winners,
         DrawMode::Exponential => 1,
+        DrawMode::Manual => 0,
     };
-    let blocks = u128::from(duration / lottery.block_time) * u128::from(winners);
+    let is_win = |it: &&_| matches!(it, ScheduleEntry::At(_, Action::Miner(..)));
+    let chosen = scenario.schedule.iter().filter(is_win).count() as u128;
+    let blocks = chosen.max(u128::from(duration / lottery.block_time) * u128::from(winners));
     let copies = blocks.saturating_mul(block_copies(scenario, &lottery.gossip));
     payment_messages(scenario, &lottery.gossip, duration).saturating_add(copies)
 }

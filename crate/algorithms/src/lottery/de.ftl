@@ -4,8 +4,10 @@
 lottery-help =
     .strategy = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen. Mit „private“ oder
         „selfish“ bilden sie einen Pool, in dem der erste von ihnen für alle schürft.
-    .draw = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, in normalverteilten Abständen
-        oder in festen Zeitfenstern.
+    .draw = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, in normalverteilten Abständen, in
+        festen Zeitfenstern oder nur, wenn du einen Gewinner bestimmst.
+    .head_start = Wie viele geheime Blöcke der Angreifer bei einem Double Spend zu Beginn schon hat,
+        von 0 bis zur Anzahl der Bestätigungen.
     .block_time = Die mittlere Zeit zwischen zwei Blöcken im ganzen Netz. Mit draw=normal braucht
         jeder einzelne Miner im Mittel so lange für einen Block. Mit draw=slots ist es die Länge
         eines Zeitfensters.

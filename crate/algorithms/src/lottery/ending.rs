@@ -7,7 +7,7 @@
 
 use super::chain::Chain;
 use super::miner::Miner;
-use super::params::{LotteryConfig, MinerPolicy};
+use super::params::{DrawMode, LotteryConfig, MinerPolicy};
 use crate::gossip::ledger::{self, creator};
 use crate::gossip::{GossipNode, GossipVariant};
 use bivouac_sim::NodeId;
@@ -268,7 +268,7 @@ pub(super) struct Race<'a> {
 impl Race<'_> {
     /// Whether the attacker still has a realistic chance to replace the payment with its
     /// conflicting version. The chance of overtaking the public chain is computed as a gambler's
-    /// ruin (Nakamoto 2008, section 11).
+    /// ruin (Nakamoto 2008, section 11). If the user chooses the winners, any lead can be overtaken.
     pub(super) fn may_double_spend(&self) -> bool {
         if self.attacker.policy != MinerPolicy::Private {
             return self.attacker.attack.double_spend.is_some();
@@ -276,8 +276,9 @@ impl Race<'_> {
         let needed =
             (self.public.height() + 1).saturating_sub(self.attacker.attack.branch_height());
         let ratio = self.attacker.mining_power() as f64 / self.public_power;
+        let is_directed = self.attacker.lottery.config.mining == DrawMode::Manual;
         self.attacker.has_payment_to_replace()
-            && libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX
+            && (is_directed || libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX)
     }
 
     /// Whether the attacker is a selfish miner whose secret chain is ahead. It would publish that

@@ -41,7 +41,7 @@ impl Race {
         let lottery @ &LotteryConfig { confirmations, .. } = scenario.config();
         let q = attacker_share(scenario, lottery);
         let is_suitable = 0.0 < q && q < 0.5 && confirmations <= CONFIRMATIONS_MAX;
-        is_suitable.then_some(Self { q, p: 1.0 - q, confirmations })
+        (is_suitable && lottery.head_start == 1).then_some(Self { q, p: 1.0 - q, confirmations })
     }
 
     /// The term and the value of the chance that the attacker ever gains `blocks` blocks.
@@ -100,7 +100,11 @@ pub fn double_spend_risk(scenario: &Scenario) -> Option<Solution> {
     ]);
     parts.push(ahead);
     let sum = joined(parts.into_iter().map(|part| percent(part, STEP_DIGITS)), " + ");
-    Some(Solution::probability(steps, &sum, double_spend_probability(race.q, race.confirmations)))
+    Some(Solution::probability(
+        steps,
+        &sum,
+        double_spend_probability(race.q, race.confirmations, 1),
+    ))
 }
 
 /// The share of the hash power that `miner` has, if all miners are honest and the miner has some.

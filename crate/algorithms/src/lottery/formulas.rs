@@ -35,6 +35,8 @@ pub struct Formula {
     pub name: &'static str,
     /// The mean, in thousandths of the measure's unit.
     pub mean_pm: u32,
+    /// Nakamoto's approximation of `rosenfeld` in thousandths, if the head start is one block.
+    pub nakamoto_pm: Option<u32>,
 }
 
 /// The formula for the mean of a measure, if there is one and the scenario meets its assumptions:
@@ -54,23 +56,27 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
         return None;
     }
     let pays_once = (gossip.client.kind, gossip.client.count) == (Client::Honest, 1);
+    let whole_chain = if measure == "faulty_pm" { 1e3 } else { blocks };
     let (name, mean) = match (measure, lottery.strategy) {
         ("shipped_lost", MinerPolicy::Private)
             if pays_once
                 && scenario.is_honest(lottery.merchant)
                 && late_win_probability(q, lottery) <= LATE_WIN_PROBABILITY_MAX =>
         {
-            ("rosenfeld", double_spend_probability(q, lottery.confirmations))
+            ("rosenfeld", double_spend_probability(q, lottery.confirmations, lottery.head_start))
         }
-        ("faulty_blocks", MinerPolicy::Selfish)
+        ("faulty_blocks" | "faulty_pm", MinerPolicy::Selfish)
             if lottery.blocks >= SELFISH_BLOCKS_MIN && q <= SELFISH_POWER_MAX =>
         {
-            ("eyal-sirer", blocks * selfish_share(q, lottery.gamma as f64 / MILLION as f64))
+            ("eyal-sirer", whole_chain * selfish_share(q, lottery.gamma as f64 / MILLION as f64))
         }
-        ("faulty_blocks", MinerPolicy::Publish) => ("power", blocks * q),
+        ("faulty_blocks" | "faulty_pm", MinerPolicy::Publish) => ("power", whole_chain * q),
         _ => return None,
     };
-    Some(Formula { name, mean_pm: libm::round(1e3 * mean) as u32 })
+    let per_mille = |number: f64| libm::round(1e3 * number) as u32;
+    let nakamoto_pm = (name == "rosenfeld" && lottery.head_start == 1)
+        .then(|| per_mille(nakamoto_probability(q, lottery.confirmations)));
+    Some(Formula { name, mean_pm: per_mille(mean), nakamoto_pm })
 }
 
 /// Whether each miner wins in proportion to its power, and sends its blocks directly to all others
@@ -91,7 +97,8 @@ pub(super) fn is_ideal_lottery(scenario: &Scenario, lottery: &LotteryConfig) -> 
 pub(super) fn safe_confirmations(scenario: &Scenario) -> Option<u32> {
     let lottery = scenario.config();
     let q = attacker_share(scenario, lottery);
-    (1..=CONFIRMATIONS_MAX).find(|&n| double_spend_probability(q, n) < RISK_MAX)
+    let is_safe = |&n: &u32| double_spend_probability(q, n, lottery.head_start) < RISK_MAX;
+    (lottery.head_start.max(1)..=CONFIRMATIONS_MAX).find(is_safe)
 }
 
 /// The share of the computing power that the faulty miners have together, from 0 to 1.
@@ -110,25 +117,37 @@ fn late_win_probability(q: f64, lottery: &LotteryConfig) -> f64 {
     libm::pow(4.0 * p * q, lottery.blocks.into())
 }
 
-/// The chance that an attacker with share `q` and one block mined in advance reverses a
-/// payment with `n` confirmations (Rosenfeld, "Analysis of hashrate-based double spending", 2014,
-/// equation 1). With half of the power or more, the attacker always catches up.
-pub(super) fn double_spend_probability(q: f64, n: u32) -> f64 {
-    let p = 1.0 - q;
-    if q >= p {
+/// The chance that an attacker with share `q` and `head_start` blocks mined in advance reverses a
+/// payment with `n` confirmations. For a head start of one, this is equation 1 of Rosenfeld,
+/// "Analysis of hashrate-based double spending", 2014. `head_start` is at most `n`.
+pub(super) fn double_spend_probability(q: f64, n: u32, head_start: u32) -> f64 {
+    let (p, depth) = (1.0 - q, f64::from(n));
+    // The blocks that the attacker finds before the merchant ships are negative binomial.
+    let next = |m: f64| q * (m + depth) / (m + 1.0);
+    catch_up_probability(q, n + 1 - head_start, libm::pow(p, depth), next)
+}
+
+/// The same chance as Nakamoto approximates it (2008, section 11), with a Poisson distribution for
+/// the attacker's blocks. He counts a tie as a win, which equals a head start of one.
+fn nakamoto_probability(q: f64, n: u32) -> f64 {
+    let mean = f64::from(n) * q / (1.0 - q);
+    catch_up_probability(q, n, libm::exp(-mean), |m| mean / (m + 1.0))
+}
+
+/// The chance that an attacker with share `q` ever gains `needed` blocks, counting those that it
+/// finds before the merchant ships. It finds none with the chance `first`, and the chance of m + 1
+/// is `next(m)` times that of m. With half of the power or more, it always catches up.
+fn catch_up_probability(q: f64, needed: u32, first: f64, next: impl Fn(f64) -> f64) -> f64 {
+    if q >= 0.5 {
         return 1.0;
     }
-    let depth = f64::from(n);
-    // The terms of the paper's sum, without binomial coefficients that would overflow.
-    let mut honest = libm::pow(p, depth);
-    let mut attacker = libm::pow(q, depth);
-    let mut sum = 0.0;
-    for m in (0..n).map(f64::from) {
-        sum += honest - attacker;
-        honest *= q * (m + depth) / (m + 1.0);
-        attacker *= p * (m + depth) / (m + 1.0);
+    let mut chance = first;
+    let mut fails = 0.0;
+    for m in 0..needed {
+        fails += chance * (1.0 - libm::pow(q / (1.0 - q), (needed - m).into()));
+        chance *= next(m.into());
     }
-    1.0 - sum
+    1.0 - fails
 }
 
 /// The share of the blocks that a selfish miner with share `alpha` of the power gets, if `gamma` of

@@ -47,7 +47,7 @@ use bivouac_sim::engine::{Engine, Setup, Supervisor};
 use bivouac_sim::trace::{Record, Trace};
 use ending::EndCondition;
 use miner::{Miner, SharedLottery, find_miner};
-use params::{LotteryConfig, MinerPolicy};
+use params::{DrawMode, LotteryConfig, MinerPolicy};
 use serde::Serialize;
 use std::rc::Rc;
 
@@ -180,7 +180,10 @@ impl Supervisor for LotterySupervisor {
         {
             double_spend::inform_double_spender(&self.lottery, engine, node);
         }
-        self.ending.observe(engine, node);
+        // If the schedule chooses all winners, the run comes to rest after the last one.
+        if self.lottery.config.mining != DrawMode::Manual {
+            self.ending.observe(engine, node);
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! Notices about settings of a lottery that will not do what the user probably expects.
 
-use super::params::{LotteryConfig, MinerPolicy};
+use super::params::{DrawMode, LotteryConfig, MinerPolicy};
 use crate::gossip::{GossipConfig, GossipVariant, PAY_EVERY};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Notice;
@@ -48,7 +48,9 @@ fn attack_obstacle(scenario: &Scenario) -> Option<&'static str> {
     let lottery @ LotteryConfig { gossip, .. } = scenario.config();
     let attackers = lottery.attackers(&scenario.schedule);
     let is_attack = matches!(lottery.strategy, MinerPolicy::Private | MinerPolicy::Selfish);
-    if !is_attack || attackers.is_empty() || scenario.schedule.iter().any(may_bypass_obstacles) {
+    let is_directed =
+        lottery.mining == DrawMode::Manual || scenario.schedule.iter().any(may_bypass_obstacles);
+    if !is_attack || attackers.is_empty() || is_directed {
         return None;
     }
     if attackers.iter().all(|&node| lottery.power[node as usize] == 0) {

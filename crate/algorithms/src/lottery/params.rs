@@ -6,9 +6,9 @@ use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Size};
 use bivouac_scenario::params::groups::{UNTIL, strategy_param};
 use bivouac_scenario::params::{
-    DURATION, POSITIVE_COUNT, Param, SHARE, choice, choice_names, param,
+    DURATION, Needs, POSITIVE_COUNT, Param, SHARE, choice, choice_names, param,
 };
-use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
+use bivouac_scenario::{Allowed, P2PSIMPY, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::schedule::{self, Action, ScheduleEntry};
 use bivouac_sim::{MILLION, NodeId, Tick};
 
@@ -78,6 +78,8 @@ pub(super) struct LotteryConfig {
     /// The probability, in millionths, that an honest miner switches to an attacker's block when
     /// two chains are equally long (Eyal and Sirer's gamma).
     pub gamma: u64,
+    /// How many secret blocks a double spender has at the start.
+    pub head_start: u32,
     /// The height at which a run without faults ends.
     pub blocks: u32,
 }
@@ -115,6 +117,8 @@ choice! {
         Exponential = "exponential",
         /// Time is divided into slots, and a fixed number of winners is drawn for each slot.
         Slots = "slots",
+        /// Nobody wins by chance. The schedule chooses every winner.
+        Manual = "manual",
     }
 }
 
@@ -134,6 +138,9 @@ const FANOUT_SERVICES: &[(&str, &[&str])] = &[(
     &["push", "pull", "ranged", "push_pull", "uniform_push", "uniform_pull", "uniform_push_pull"],
 )];
 
+/// The values of `draw` with which chance chooses the winners.
+const BY_CHANCE: Needs = &[("draw", &["exponential", "normal", "slots"])];
+
 /// The lottery's own parameters, in addition to those that it shares with gossip.
 #[rustfmt::skip]
 pub(super) const PARAMS: &[Param] = &[
@@ -141,13 +148,15 @@ pub(super) const PARAMS: &[Param] = &[
     param("power", Algorithm, ParamType::Weights, Nothing).with_misnomers(&["hashrate", "alpha"])
         .needs(&[("draw", &["exponential", "slots"])]),
     param("blocks", Size, ParamType::Int { min: 1, max: BLOCKS_MAX }, Derived("confirmations + 14"))
-        .unit("blocks"),
-    param("block_time", Algorithm, DURATION, Value("1s")).prominent(),
+        .unit("blocks").needs(BY_CHANCE),
+    param("block_time", Algorithm, DURATION, Value("1s")).prominent().needs(BY_CHANCE),
     param("draw", Algorithm, choice(DrawMode::NAMES), Value("exponential")).prominent(),
     param("winners", Algorithm, POSITIVE_COUNT, Value("1")).unit("nodes").needs(&[("draw", &["slots"])]),
-    param("leader", Algorithm, choice(Leader::NAMES), Value("any")),
+    param("leader", Algorithm, choice(Leader::NAMES), Value("any")).needs(BY_CHANCE),
     param("confirmations", Algorithm, ParamType::Int { min: 1, max: 1_000 }, Value("6"))
         .unit("blocks").prominent(),
+    param("head_start", Algorithm, ParamType::Int { min: 0, max: 1_000 }, Value("1"))
+        .unit("blocks").needs(&[("strategy", &["private"])]).with_misnomers(&["premine"]),
     param("gamma", Algorithm, SHARE, Value("0"))
         .needs(&[("strategy", &["selfish", "private", "honest"])]),
     param("client", Algorithm, choice(Client::NAMES), Value("none"))
@@ -177,6 +186,8 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         );
     }
     let confirmations = reader.int("confirmations");
+    reader.at_most("head_start", 0, confirmations as u32, "confirmations");
+    let mining = DrawMode::from_name(reader.choice("draw"));
     let blocks = match reader.settings.int("blocks") {
         Some(blocks) => blocks,
         None if reader.settings.has("until") => BLOCKS_MAX,
@@ -185,9 +196,12 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         None if strategy == MinerPolicy::Selfish => 100,
         None => confirmations + if is_private { 34 } else { 14 },
     };
-    let mining = DrawMode::from_name(reader.choice("draw"));
+    if mining == DrawMode::Manual {
+        check_comes_to_rest(reader);
+    }
     let leader = Leader::from_name(reader.choice("leader"));
     let weight = |(power, node): (u64, NodeId)| match (leader, mining) {
+        (_, DrawMode::Manual) => 1,
         (Leader::Honest, _) if faulty.contains(&node) => 0,
         (_, DrawMode::Normal) => power.min(1),
         _ => power,
@@ -208,7 +222,23 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         confirmations: confirmations as u32,
         merchant: (0..n).find(|node| !faulty.contains(node)).unwrap_or(0),
         gamma: reader.settings.share("gamma").unwrap_or(0),
+        head_start: reader.int("head_start") as u32,
         blocks: blocks as u32,
+    }
+}
+
+/// Rejects the settings with which nodes act forever. A run with `draw=manual` ends only when
+/// nothing is left to do.
+fn check_comes_to_rest(reader: &mut ParamReader) {
+    let other = "draw=manual";
+    if reader.choice("network") == P2PSIMPY {
+        reader.reject_value("network", Allowed::Either { one: "network=p2psimpy", other });
+    }
+    if GossipVariant::from_name(reader.choice("gossip")).is_periodic() {
+        reader.reject_value("gossip", Allowed::Either { one: "gossip", other });
+    }
+    if reader.settings.has("churn") {
+        reader.reject_value("churn", Allowed::Either { one: "churn", other });
     }
 }
 

@@ -9,7 +9,7 @@ use crate::gossip::report::{Outcome, common_version, report_with};
 use crate::gossip::{GossipNode, PaymentsExtension, Settlement};
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::report::{Measure, Measures, measure};
-use bivouac_protocol::{ProtocolReport, Scenario};
+use bivouac_protocol::{ProtocolReport, Scenario, rounding};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::sorting::collect_map;
@@ -24,6 +24,7 @@ pub(super) const CHAIN_MEASURES: &[Measure] = &[
     measure("stale", "blocks"),
     measure("heads", "blocks"),
     measure("faulty_blocks", "blocks"),
+    measure("faulty_pm", "per_mille"),
     measure("shipped", "payments"),
     measure("shipped_lost", "payments"),
     measure("settled_blocks", "blocks"),
@@ -114,5 +115,10 @@ fn add_chain_measures(
     let winner = leading_secret_chain(engine).unwrap_or(longest);
     let main = winner.ancestors(winner.head()).filter(|block| block.height <= longest.height());
     let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));
-    measures.insert("faulty_blocks".into(), faulty.count() as u64);
+    let faulty = faulty.count() as u64;
+    measures.insert("faulty_blocks".into(), faulty);
+    if longest.height() > 0 {
+        let share = rounding::scaled_ratio(faulty, longest.height().into(), 1_000);
+        measures.insert("faulty_pm".into(), share);
+    }
 }

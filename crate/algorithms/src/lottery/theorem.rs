@@ -35,9 +35,13 @@ pub enum LotteryAssumption {
 }
 
 /// The conditions under which Nakamoto consensus is safe: honest miners have most of the mining
-/// power, and the time between blocks is long compared with the message delay.
+/// power, and the time between blocks is long compared with the message delay. Neither means
+/// anything if the schedule chooses all winners.
 fn theorem_conditions(scenario: &Scenario) -> Vec<Condition> {
     let lottery: &LotteryConfig = scenario.config();
+    if lottery.mining == DrawMode::Manual {
+        return Vec::new();
+    }
     let attackers = lottery.attackers(&scenario.schedule);
     let is_attacker = |node| attackers.binary_search(&node).is_ok();
     vec![honest_majority(lottery, 0..scenario.n, is_attacker), block_gap(scenario, lottery)]
@@ -46,6 +50,9 @@ fn theorem_conditions(scenario: &Scenario) -> Vec<Condition> {
 /// The assumptions that a run with these faults has broken. A crashed honest miner has no power.
 fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
     let lottery: &LotteryConfig = scenario.config();
+    if lottery.mining == DrawMode::Manual {
+        return vec![Extension::new(LotteryAssumption::RandomWinners)];
+    }
     let is_attacker = |node: NodeId| faults.byzantine[node as usize];
     let miners =
         (0..scenario.n).filter(|&node| is_attacker(node) || !faults.crashed[node as usize]);
@@ -112,7 +119,7 @@ fn block_gap(scenario: &Scenario, lottery: &LotteryConfig) -> Condition {
     let gap = match lottery.mining {
         DrawMode::Normal => lottery.block_time / u64::from(scenario.n),
         DrawMode::Slots if lottery.winners > 1 => 0,
-        DrawMode::Exponential | DrawMode::Slots => lottery.block_time,
+        _ => lottery.block_time,
     };
     Condition::at_least("block_gap>=10*delay", gap, SAFE_DELAYS_PER_BLOCK * scenario.network.delay)
 }

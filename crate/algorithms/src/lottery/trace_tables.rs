@@ -45,7 +45,7 @@ pub(crate) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
 }
 
 /// The columns of `blocks` that say how each block came about: whether its miner was an `attacker`
-/// at that moment, whether it is the `head_start` of a double spend, and the event `win` if the
+/// at that moment, whether it is in the `head_start` of a double spend, and the event `win` if the
 /// schedule chose the winner.
 fn origin_columns(
     scenario: &Scenario,
@@ -65,7 +65,7 @@ fn origin_columns(
             continue;
         }
         attacker.push(is_attacker[node].into());
-        head_start.push((miners[node].head_start == Some(events.subject_id[event])).into());
+        head_start.push(miners[node].head_start.contains(&events.subject_id[event]).into());
         let cause = events.cause[event];
         let is_chosen = events.kind.get(cause as usize) == Some(&EventKind::WIN.0);
         win.push(if is_chosen { cause } else { NONE });

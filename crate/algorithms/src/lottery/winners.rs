@@ -86,7 +86,7 @@ impl Miner {
     }
 
     /// Draws the tick of the miner's next win or, with slots, returns the start of the next slot.
-    /// Returns `None` if the miner has no power.
+    /// Returns `None` if the miner has no power, or if the schedule chooses all winners.
     fn draw_next_win(&mut self, cx: &Context<GossipMessage>) -> Option<Tick> {
         let power = self.mining_power();
         if power == 0 {
@@ -96,6 +96,7 @@ impl Miner {
         self.ticket.draw_count += 1;
         self.ticket.parent = self.chain.head();
         let wait_ticks = match self.lottery.config.mining {
+            DrawMode::Manual => return None,
             DrawMode::Normal => normal_wait(&self.lottery.config, power, &mut draws),
             DrawMode::Slots => {
                 self.lottery.config.block_time - cx.now % self.lottery.config.block_time

@@ -7,7 +7,10 @@ neighbours-help =
         der n Knoten ausgelost, sodass ein Knoten mehrmals oder gar nicht abstimmen kann.
     .rounds = Die maximale Anzahl der Runden. Danach endet der Lauf auch ohne Einigung. Der
         Standardwert ist 1.000, bei mehr als 256 Knoten 10.000. Mit fehlerhaften Knoten gilt ein
-        Zehntel davon.
+        Zehntel davon, mit Rauschen sind es 200.
+    .noise = Die Wahrscheinlichkeit, dass ein Knoten in einem Zug einen zufälligen Wert annimmt,
+        statt abzustimmen. Ein Knoten ohne Nachbarn behält seinen Wert. Eine solche Abstimmung kommt
+        nie zur Ruhe: Sie läuft über alle Runden, und ihre Eigenschaften bleiben offen.
     .positions = Wo die Knoten gezeichnet werden: nacheinander die x- und y-Koordinate jedes
         Knotens, gemessen von links oben.
     .own_vote = Ob ein Knoten neben den Werten seiner Nachbarn auch den eigenen als Stimme zählt.

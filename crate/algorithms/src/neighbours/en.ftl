@@ -7,7 +7,10 @@ neighbours-help =
         node may vote several times or not at all.
     .rounds = The maximum number of rounds. The run then ends even if the nodes do not agree. The
         default is 1,000, or 10,000 for more than 256 nodes. With faulty nodes, it is a tenth of
-        that.
+        that. With noise, it is 200.
+    .noise = The probability that a node takes a random value in a turn instead of voting. A node
+        without neighbours keeps its value. Such a vote never settles, so it runs for all its rounds
+        and its verdicts stay open.
     .positions = Where the nodes are drawn: the x and y coordinates of each node in turn, measured
         from the top left.
     .own_vote = Whether a node counts its own value as a vote, in addition to its neighbours’

@@ -10,11 +10,12 @@ use bivouac_sim::{NodeId, Value};
 const NODES_MAX: u32 = 12;
 const A: Value = Value(0);
 
-/// The parameters of a small vote among neighbours that has no faults and no time limit.
+/// The parameters of a small vote among neighbours that has no faults, noise or time limit.
 fn undisturbed_vote(scenario: &Scenario) -> Option<&VotingConfig> {
     let is_small = scenario.algorithm_name() == "neighbours" && scenario.n <= NODES_MAX;
     let has_faults = !scenario.faulty.is_empty() || !scenario.is_reliable();
-    scenario.config.get().filter(|_| is_small && !has_faults && scenario.until.is_none())
+    let voting = scenario.config.get::<VotingConfig>().filter(|voting| voting.noise.is_none());
+    voting.filter(|_| is_small && !has_faults && scenario.until.is_none())
 }
 
 fn letter(value: Value) -> char {

@@ -26,7 +26,7 @@ pub(super) fn ends_in_one_round(scenario: &Scenario) -> bool {
     use Strategy::{Flip, Honest, Random, Same, Silent, Stubborn};
     let voting: &VotingConfig = scenario.config();
     let has_liars = scenario.may_have_faulty();
-    let counts_all = voting.own_vote && voting.sample.is_none();
+    let counts_all = voting.own_vote && voting.sample.is_none() && voting.noise.is_none();
     let is_among_all =
         scenario.graph == Graph::Complete && voting.update == Update::Sync && counts_all;
     let lies_alike = matches!(scenario.strategy, Honest | Same | Random | Flip | Silent | Stubborn);

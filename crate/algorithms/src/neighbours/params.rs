@@ -1,14 +1,15 @@
 //! The parameters of votes.
 
+use super::noise::Noise;
 use super::ties::Tie;
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
-use bivouac_scenario::params::Role::{Algorithm, Label};
+use bivouac_scenario::params::Role::{Algorithm, Fault, Label};
 use bivouac_scenario::params::groups::{N, UNTIL, graph_param, strategy_param};
-use bivouac_scenario::params::{ON_OFF_CHOICES, Param, choice, choice_names, param};
+use bivouac_scenario::params::{ON_OFF_CHOICES, Param, SHARE, choice, choice_names, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
-use bivouac_sim::Round;
 use bivouac_sim::byzantine_strategies::Strategy;
+use bivouac_sim::{NodeId, Round};
 
 /// The largest number of nodes for which a vote is simulated message by message; larger votes are
 /// computed round by round. On a grid network of this size, a million messages last a thousand
@@ -47,6 +48,8 @@ pub struct VotingConfig {
     pub own_vote: bool,
     /// How many random neighbours a node asks in a round, or `None` if it counts all.
     pub sample: Option<u8>,
+    /// The noise that replaces some votes, if there is any.
+    pub noise: Option<Noise>,
     /// Whether the run ends as soon as all correct nodes hold the same value, or only when each has
     /// decided by itself.
     pub stop: Stop,
@@ -59,6 +62,17 @@ pub struct VotingConfig {
 }
 
 impl VotingConfig {
+    /// The random value that `node` takes in its turn number `turn`, or `None` if it votes. A node
+    /// whose `degree` is 0 keeps its value, because no message limit would bound its changes.
+    pub(super) fn noisy_value(
+        &self,
+        node: NodeId,
+        degree: usize,
+        turn: Round,
+    ) -> Option<bivouac_sim::Value> {
+        self.noise.filter(|_| degree > 0)?.value(node, turn)
+    }
+
     /// Whether each node simply copies the vote of one random neighbour.
     pub(super) fn is_voter_model(&self) -> bool {
         self.sample == Some(1) && !self.own_vote
@@ -122,6 +136,9 @@ fn default_rounds(members: &Members) -> Round {
     if members.faulty.is_empty() { rounds } else { rounds / DIVISOR_WITH_LIARS }
 }
 
+/// The default of `rounds` with noise. Such a vote always uses all its rounds.
+const NOISY_ROUNDS: Round = 200;
+
 /// The parameters of majority votes, among all or among neighbours.
 #[rustfmt::skip]
 pub(crate) const MAJORITY_VOTES: &[Param] = &[
@@ -143,6 +160,7 @@ pub(super) const PARAMS: &[Param] = &[
     param("own_vote", Algorithm, choice(ON_OFF_CHOICES), Value("off")).prominent(),
     param("sample", Algorithm, ParamType::Int { min: 1, max: 100 }, Nothing).unit("neighbours")
         .prominent(),
+    param("noise", Fault, SHARE, Value("0")).with_misnomers(&["temperature"]),
     graph_param("grid").prominent(),
     param("positions", Label, ParamType::Numbers { max: POSITION_MAX }, Nothing),
 ];
@@ -179,11 +197,28 @@ pub(super) fn check_timeouts(reader: &mut ParamReader) {
     }
 }
 
+/// Rejects the settings that wait for a vote to settle, if it has noise.
+pub(super) fn check_noise(reader: &mut ParamReader) {
+    if reader.settings.share("noise").unwrap_or(0) == 0 {
+        return;
+    }
+    if reader.choice("stop") == "decided" {
+        reader.reject_value("stop", Allowed::Either { one: "stop=decided", other: "noise" });
+    }
+    if reader.int("stable") > 0 {
+        reader.reject_value("stable", Allowed::Either { one: "stable", other: "noise" });
+    }
+}
+
 /// Builds a [`VotingConfig`] from the settings. `among_all` selects the vote among all nodes, which
 /// is synchronous and counts a node's own value.
 pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool) -> Config {
     let rounds = reader.settings.int("rounds").map(|rounds| rounds as Round);
+    let probability = reader.settings.share("noise").unwrap_or(0);
+    let noise = Noise { probability, values: reader.int("values"), seed: members.seed };
+    let noise = (probability > 0).then_some(noise);
     Config::new(VotingConfig {
+        noise,
         rule: VoteRule::from_name(reader.choice("rule")),
         tie: Tie::from_name(reader.choice("tie")),
         update: if among_all { Update::Sync } else { Update::from_name(reader.choice("update")) },
@@ -191,6 +226,6 @@ pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool
         sample: reader.settings.int("sample").map(|size| size as u8),
         stop: Stop::from_name(reader.choice("stop")),
         stable: reader.int("stable") as Round,
-        rounds: rounds.unwrap_or_else(|| default_rounds(members)),
+        rounds: rounds.or(noise.map(|_| NOISY_ROUNDS)).unwrap_or_else(|| default_rounds(members)),
     })
 }

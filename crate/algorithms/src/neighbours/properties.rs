@@ -21,14 +21,21 @@ fn name(value: Value) -> String {
 
 fn value_properties(scenario: &Scenario) -> Vec<Property<Values>> {
     let inputs = scenario.inputs.clone();
-    let is_sampled = scenario.config::<VotingConfig>().sample.is_some();
+    let voting: &VotingConfig = scenario.config();
+    let is_sampled = voting.sample.is_some();
+    // Noise can undo any state, so none decides a property.
+    let has_noise = voting.noise.is_some();
     let kind = if is_sampled { "some_input" } else { "majority" };
     vec![
-        Property::eventually("convergence", "convergence", |nodes: &Values, is_over| {
-            nodes.check_convergence(is_over, &name)
+        Property::eventually("convergence", "convergence", move |nodes: &Values, is_over| {
+            if has_noise { Finding::Open } else { nodes.check_convergence(is_over, &name) }
         }),
         Property::always("validity", kind, move |nodes, is_over| {
-            check_validity(nodes, &inputs, is_sampled, is_over)
+            if has_noise {
+                Finding::Open
+            } else {
+                check_validity(nodes, &inputs, is_sampled, is_over)
+            }
         }),
     ]
 }
@@ -70,10 +77,11 @@ pub(super) fn list_properties(scenario: &Scenario) -> Vec<PropertyInfo> {
 }
 
 /// How the vote ended: in a cycle, by reaching its goal, or after its last round. Returns `None` if
-/// another limit, such as the time limit, stopped it first.
+/// another limit, such as the time limit, stopped it first, or if it has noise and so no end.
 fn run_end(scenario: &Scenario, observation: &Observation) -> Option<RunEnd> {
     let voting: &VotingConfig = scenario.config();
     match observation.cycle {
+        _ if voting.noise.is_some() => None,
         Some((period, _)) => Some(RunEnd::Cycle { period }),
         None if observation.goal_round.is_some() => Some(RunEnd::Stop),
         None if observation.rounds < voting.rounds => None,

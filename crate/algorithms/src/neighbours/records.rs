@@ -35,9 +35,14 @@ pub(super) enum CountOutcome {
     Winner = 1,
     Tie = 2,
     TooFew = 3,
+    /// The node took a random value instead of counting.
+    Noise = 4,
 }
 
 impl CountResult {
+    /// The result of a turn in which noise replaced the count.
+    pub(super) const NOISE: Self = Self { outcome: CountOutcome::Noise, leader_votes: 0, total: 0 };
+
     /// Summarises a count of `votes`. `winner` is the result of [`VoteCounts::winner`].
     pub(super) fn new(votes: &VoteCounts, voting: &VotingConfig, winner: Option<Value>) -> Self {
         let mut leaders = votes.iter_leaders();

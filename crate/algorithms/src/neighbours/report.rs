@@ -84,8 +84,9 @@ fn compute_measures(
         VoteCounts::of(scenario.correct_nodes().filter_map(|node| held_values[node as usize]));
     let leaders = counts.leading_values();
     // In a sampled vote the lead changes by chance, so the leader of an unfinished run has not won.
-    let is_open =
-        scenario.config::<VotingConfig>().sample.is_some() && observation.goal_round.is_none();
+    // A vote with noise has no other end than its last round.
+    let VotingConfig { sample, noise, .. } = scenario.config();
+    let is_open = sample.is_some() && noise.is_none() && observation.goal_round.is_none();
     if !is_open && let [winner] = leaders[..] {
         measures.insert("winner".into(), winner.0.into());
     }

@@ -185,7 +185,8 @@ pub(super) fn create_observer(scenario: &Scenario) -> Observer {
     };
     Observer {
         first_round_end,
-        until_decided: voting.stop == Stop::Decided,
+        // With noise no node decides, so agreement does not end the run, and neither does a cycle.
+        until_decided: voting.stop == Stop::Decided || voting.noise.is_some(),
         extra_rounds: if voting.stop == Stop::Agreed { voting.stable } else { 0 },
         detects_cycles: can_detect_cycles(scenario),
         constant_lies: has_constant_lies(scenario),
@@ -329,9 +330,12 @@ impl Voter {
         if voting.own_vote {
             votes.add(self.value);
         }
-        let winner = votes.winner(voting, || {
-            cx.note_random_choice();
-            cx.draw(Purpose::TIE_BREAK, &[u64::from(self.me), u64::from(self.round)])
+        let noise = voting.noisy_value(self.me, self.neighbours.len(), self.round);
+        let winner = noise.or_else(|| {
+            votes.winner(voting, || {
+                cx.note_random_choice();
+                cx.draw(Purpose::TIE_BREAK, &[u64::from(self.me), u64::from(self.round)])
+            })
         });
         let value = winner.unwrap_or(self.value);
         if let Some(log) = &mut self.log {
@@ -341,10 +345,14 @@ impl Voter {
                 round: self.round,
                 before: self.value,
                 after: value,
-                count: CountResult::new(&votes, voting, winner),
+                count: noise.map_or_else(
+                    || CountResult::new(&votes, voting, winner),
+                    |_| CountResult::NOISE,
+                ),
             };
             let is_asked = |index| drawn.as_ref().is_none_or(|drawn| drawn.contains(&index));
-            log.add_turn(turn, |index| self.last_votes[index].is_some() && is_asked(index));
+            let is_counted = |index: usize| self.last_votes[index].is_some() && is_asked(index);
+            log.add_turn(turn, |index| noise.is_none() && is_counted(index));
         }
         if value == self.value {
             self.stable_rounds += 1;

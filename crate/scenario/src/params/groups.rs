@@ -27,8 +27,12 @@ pub const UNTIL: Param =
 pub const SIZE_AND_LIMITS: &[Param] =
     &[N, param("rounds", Algorithm, ROUNDS, Value("1000")).unit("rounds"), UNTIL];
 
-/// The parameters `inputs` and `shares`, which set each node's input value.
-pub const INPUTS: &[Param] = &[param("inputs", Algorithm, ParamType::Values, Nothing), SHARES];
+/// The parameters `inputs`, `shares` and `counts`, which set each node's input value.
+pub const INPUTS: &[Param] = &[
+    param("inputs", Algorithm, ParamType::Values, Nothing),
+    SHARES,
+    param("counts", Algorithm, ParamType::Numbers { max: NODES_MAX as u32 }, Nothing),
+];
 
 /// The parameter `shares`: the relative probability of each value when inputs are drawn at random.
 pub const SHARES: Param =
@@ -48,9 +52,11 @@ pub const fn graph_param(default: &'static str) -> Param {
 /// The parameters that refine `graph`: edge probability, degree, explicit edges and seed.
 #[rustfmt::skip]
 pub const GRAPH_DETAILS: &[Param] = &[
-    param("p", Graph, SHARE, Value("0.4")).needs(&[("graph", &["random"])]).overridden_by("edges"),
+    param("p", Graph, SHARE, Value("0.4")).defaults_with(&[("graph", "small_world", "0.1")])
+        .needs(&[("graph", &["random", "small_world"])]).overridden_by("edges"),
     param("degree", Graph, ParamType::Int { min: 0, max: NODES_MAX }, Derived("min(4, n - 1)"))
-        .unit("neighbours").needs(&[("graph", &["regular"])]).overridden_by("edges"),
+        .unit("neighbours").needs(&[("graph", &["regular", "scale_free", "small_world"])])
+        .overridden_by("edges"),
     param("edges", Graph, ParamType::Edges, Nothing),
     param("graph_seed", Graph, SEED, Derived("seed")),
 ];

@@ -51,6 +51,12 @@ impl GraphBuilder {
         self.neighbours[other as usize].insert(in_other, one);
         true
     }
+
+    /// Removes an edge, if it exists.
+    fn disconnect(&mut self, (one, other): Edge) {
+        self.neighbours[one as usize].retain(|&node| node != other);
+        self.neighbours[other as usize].retain(|&node| node != one);
+    }
 }
 
 /// Builds the adjacency lists of a graph of `n` nodes. If `client_links` is not 0, the graph also
@@ -101,6 +107,13 @@ fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
         }
         Graph::Star => GraphBuilder::from_edges(n, &mut (1..n).map(|leaf| (0, leaf))),
         Graph::Grid => build_grid(n),
+        Graph::Torus => build_torus(n),
+        Graph::ScaleFree { degree } => {
+            build_scale_free(n, degree / 2, &mut Stream::new(seed, Purpose::TOPOLOGY))
+        }
+        Graph::SmallWorld { degree, p } => {
+            build_small_world(n, degree / 2, *p, &mut Stream::new(seed, Purpose::TOPOLOGY))
+        }
         Graph::Random { p } => {
             let edge =
                 |one, other| draw(seed, Purpose::TOPOLOGY, &[u64::from(one), u64::from(other)]);
@@ -114,9 +127,70 @@ fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
     }
 }
 
-/// Builds a grid that is as close to a square as `n` allows. The last row may be short.
+/// The number of columns of a grid or torus with `n` nodes, which is as close to a square as
+/// possible.
+fn grid_width(n: u32) -> u32 {
+    n.saturating_sub(1).isqrt() + 1
+}
+
+/// Whether `n` nodes fill a grid of at least three rows. With fewer, joining its borders would link
+/// some nodes twice.
+pub fn is_torus_size(n: u32) -> bool {
+    n.is_multiple_of(grid_width(n)) && n / grid_width(n) >= 3
+}
+
+/// Builds a grid whose opposite borders are joined. `n` must satisfy [`is_torus_size`].
+fn build_torus(n: u32) -> GraphBuilder {
+    let width = grid_width(n);
+    let right = (0..n).map(|node| (node, node - node % width + (node + 1) % width));
+    let below = (0..n).map(|node| (node, (node + width) % n));
+    GraphBuilder::from_edges(n, &mut right.chain(below))
+}
+
+/// Builds a graph by preferential attachment (Barabási and Albert 1999). It starts as a star with
+/// `links` edges. Each further node links to `links` earlier ones, which are drawn in proportion to
+/// their degrees.
+fn build_scale_free(n: u32, links: u32, stream: &mut Stream) -> GraphBuilder {
+    let mut graph = build(&Graph::Star, links + 1, 0);
+    graph.neighbours.resize(n as usize, Vec::new());
+    // Each node is listed once for each of its edges.
+    let mut ends: Vec<NodeId> = (1..=links).flat_map(|leaf| [0, leaf]).collect();
+    for node in links + 1..n {
+        let earlier_ends = ends.len() as u64;
+        while graph.neighbours[node as usize].len() < links as usize {
+            let target = ends[stream.below(earlier_ends) as usize];
+            if graph.connect((target, node)) {
+                ends.extend([target, node]);
+            }
+        }
+    }
+    graph
+}
+
+/// Builds a small world (Watts and Strogatz 1998). It starts as a ring in which each node is linked
+/// to the next `reach` nodes. The far end of each edge then moves to a random node, with the
+/// probability `p` in millionths.
+fn build_small_world(n: u32, reach: u32, p: u64, stream: &mut Stream) -> GraphBuilder {
+    let ring = || (1..=reach).flat_map(|step| (0..n).map(move |node| (node, (node + step) % n)));
+    let mut graph = GraphBuilder::from_edges(n, &mut ring());
+    for (node, far_end) in ring() {
+        let has_free_end = graph.neighbours[node as usize].len() + 1 < n as usize;
+        if stream.below(MILLION) < p && has_free_end {
+            loop {
+                let target = stream.below(n.into()) as NodeId;
+                if target != node && graph.connect((node, target)) {
+                    break;
+                }
+            }
+            graph.disconnect((node, far_end));
+        }
+    }
+    graph
+}
+
+/// Builds a grid. Its last row may be short.
 fn build_grid(n: u32) -> GraphBuilder {
-    let width = (1..=n).find(|width| width * width >= n).unwrap_or(1);
+    let width = grid_width(n);
     let right = (0..n).filter(|node| (node + 1) % width != 0 && node + 1 < n);
     let below = (0..n).filter(|node| node + width < n);
     let right = right.map(|node| (node, node + 1));
@@ -171,6 +245,20 @@ pub enum Graph {
     Star,
     /// A nearly square grid, in which each node is linked to up to four adjacent nodes.
     Grid,
+    /// A full grid whose opposite borders are joined, so that each node has four neighbours.
+    Torus,
+    /// A random graph with a few hubs, grown by preferential attachment (Barabási and Albert).
+    ScaleFree {
+        /// Twice the number of edges that each new node adds. The mean degree is slightly lower.
+        degree: u32,
+    },
+    /// A ring lattice in which some edges are rewired at random (Watts and Strogatz).
+    SmallWorld {
+        /// The mean number of neighbours, which is even.
+        degree: u32,
+        /// The probability that an edge is rewired, in millionths.
+        p: u64,
+    },
     /// Each pair of nodes is linked independently with probability `p` (Erdős and Rényi).
     Random {
         /// The probability, in millionths.
@@ -188,7 +276,17 @@ pub enum Graph {
 impl Graph {
     /// Whether the graph's edges depend on the seed.
     pub fn is_random(&self) -> bool {
-        matches!(self, Self::Random { .. } | Self::Regular { .. })
+        matches!(self, Self::Random { .. }) || self.degree().is_some()
+    }
+
+    /// The setting `degree`, if this kind of graph has it.
+    pub fn degree(&self) -> Option<u32> {
+        match *self {
+            Self::Regular { degree }
+            | Self::ScaleFree { degree }
+            | Self::SmallWorld { degree, .. } => Some(degree),
+            _ => None,
+        }
     }
 
     /// An upper bound on the number of edges among `n` nodes. For `Random`, the expected number.
@@ -198,9 +296,11 @@ impl Graph {
         match self {
             Self::Complete => pairs,
             Self::Ring | Self::Star => n,
-            Self::Grid => 2 * n,
+            Self::Grid | Self::Torus => 2 * n,
             Self::Random { p } => pairs * u128::from(*p) / u128::from(MILLION),
-            Self::Regular { degree } => n * u128::from(*degree) / 2,
+            Self::Regular { degree }
+            | Self::ScaleFree { degree }
+            | Self::SmallWorld { degree, .. } => n * u128::from(*degree) / 2,
             Self::Listed(edges) => edges.len() as u128,
         }
     }
@@ -233,7 +333,6 @@ pub fn build_cost(graph: &Graph, n: u32) -> u64 {
     let n = u64::from(n);
     match *graph {
         Graph::Complete | Graph::Random { .. } => n * (n - 1) / 2,
-        Graph::Regular { degree } => n * u64::from(degree),
-        Graph::Ring | Graph::Star | Graph::Grid | Graph::Listed(_) => n,
+        _ => n * graph.degree().map_or(1, u64::from),
     }
 }

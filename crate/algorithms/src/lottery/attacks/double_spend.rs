@@ -1,7 +1,7 @@
 //! The double spend of `strategy=private` (Nakamoto 2008, section 11). The attacker is the
 //! customer. It pays the merchant with version A of a payment, and mines a secret chain with
 //! version B, which pays somebody else. It publishes that chain once the merchant has shipped and
-//! the secret chain is the longer one. Its head start of one block follows Rosenfeld (2014).
+//! the secret chain is the longer one. The default head start of one block follows Rosenfeld (2014).
 
 use super::Attack;
 use crate::gossip::ledger::{B, Block, BlockId, Payment, PaymentId};
