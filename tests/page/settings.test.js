@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { hasTranslation } from '../../www/i18n/index.js';
-import { relevantParams } from '../../www/app/dialogs/settings.js';
+import { relevantParams } from '../../www/store/relevant-settings.js';
 import { toggleFaulty } from '../../www/store/fault-schedule.js';
 import { parseParams } from '../../www/trace/scenario.js';
 import { costCard, messageCountText, refusalText } from '../../www/ui/cost.js';

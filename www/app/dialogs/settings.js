@@ -10,6 +10,7 @@ import { errorText, settingHelp, noticeText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { currentStepScenario, withoutStaleDigestAndTitle } from '../../store/history.js';
 import { LINK_LENGTH_MAX } from '../../store/address.js';
+import { relevantParams } from '../../store/relevant-settings.js';
 import { isScenarioError } from '../../store/state.js';
 import {
   decodeValue,
@@ -25,7 +26,7 @@ import { selectOptions } from '../../ui/setting-fields.js';
 import { withKeyAsCode } from '../../ui/values.js';
 import { withInputValue } from '../../ui/view.js';
 
-/** @import { Description, InputError, Param, Preview, ParsedScenario } from '../../pkg/types.js' */
+/** @import { InputError, Param, Preview, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -40,41 +41,6 @@ import { withInputValue } from '../../ui/view.js';
  * @property {InputError[]} errors
  * @property {(changes: Changes) => void} change
  */
-
-/**
- * Returns true if the dialog "All settings" has a field for a setting. The algorithm, the Python
- * program and most of the checker's settings are edited elsewhere on the page.
- * @param {Param} param
- * @param {boolean} isProgram
- */
-function hasField({ key, role, kind, prominent, algorithms, default: defaultValue }, isProgram) {
-  if (role === 'model')
-    return prominent || (!isProgram && algorithms.length > 0 && defaultValue.type === 'value');
-  if (role === 'label') return key !== 'at' && key !== 'd';
-  if (kind.type === 'choice' && kind.values.length < 2) return false;
-  return key !== 'alg' && role !== 'text' && role !== 'code';
-}
-
-/**
- * Returns the parameters to show for a scenario. A parameter is shown if the scenario sets it
- * explicitly, or if it would affect the run.
- * @param {Description} description
- * @param {ParsedScenario} parsed
- * @param {Record<string, string>} explicitValues
- * @returns {Param[]}
- */
-export function relevantParams({ params }, { algorithm, values, has_program }, explicitValues) {
-  const algorithmParams = params.filter(
-    ({ algorithms }) => algorithms.length === 0 || algorithms.includes(algorithm),
-  );
-  const hasParam = (/** @type {string} */ key) =>
-    algorithmParams.some((param) => param.key === key);
-  /** @param {Param} param */
-  const isRelevant = ({ key, needs }) =>
-    key in explicitValues ||
-    needs.every(([other, choices]) => !hasParam(other) || choices.includes(values[other]));
-  return algorithmParams.filter((param) => hasField(param, has_program) && isRelevant(param));
-}
 
 /**
  * Returns the scenario text with which the dialog "All settings" starts. That is normally the
