@@ -2,6 +2,7 @@
 // squares and bars open runs, also by keyboard and on a phone.
 
 import { expect, test } from './support/test.js';
+import { saved } from './support/downloads.js';
 import { openView } from './support/panel.js';
 
 /** @import { Page } from '@playwright/test' */
@@ -76,7 +77,7 @@ test('the sweep can be stopped, started again, and changed', async ({ page }) =>
   await page.addInitScript(() => {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function (message) {
-      if (!message.request?.sample || Reflect.get(window, 'isReleased'))
+      if (!message.request?.chart_runs || Reflect.get(window, 'isReleased'))
         postMessage.call(this, message);
     };
   });
@@ -113,4 +114,54 @@ test('each point stands at its value, and under its own button', async ({ page }
   const sizes = points.map((x) => Math.round(3 + (x - points[0]) / (points[1] - points[0])));
   expect(sizes).toEqual([3, 4, 5, 6, 7, 8, 9, 10, 16]);
   expect(points.every((x, i) => buttons[i].left < x && x < buttons[i].right)).toBe(true);
+});
+
+test('a lecturer draws curves with values of their own, and takes the chart along', async ({
+  page,
+}) => {
+  await page.goto('./?view=many-runs#v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.4');
+  await page.locator('select[name=and]').selectOption('gamma');
+  await page.getByText('Values, runs and export').click();
+  const powers = page.getByLabel('Attacker’s hash power: values');
+  const type = async (field, text) => (await field.fill(text), field.press('Enter'));
+  await type(powers, '0.2..0.4');
+  await expect(powers).toHaveAccessibleDescription(/a range with a step/);
+  await type(powers, '0.2..0.4:0.1');
+  const runs = page.getByLabel('Runs for each point');
+  await type(runs, '100001');
+  await expect(runs).toHaveAccessibleDescription(/from 1 to 100,000/);
+  await type(runs, '5');
+  await isIn(page, 'done');
+  // Eyal and Sirer's equation 8 gives 56.7 % for 40 % of the power and γ = 1.
+  await radio(page, /^Support.*100\s%$/).click();
+  await expect(radio(page, /power: 40\s%.* 56.7 according to the formula/)).toBeChecked();
+  const save = () => saved(page, () => page.getByRole('button', { name: 'Save as CSV' }).click());
+  const csv = String((await save()).bytes);
+  expect(csv).toMatch(/^gamma,power,runs,.*\n0,0.2,5,(.*\n){9}$/);
+
+  await page.reload();
+  await isIn(page, 'done');
+  await page.getByText('Values, runs and export').click();
+  await expect(powers).toHaveValue('0.2..0.4:0.1');
+  expect(String((await save()).bytes)).toBe(csv);
+});
+
+test('a link asks before a long chart, which then fills in and can be stopped', async ({
+  page,
+}) => {
+  const chart = 'show=stale&against=delay%3D1ms..50ms:1ms&runs=100000&with=blocks%3D200';
+  await page.goto(`./#v=2&alg=lottery&n=8&view=many-runs&${chart}`);
+  await isIn(page, 'asking');
+  await expect(page.locator('.runs-status')).toContainText(
+    /will take about [\d.]+ (minute|hour|day)s/,
+  );
+  await page.getByRole('button', { name: 'Compute all runs' }).click();
+  await expect(page.locator('.runs-figure circle').nth(49)).toBeAttached();
+  // It goes on after a look at another tab, without asking again.
+  await openView(page, 'story');
+  await openView(page, 'many-runs');
+  const progress = () => page.locator('.runs-status progress').evaluate(({ value }) => value);
+  await expect.poll(progress).toBeGreaterThan(await progress());
+  await page.locator('.many-runs').getByRole('button', { name: 'Stop' }).click();
+  await isIn(page, 'stopped');
 });

@@ -26,7 +26,7 @@ const OWN_MOVES = ['control', 'action', 'node', 'target', 'dragSlider', 'history
 test.use({ viewport: BROWSER.viewport, contextOptions: { reducedMotion: 'reduce' } });
 test.describe.configure({ mode: 'parallel' });
 
-/** Runs in the page. Which chart "Many runs" shows is not part of a link. */
+/** Runs in the page. A link holds a chart, but not the progress of its runs. */
 function readScreen() {
   const one = (selector) => document.querySelector(selector);
   const tab = one('[role=tab][aria-selected=true]')?.id;
@@ -42,7 +42,10 @@ function readScreen() {
     playhead: one('.track')?.ariaValueNow,
     headline: one('.narration-text')?.textContent,
     tab,
-    panel: tab === 'tab-many-runs' ? '' : one('#panel-body')?.innerText,
+    panel:
+      tab === 'tab-many-runs'
+        ? Array.from(document.querySelectorAll('.many-runs .field'), ({ value }) => value)
+        : one('#panel-body')?.innerText,
     picture: [...document.querySelectorAll('.run-column canvas')]
       .flatMap(thumbnail)
       .map(Math.round)

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT_PALETTE } from '../../www/draw/palette.js';
-import { settingAxis, sizeControls } from '../../www/store/controls.js';
+import { sizeControls } from '../../www/store/controls.js';
 import { examObstacle, availableFigures } from '../../www/views/figures.js';
 import { algorithmPage } from '../../www/views/how-it-works/view.js';
 import { algorithmDiagram } from '../../www/views/index.js';
@@ -30,10 +30,11 @@ const MINIMAL = {
   })),
   manyRuns: () => ({
     question: 'How many rounds does it take to agree?',
-    initialChoice: { show: 'rounds', keys: ['n'] },
+    show: 'rounds',
+    keys: ['n'],
     measures: ['rounds'],
-    axes: [settingAxis('n', [6, 8, 10])],
-    runsPerPoint: 10,
+    axes: { n: { values: [6, 8, 10] } },
+    runs: 10,
   }),
   sources: ['Ben-Or: Another Advantage of Free Choice.'],
 };

@@ -7,29 +7,26 @@ import { range } from 'd3-array';
 import { t } from '../../www/i18n/index.js';
 import { paramKeysWithRole, parseParams, withParams } from '../../www/trace/scenario.js';
 import { settingLabel } from '../../www/store/setting-labels.js';
+import { variedKeys } from '../../www/store/chart.js';
 import { axisScale } from '../../www/views/many-runs/chart.js';
-import { planSweep, cellPositions } from '../../www/views/many-runs/plan.js';
-import { statisticValue, settingsText } from '../../www/views/many-runs/texts.js';
-import { runSweep } from '../../www/worker/sweep.js';
+import { settingsText } from '../../www/views/many-runs/caption.js';
+import { statisticValue } from '../../www/views/many-runs/texts.js';
 import { isInArea } from './support/area.js';
-import { call, parse, run } from './support/core.js';
+import { axesOf, cellsOf, planOf } from './support/charts.js';
+import { parse, run } from './support/core.js';
 import { byLevel } from './support/level.js';
 import { chooser } from './support/random.js';
 import { slowTest } from './support/slow-test.js';
-import { load, uiOf } from './support/store.js';
+import { load } from './support/store.js';
 
 /** @import { RunSet } from '../../www/pkg/types.js' */
 /** @import { Changes } from '../../www/trace/scenario.js' */
 /** @import { Pick } from './support/random.js' */
-/** @typedef {ReturnType<typeof planSweep>} Plan */
+/** @import { Plan } from '../../www/views/many-runs/plan.js' */
 
 /** @type {Record<string, number>} */
 const SCENARIOS = { om: 24, neighbours: 16, lottery: 40 };
 const RUNS = 2;
-
-/** @type {any} */
-/** @type {{ request: import('../../www/worker/pool.js').Pool['request'] }} */
-const pool = { request: async (request) => call(request) };
 
 /** @type {(pick: Pick) => Changes} */
 const faultsOf = (pick) => ({
@@ -54,6 +51,8 @@ const GENERATORS = {
       { n: 12, graph: 'random', p: 0.5 },
       { n: 4, edges: '0-1,1-2,2-3', inputs: 'a,b,b,a' },
       { n: 16, graph: 'ring', shares: '1,3' },
+      { n: 16, graph: pick('torus', 'scale_free', 'small_world'), counts: 9 },
+      { n: 9, noise: 0.1 },
     ),
     strategy: pick(null, 'split', 'crash'),
     rounds: pick(null, null, 2, 150),
@@ -70,6 +69,7 @@ const GENERATORS = {
     blocks: pick(null, 3, 30),
     client: pick(null, 'conflicting'),
     draw: pick(null, null, 'normal'),
+    head_start: pick(null, 0, 2),
   }),
 };
 
@@ -84,7 +84,7 @@ const GENERATORS = {
 function assertNamesOverrides(plan, page, cell) {
   const text = settingsText(plan);
   assert.equal(text.includes('Every run includes'), Boolean(cell.values.schedule), text);
-  const axes = plan.axes.flatMap(({ key, tiedSettings }) => (tiedSettings ? [key, 'n', 't'] : key));
+  const axes = variedKeys(plan.chart);
   const ignored = [...axes, ...paramKeysWithRole('seed', 'label', 'text')];
   const unnamed = ['until', ...paramKeysWithRole('graph')];
   const defaults = Object.keys(cell.values).filter((key) => !unnamed.includes(key));
@@ -143,16 +143,16 @@ function assertNumbers(plan, page, cell) {
     assert.equal(run(longer).report.measures.shipped, 0, 'the merchant had no time to ship');
   }
   const { values: settings, faulty } = parse(cell.scenario).parsed;
-  if (settings.stop === 'agreed' && faulty.length > 0) assert.ok(Number(settings.stable) >= 10);
+  if (/must\s+still hold/.test(plan.question) && faulty.length > 0)
+    assert.ok(Number(settings.stable) >= 10);
 }
 
 /**
  * Distances are proportional to differences, or to ratios if the label says so.
- * @param {import('../../www/store/algorithm-ui.js').Axis} axis
  */
 function assertTrueScale(axis) {
   const { label, transform } = axisScale(axis);
-  const amounts = axis.values.map(label.includes('logarithmic') ? Math.log : Number);
+  const amounts = (axis.amounts ?? []).map(label.includes('logarithmic') ? Math.log : Number);
   const slopes = amounts
     .slice(1)
     .map((amount, i) => (transform(i + 1) - transform(i)) / (amount - amounts[i]));
@@ -172,20 +172,25 @@ for (const [alg, generate] of Object.entries(GENERATORS)) {
       const text = withParams('v=2', { alg, ...generate(pick), ...faultsOf(pick) });
       const { parsed: page, errors } = parse(text);
       if (errors.length > 0) continue;
-      const offer = uiOf(page).manyRuns(page);
-      const keys = pick(offer.initialChoice.keys, [pick(...offer.axes).key]);
-      const plan = planSweep(page.scenario, page, offer, { ...offer.initialChoice, keys });
-      const cells = await runSweep(pool, { ...plan.sweep, runs: RUNS });
+      const { offer } = planOf(text);
+      const keys = pick(
+        offer.keys,
+        [pick(...Object.keys(offer.axes))],
+        [pick(...axesOf(text).keys())],
+      );
+      const plan = planOf(text, { keys });
+      const cells = await cellsOf(plan.sweep, RUNS);
       try {
         plan.axes.forEach(assertTrueScale);
-        for (const [i, position] of cellPositions(plan.axes).entries()) {
+        for (const [i, position] of plan.positions.entries()) {
           const { parsed, errors: wrong } = parse(cells[i].scenario);
           if (wrong.length > 0 || parsed.cost.band !== 'draw') continue;
-          for (const [axis, { key, values, unit }] of plan.axes.entries()) {
-            const value = values[position[axis]];
+          for (const [axis, { key, values, amounts }] of plan.axes.entries()) {
+            if (!amounts || /s$/.test(values[0])) continue;
+            const value = amounts[position[axis]];
             const [first, ...rest] = String(parsed.values[key]).split(',').map(Number);
             const given = key === 'shares' ? first / rest.reduce((a, b) => a + b, first) : first;
-            if (unit !== 'ms') assert.ok(Math.abs(given - value) < 1e-9, key);
+            assert.ok(Math.abs(given - value) < 1e-6, key);
           }
           assertNamesOverrides(plan, page, parsed);
           assertNumbers(plan, page, cells[i]);
@@ -222,33 +227,25 @@ slowTest(
   () => {
     for (let percent = 1; percent <= 70; percent++) {
       const q = percent / 100;
-      const { parsed } = parse(`v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`);
-      const offer = uiOf(parsed).manyRuns(parsed);
-      const { note, axes } = planSweep(parsed.scenario, parsed, offer, {
-        ...offer.initialChoice,
-        keys: ['confirmations'],
-      });
+      const text = `v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`;
+      const { question: note, axes } = planOf(text, { keys: ['confirmations'] });
       const counts = Array.from({ length: 96 }, (_, i) => i + 1);
       const safe = q < 0.5 ? counts.find((count) => risk(q, count) < 0.01) : undefined;
       const said = safe ? `takes ${safe} conf.* below 1 %` : q < 0.5 ? 'even 96 conf' : 'no number';
       assert.match(note.replace(/\s+/g, ' '), new RegExp(`attacker has ${percent} ?% .*${said}`));
       const most = [6, 12, 24, 48].find((count) => count >= (safe ?? 96)) ?? 96;
-      assert.equal(axes[0].values.at(-1), most, `${percent} %`);
+      assert.equal(axes[0].amounts.at(-1), most, `${percent} %`);
     }
   },
 );
 
 test('along the share of A, the nodes start with A as often as the axis says', async () => {
   for (const values of [2, 3, 8]) {
-    const { parsed } = parse(`v=2&alg=neighbours&n=2500&values=${values}&rounds=1`);
-    const offer = uiOf(parsed).manyRuns(parsed);
-    const plan = planSweep(parsed.scenario, parsed, offer, {
-      ...offer.initialChoice,
+    const plan = planOf(`v=2&alg=neighbours&n=2500&values=${values}&rounds=1`, {
       keys: ['shares'],
     });
-    const text = withParams(plan.sweep.text, { rounds: 1 });
-    const cells = await runSweep(pool, { ...plan.sweep, text, runs: 1 });
-    for (const [i, share] of plan.axes[0].values.entries()) {
+    const cells = await cellsOf(plan.sweep, 1);
+    for (const [i, share] of plan.axes[0].amounts.entries()) {
       const { inputs } = load(cells[i].scenario).trace.header;
       // Four standard errors of 2,500 draws are at most 0.04.
       const drawn = inputs.filter((value) => value === 0).length / inputs.length;
@@ -261,23 +258,15 @@ test('along the share of A, the nodes start with A as often as the axis says', a
  * @param {string} keys
  * @returns {Plan} the chart with which the tab opens
  */
-function firstPlan(keys) {
-  const { parsed } = parse(`v=2&alg=${keys}`);
-  const offer = uiOf(parsed).manyRuns(parsed);
-  return planSweep(parsed.scenario, parsed, offer, offer.initialChoice);
-}
+const firstPlan = (keys) => planOf(`v=2&alg=${keys}`);
 
 /**
  * Returns the charts of a scenario: the initial one, and one along each axis.
  * @param {string} text
  */
 function chartsOf(text) {
-  const { parsed } = parse(text);
-  const offer = uiOf(parsed).manyRuns(parsed);
-  const { show, keys: initialKeys } = offer.initialChoice;
-  return [initialKeys, ...offer.axes.map(({ key }) => [key])].map((keys) =>
-    planSweep(parsed.scenario, parsed, offer, { show, keys }),
-  );
+  const first = planOf(text);
+  return [first, ...Object.keys(first.offer.axes).map((key) => planOf(text, { keys: [key] }))];
 }
 
 /**
@@ -286,8 +275,8 @@ function chartsOf(text) {
  * @param {Plan} plan
  * @returns {string}
  */
-const presentedScenario = ({ sweep, stageCell, stageSweep }) =>
-  stageSweep?.text ?? call({ cells: { text: sweep.text, axes: sweep.axes } })[stageCell];
+const presentedScenario = ({ points, stageCell, stageSweep }) =>
+  stageSweep?.text ?? points[stageCell].text;
 
 /** A chart may watch the runs for a different time than the stage does. It names these settings. */
 const DURATIONS = ['until', 'rounds', 'blocks', 'stable', 'deadline'];
@@ -298,18 +287,17 @@ const DURATIONS = ['until', 'rounds', 'blocks', 'stable', 'deadline'];
  * @param {string} text
  */
 function assertPresentsStage(text) {
-  const scenarios = chartsOf(text).map(presentedScenario);
-  const first = parseParams(scenarios[0]);
-  const stage = withParams(text, Object.fromEntries(DURATIONS.map((key) => [key, first[key]])));
   /** @param {string} scenario */
   const resultsOf = (scenario) =>
     [1, 2].map((seed) => {
       const { verdict, measures, messages, nodes } = run(withParams(scenario, { seed })).report;
       return { verdict, measures, messages, nodes };
     });
-  const expected = resultsOf(stage);
-  for (const scenario of new Set(scenarios))
+  for (const scenario of new Set(chartsOf(text).map(presentedScenario))) {
+    const durations = DURATIONS.map((key) => [key, parseParams(scenario)[key]]);
+    const expected = resultsOf(withParams(text, Object.fromEntries(durations)));
     assert.deepEqual(resultsOf(scenario), expected, `${scenario} is presented as ${text}`);
+  }
 }
 
 /** @type {typeof GENERATORS} */
@@ -367,7 +355,7 @@ test('the first chart frames an ordinary scenario, and no chart frames one that 
   }
   for (const [keys, framed] of [
     ['om&n=4&faulty=0', 'n loss'],
-    ['neighbours&n=4&inputs=a,a,a,b', 't t loss'],
+    ['neighbours&n=4&inputs=a,a,a,b', 't t noise'],
     ['lottery&n=4&t=1&strategy=private&power=40,20,20,20', 'confirmations delay'],
   ]) {
     const charts = chartsOf(`v=2&alg=${keys}`).filter(({ stageCell }) => stageCell >= 0);
@@ -379,7 +367,7 @@ test('the first chart of a voter model keeps the listed values', async () => {
   const keys = 'neighbours&n=6&graph=star&inputs=a,a,a,a,a,b&update=random&sample=1';
   const plan = firstPlan(keys);
   const sweep = { ...plan.sweep, text: presentedScenario(plan), axes: [], runs: 400 };
-  const [runs] = await runSweep(pool, sweep);
+  const [runs] = await cellsOf(sweep);
   // The chance to win is the share of the degrees, 9 of 10 (Hassin and Peleg). Four standard errors
   // of 400 runs are 0.06.
   assert.deepEqual([plan.stageCell, runs.fact, runs.marked], [0, 'winner', 'a']);
@@ -405,8 +393,8 @@ test('a dashed line is what its label says, and claims nothing about other runs'
   for (const keys of ['lottery&n=4&t=1&strategy=selfish&delay=250ms', 'neighbours&n=9&sample=1']) {
     const { baseline, axes, sweep, question } = firstPlan(keys);
     const meaning = BASELINES[String(baseline?.label)] ?? assert.fail(baseline?.label);
-    const cells = await runSweep(pool, { ...sweep, runs: 1 });
-    for (const [i, value] of axes[0].values.entries())
+    const cells = await cellsOf(sweep, 1);
+    for (const [i, value] of axes[0].amounts.entries())
       assert.ok(Math.abs(Number(baseline?.at(value)) - meaning(cells[i].scenario)) < 1e-9, keys);
     // On a slow network, a large honest miner gets more than its share too.
     assert.doesNotMatch(question, /pay|honest/);

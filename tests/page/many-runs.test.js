@@ -9,44 +9,19 @@ import { hasTranslation } from '../../www/i18n/index.js';
 import { parseParams, withParams } from '../../www/trace/scenario.js';
 import { optionLabel } from '../../www/store/setting-labels.js';
 import { resultScale, cellSymbol } from '../../www/views/many-runs/chart.js';
-import { resolveChoice, planSweep, cellPositions } from '../../www/views/many-runs/plan.js';
+import { settingsText } from '../../www/views/many-runs/caption.js';
 import { histogramBars, chooseRunDisplay } from '../../www/views/many-runs/runs.js';
-import { cellName, cellText, expectedText, settingsText } from '../../www/views/many-runs/texts.js';
-import { runSweep } from '../../www/worker/sweep.js';
-import { call, describe, parse, sample } from './support/core.js';
+import { cellName, cellText, expectedText } from '../../www/views/many-runs/texts.js';
+import { axesOf, cellsOf, planOf } from './support/charts.js';
+import { describe, parse, resultsOf, sample } from './support/core.js';
 import { byLevel, IS_LONG } from './support/level.js';
 import { slowTest } from './support/slow-test.js';
 
-/** @import { ManyRunsChoice } from '../../www/store/algorithm-ui.js' */
-
-/** @type {any} */
-/** @type {Pick<import('../../www/worker/pool.js').Pool, 'request'>} */
-const pool = { request: async (request) => call(request) };
-
-/**
- * @param {string} text
- * @param {ManyRunsChoice | null} [chosen]
- */
-async function planFor(text, chosen = null) {
-  const { parsed } = parse(text);
-  const offer = (await loadUi(parsed)).manyRuns(parsed);
-  return {
-    ...planSweep(parsed.scenario, parsed, offer, resolveChoice(offer, parsed, chosen)),
-    offer,
-    parsed,
-  };
-}
-
-/**
- * The runs of each cell, by its name.
- * @param {string} text
- * @param {ManyRunsChoice | null} chosen
- * @param {number} runs
- */
+/** The runs of each cell, by its name. */
 async function cellsFor(text, chosen, runs) {
-  const { axes, sweep } = await planFor(text, chosen);
-  const cells = await runSweep(pool, { ...sweep, runs });
-  return Object.fromEntries(cellPositions(axes).map((at, i) => [cellName(axes, at), cells[i]]));
+  const { axes, positions, sweep } = planOf(text, chosen ?? {});
+  const cells = await cellsOf(sweep, runs);
+  return Object.fromEntries(positions.map((at, i) => [cellName(axes, at), cells[i]]));
 }
 
 test('seven are the fewest generals that tolerate two traitors', async () => {
@@ -71,8 +46,8 @@ test('the cases (9, 3) and (4, 2) have the counts that the notebook prints', asy
 });
 
 test('liars make lasting agreement among neighbours rare', async () => {
-  const { sweep } = await planFor('v=2&alg=neighbours&n=25');
-  const cells = await runSweep(pool, sweep);
+  const { sweep } = planOf('v=2&alg=neighbours&n=25');
+  const cells = await cellsOf(sweep);
   const [none, ten] = [cells[0], cells[5]].map(({ share }) => Number(share?.share));
   assert.ok(none > 0.5 && ten < 0.25, `${none}, ${ten}`);
 });
@@ -115,14 +90,15 @@ test('cells of other sizes leave out what fits one run, and say so', async () =>
   const text =
     'v=2&alg=om&n=7&faulty=0,3&m=2&rule=flat&strategy=honest' +
     '&schedule=alter-0-to-1-round-1-says-a&seed=5&title=Seven';
-  const resized = await planFor(text);
+  const resized = planOf(text);
   const shared = { v: '2', alg: 'om', rule: 'flat', faulty: 'random' };
   assert.deepEqual(parseParams(resized.sweep.text), shared);
-  assert.deepEqual(resized.leftOut, ['schedule']);
-  assert.match(settingsText(await planFor('v=2&alg=raft&n=3')), /: 4s/);
-  const same = await planFor(text, { show: 'messages', keys: ['loss'] });
+  assert.match(settingsText(resized), /ignore the following settings: Fault schedule\.$/);
+  assert.match(settingsText(planOf('v=2&alg=raft&n=3')), /: 4s/);
+  const same = planOf(text, { show: 'messages', keys: ['loss'] });
   const { faulty, schedule } = parseParams(same.sweep.text);
-  assert.deepEqual([faulty, schedule, same.leftOut], ['0,3', 'alter-0-to-1-round-1-says-a', []]);
+  assert.deepEqual([faulty, schedule], ['0,3', 'alter-0-to-1-round-1-says-a']);
+  assert.doesNotMatch(settingsText(same), /ignore/);
 });
 
 test('the caption says so if the algorithm is adjusted to the faulty nodes of each cell', async () => {
@@ -139,8 +115,8 @@ test('the caption says so if the algorithm is adjusted to the faulty nodes of ea
     ['neighbours&n=9&t=1', 'f', faults],
   ])
     for (const axis of ['t', 'loss']) {
-      const plan = await planFor(`v=2&alg=${settings}`, { show: 'messages', keys: [axis] });
-      const cells = await runSweep(pool, { ...plan.sweep, runs: 1 });
+      const plan = planOf(`v=2&alg=${settings}`, { show: 'messages', keys: [axis] });
+      const cells = await cellsOf(plan.sweep, 1);
       const isAdjusted =
         axis === 't' &&
         cells
@@ -152,11 +128,11 @@ test('the caption says so if the algorithm is adjusted to the faulty nodes of ea
 });
 
 test('the chart begins at the cell of the scenario, and with a choice that it allows', async () => {
-  const { axes, stageCell } = await planFor('v=2&alg=om&n=7&t=2', {
+  const { axes, positions, stageCell } = planOf('v=2&alg=om&n=7&t=2', {
     show: 'stale',
     keys: ['power'],
   });
-  const position = cellPositions(axes)[stageCell];
+  const position = positions[stageCell];
   assert.equal(cellName(axes, position), 'Generals: 7, traitors: 2');
 });
 
@@ -168,14 +144,12 @@ test('every algorithm has names for its measures, and scenarios along each axis'
     'v=2&alg=neighbours&n=12&graph=random&p=0.5&shares=1,2',
   ].map((text) => text.replace('two-generals&n=11&t=1', 'two-generals&n=2'));
   for (const text of texts) {
-    const { offer } = await planFor(text);
+    const { offer } = planOf(text);
     for (const measure of offer.measures)
       assert.ok(hasTranslation(`runs-fact-${measure.split('=')[0]}`));
-    for (const { key } of offer.axes) {
-      const { sweep } = await planFor(text, { show: 'messages', keys: [key] });
-      for (const cell of call({ cells: { text: sweep.text, axes: sweep.axes } }))
-        assert.deepEqual(parse(cell).errors, [], cell);
-    }
+    for (const key of Object.keys(offer.axes))
+      for (const point of planOf(text, { show: 'messages', keys: [key] }).points)
+        assert.equal(point.error, null, point.text);
   }
 });
 
@@ -191,11 +165,16 @@ test('a cell says why it has no figure', () => {
 
 test('a histogram has each run in one bar, and a last bar for runs without a number', () => {
   const bars = (/** @type {string[]} */ ...values) =>
-    histogramBars(values).map(({ value, runs }) => `${value}:${runs}`);
-  assert.deepEqual(bars('3', 'open', '1', '3'), ['1:2', '2:', '3:0,3', 'open:1']);
-  assert.deepEqual(bars('open'), ['open:0']);
+    histogramBars(values.map((value, seed) => ({ value, count: 2, seed }))).map(
+      ({ value, count, seeds }) => `${value}:${count}:${seeds}`,
+    );
+  assert.deepEqual(bars('3', 'open', '1'), ['1:2:2', '2:0:', '3:2:0', 'open:2:1']);
+  assert.deepEqual(bars('open'), ['open:2:0']);
   const wide = bars('0', '9', '10', '99');
-  assert.deepEqual([wide.length, wide[0], wide[1], wide[9]], [10, '0–9:0,1', '10–19:2', '90–99:3']);
+  assert.deepEqual(
+    [wide.length, wide[0], wide[1], wide[9]],
+    [10, '0–9:4:0,1', '10–19:2:2', '90–99:2:3'],
+  );
 });
 
 test('an axis has the value of the scenario, and the chart begins there', async () => {
@@ -209,16 +188,15 @@ test('an axis has the value of the scenario, and the chart begins there', async 
     const {
       axes,
       stageCell: index,
-      sweep,
-    } = await planFor(`v=2&${text}`, { show: 'messages', keys: [key] });
+      points,
+    } = planOf(`v=2&${text}`, { show: 'messages', keys: [key] });
     assert.equal(cellName(axes, [index]).replace(/\s/g, ' '), name);
-    const cells = call({ cells: { text: sweep.text, axes: sweep.axes } });
-    assert.deepEqual(parse(cells[index]).errors, []);
+    assert.equal(points[index].error, null);
   }
 });
 
 test('the messages of OM(m) among 3m + 1 generals are those of the formula', async () => {
-  const [text, chosen] = ['v=2&alg=om&n=5&t=2&m=1', { show: 'messages', keys: ['m', 't'] }];
+  const [text, chosen] = ['v=2&alg=om&n=5&t=2&m=1', { show: 'messages', keys: ['m-n-t'] }];
   const means = Object.values(await cellsFor(text, chosen, 1)).map(({ mean }) => Number(mean));
   /**
    * (n − 1) + (n − 1)(n − 2) + … + (n − 1)…(n − m − 1)
@@ -234,7 +212,7 @@ test('the messages of OM(m) among 3m + 1 generals are those of the formula', asy
 });
 
 test('the vertical scale has a label, and is logarithmic where values span decades', async () => {
-  const plan = await planFor('v=2&alg=om&n=4', { show: 'messages', keys: ['m'] });
+  const plan = planOf('v=2&alg=om&n=4', { show: 'messages', keys: ['m-n-t'] });
   const scale = (/** @type {number[]} */ ...figures) => {
     const { type, label } = resultScale(plan, figures);
     return [type, label];
@@ -266,7 +244,7 @@ test('a share of runs is told in a sentence, with the words of the controls', as
   const [text, chosen] = ['v=2&alg=neighbours&n=9', { show: 'convergence=held', keys: ['t'] }];
   const [runs] = Object.values(await cellsFor(text, chosen, 4));
   assert.match(cellText('A', runs), /^A\. \d of 4 runs: the property “convergence” holds\.$/);
-  const { parsed, axes } = await planFor(text, chosen);
+  const { parsed, axes } = planOf(text, chosen);
   const control = (await loadUi(parsed)).controls(parsed).find(({ name }) => name === 't');
   for (const label of [control?.label, axes[0].label]) assert.match(label ?? '', /^liars/i);
 });
@@ -280,18 +258,18 @@ test('a depth that the scenario has chosen stays, and the flat rule has no bound
 
 test('the placement of liars stays, and is named', async () => {
   const planWith = (/** @type {string} */ keys, axis = 't') =>
-    planFor(`v=2&alg=neighbours&n=25${keys}`, { show: 'rounds', keys: [axis] });
-  assert.equal((await planWith('&t=5')).placement, 'last');
-  assert.equal((await planWith('&t=5&faulty=random')).placement, 'random');
-  assert.equal((await planWith('')).placement, 'random');
-  assert.equal(parseParams((await planWith('&faulty=1,2', 'n')).sweep.text).faulty, '1,2');
+    planOf(`v=2&alg=neighbours&n=25${keys}`, { show: 'rounds', keys: [axis] });
+  assert.match(settingsText(planWith('&t=5')), /highest numbers/);
+  assert.match(settingsText(planWith('&t=5&faulty=random')), /chosen at random/);
+  assert.match(settingsText(planWith('')), /chosen at random/);
+  assert.equal(parseParams(planWith('&faulty=1,2', 'n').sweep.text).faulty, '1,2');
 });
 
 test('a chart has the liars that the control would add, and names their strategy', async () => {
   const votes = ['neighbours&n=12', 'neighbours&n=12&graph=complete', 'majority&n=12'];
   const liars = ['', '&strategy=flip', '&t=1', '&t=1&faulty=random&strategy=silent'];
   for (const text of cross(votes, liars, (vote, keys) => `v=2&alg=${vote}${keys}`)) {
-    const plan = await planFor(text);
+    const plan = planOf(text);
     const control = (await loadUi(plan.parsed))
       .controls(plan.parsed)
       .find(({ name }) => name === 't');
@@ -299,7 +277,7 @@ test('a chart has the liars that the control would add, and names their strategy
     const inChart = parse(withParams(plan.sweep.text, { t: 3 })).parsed;
     const { strategy } = onStage.values;
     assert.deepEqual([inChart.values.strategy, inChart.faulty], [strategy, onStage.faulty], text);
-    assert.ok(settingsText(plan).includes(optionLabel(plan, 'strategy', strategy)), text);
+    assert.ok(settingsText(plan).includes(optionLabel(plan.parsed, 'strategy', strategy)), text);
   }
 });
 
@@ -332,17 +310,18 @@ test('every formula agrees with the runs, over the whole range of the controls a
   const runs = byLevel(3, 20, 400);
   const compared = new Set();
   for (const [strategy, power] of cross(strategies, [...positions('power'), '0.7', '0.9'])) {
-    const { offer } = await planFor(`${attack}&strategy=${strategy}&power=${power}`);
-    const text = `${attack}&strategy=${strategy}&power=${power}&blocks=${offer.fixedSettings?.blocks}`;
-    const [fact] = offer.initialChoice.show.split('=');
+    const { offer } = planOf(`${attack}&strategy=${strategy}&power=${power}`);
+    const text = `${attack}&strategy=${strategy}&power=${power}&blocks=${offer.settings.blocks}`;
+    const [fact] = offer.show.split('=');
     const { formula } = sample(text, fact, 0);
     if (!formula) continue;
-    const { values, mean } = sample(text, fact, runs);
+    const measured = sample(text, fact, runs);
+    const { mean } = measured;
     const expected = formula.mean_pm / 1000;
     const isChance = fact === 'shipped_lost';
     const spread = isChance
       ? Math.sqrt(expected * (1 - expected))
-      : Number(deviation(values, Number));
+      : Number(deviation(resultsOf(measured), Number));
     // Four standard errors, plus one run, or the two blocks by which the end of a run can distort.
     const tolerance = (4 * spread) / Math.sqrt(runs) + (isChance ? 1 / runs : 2);
     assert.ok(Math.abs(Number(mean) - expected) <= tolerance, `${text}: ${mean}, not ${expected}`);
@@ -361,4 +340,43 @@ test('the chart of signed messages does not speak of OM(m)', async () => {
   const texts = cells.map((cell) => cellText('', cell)).join();
   assert.match(texts, /Outside the theoretical bound/);
   assert.doesNotMatch(texts, /OM/);
+});
+
+test('every number, time and choice that has an effect is an axis, and has points that run', () => {
+  for (const keys of [
+    'om&n=4&t=1',
+    'neighbours&n=16&t=1',
+    'lottery&n=4&t=1&strategy=private',
+    'raft&n=3&t=1',
+  ]) {
+    const text = `v=2&alg=${keys}`;
+    const axes = axesOf(text);
+    for (const key of ['n', 't', 'loss', 'delay', 'jitter', 'strategy'])
+      assert.ok(axes.has(key), key);
+    for (const key of ['seed', 'alg', 'title', 'p']) assert.ok(!axes.has(key), key);
+    for (const key of axes.keys()) {
+      const { points } = planOf(text, { show: 'messages', keys: [key] });
+      assert.ok(points.filter(({ error }) => !error).length > 0, `${text}: ${axes.get(key)}`);
+    }
+  }
+});
+
+test('an axis says which value is wrong, or that its setting has no effect', () => {
+  const problems = (...keys) =>
+    planOf('v=2&alg=neighbours&n=9', { keys }).axes.map(({ problem }) => problem);
+  assert.match(problems('loss=0,2,0.5')[0], /^The runs for 2 are not possible\. loss/);
+  assert.match(problems('tie=own,coin')[0], /^The runs for coin .*first, own/);
+  assert.match(problems('p=0.1..0.5:0.1')[0], /no effect without .*graph=random/);
+  assert.match(problems('nosie=0,0.1')[0], /Did you mean noise/);
+  // Eight liars are too many only among four nodes.
+  assert.deepEqual(problems('n=4,9', 't=1,8'), ['', '']);
+  assert.match(problems('n=4,9', 't=1,10')[1], /^The runs for 10 /);
+});
+
+test('a heat map shows a property against two counts, and other charts have curves', () => {
+  const isHeatMap = (show, ...keys) => planOf('v=2&alg=om&n=4&t=1', { show, keys }).isHeatMap;
+  assert.ok(isHeatMap('agreement=held', 'n', 't'));
+  assert.ok(!isHeatMap('messages', 'n', 't'));
+  assert.ok(!isHeatMap('all=held', 'loss', 'n'));
+  assert.ok(!isHeatMap('all=held', 'n', 'strategy'));
 });

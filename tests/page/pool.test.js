@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { workerCountFor, Pool } from '../../www/worker/pool.js';
+import { runCount } from '../../www/trace/run-count.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { codeOf, controlledWorkers, settle } from './support/controlled-workers.js';
 import { threads } from './support/workers.js';
@@ -29,7 +30,7 @@ async function sampled(size, prepare = () => {}) {
     return worker;
   };
   try {
-    const cells = await runSweep(new Pool({ ...environment, spawn }, size), SWEEP);
+    const { cells } = await runSweep(new Pool({ ...environment, spawn }, size), SWEEP);
     return { text: JSON.stringify(cells), workers: started.length };
   } finally {
     end();
@@ -39,7 +40,7 @@ async function sampled(size, prepare = () => {}) {
 test('1, 2 and 4 workers give the same bytes', async () => {
   const { text, workers } = await sampled(1);
   assert.equal(workers, 1);
-  const counts = JSON.parse(text).map((/** @type {any} */ { seeds }) => new Set(seeds).size);
+  const counts = JSON.parse(text).map((runs) => runCount(runs));
   // Four of three nodes cannot be faulty.
   assert.deepEqual(counts, [133, 0, 133, 133]);
   for (const size of [2, 4]) assert.deepEqual(await sampled(size), { text, workers: size });
@@ -51,7 +52,7 @@ test('if a worker crashes, no run is lost or counted twice', async () => {
   const killed = await sampled(2, (worker) => {
     const plain = worker.postMessage;
     worker.postMessage = (/** @type {any} */ message) => {
-      if (died > 0 || !message.request?.sample) return plain(message);
+      if (died > 0 || !message.request?.chart_runs) return plain(message);
       died += 1;
       worker.terminate();
       queueMicrotask(() => worker.onerror({ message: 'killed' }));
@@ -67,9 +68,11 @@ function stage(size) {
 }
 
 /** @type {import('../../www/pkg/bivouac_wasm.js').Request[]} */
-const TASKS = ['a', 'b', 'c'].map((text) => ({ sample: { text, fact: 'all', from: 0, to: 5 } }));
+const TASKS = ['a', 'b', 'c'].map((text) => ({
+  chart_runs: { text, fact: 'all', from: 0, to: 5 },
+}));
 /** @param {any} worker the text of its last task */
-const taskOf = (worker) => worker.asked('sample').request.sample.text;
+const taskOf = (worker) => worker.asked('chart_runs').request.chart_runs.text;
 
 /**
  * @param {Pool} pool
@@ -83,10 +86,10 @@ test('a free worker takes the next request, and each request gets its own answer
   const { pool, workers } = stage(2);
   const all = requestAll(pool, TASKS);
   await settle();
-  workers[1].answer('sample', 'B');
+  workers[1].answer('chart_runs', 'B');
   await settle();
-  workers[1].answer('sample', 'C');
-  workers[0].answer('sample', 'A');
+  workers[1].answer('chart_runs', 'C');
+  workers[0].answer('chart_runs', 'A');
   assert.deepEqual(await all, ['A', 'B', 'C']);
 });
 
@@ -103,10 +106,11 @@ test('a task at which three workers fail is given up, and the others go on', asy
   }
   await assert.rejects(failed, {
     code: 'CRASH',
-    message: '{"sample":{"text":"a","fact":"all","from":0,"to":5}} failed 3 times. out of memory',
+    message:
+      '{"chart_runs":{"text":"a","fact":"all","from":0,"to":5}} failed 3 times. out of memory',
   });
   await settle();
-  workers[3].answer('sample', 'B');
+  workers[3].answer('chart_runs', 'B');
   assert.equal(await other, 'B');
 });
 
@@ -134,7 +138,7 @@ test('a stopped job ends at once, and so do busy workers unless they finish in t
   await settle();
   life.abort();
   assert.equal(await stopped, 'STOPPED');
-  workers[0].answer('sample', 'late');
+  workers[0].answer('chart_runs', 'late');
   pass(100);
   assert.deepEqual(
     workers.map(({ ended }) => ended),
@@ -143,7 +147,7 @@ test('a stopped job ends at once, and so do busy workers unless they finish in t
   const next = requestAll(pool, TASKS.slice(0, 2));
   await settle();
   assert.equal(workers.length, 3);
-  for (const worker of [workers[0], workers[2]]) worker.answer('sample', taskOf(worker));
+  for (const worker of [workers[0], workers[2]]) worker.answer('chart_runs', taskOf(worker));
   assert.deepEqual(await next, ['a', 'b']);
   assert.equal(await codeOf(requestAll(pool, TASKS, life.signal)), 'STOPPED');
 });
@@ -152,12 +156,12 @@ test('an error of the core is not retried, and an urgent request goes before the
   const { pool, workers } = stage(1);
   const refused = requestAll(pool, TASKS);
   await settle();
-  const first = pool.request({ cells: { text: 'z', axes: [] } }, { first: true });
+  const first = pool.request({ chart_grid: { text: 'z', axes: [] } }, { first: true });
   const error = { code: 'E_VALUE', message: 'n got 0', errors: [{ code: 'E_VALUE' }] };
-  workers[0].fail('sample', error);
+  workers[0].fail('chart_runs', error);
   await assert.rejects(refused, error);
   await settle();
-  workers[0].answer('cells', 'Z');
+  workers[0].answer('chart_grid', 'Z');
   assert.equal(await first, 'Z');
 });
 
@@ -169,7 +173,7 @@ test('a request that waits behind other work is stopped at once, and is never se
   await settle();
   life.abort();
   assert.equal(await waiting, 'STOPPED');
-  workers[0].answer('sample', 'A');
+  workers[0].answer('chart_runs', 'A');
   await settle();
   assert.equal(taskOf(workers[0]), 'a');
 });

@@ -39,6 +39,7 @@ const LINKED_FIELDS = /** @type {const} */ ([
   'playing',
   'lesson',
   'view',
+  'chart',
   'stage',
   'selection',
   'theme',

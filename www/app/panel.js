@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import * as icons from '../ui/icons.js';
+import { enlargeButton } from '../ui/enlarge.js';
 import { DIAGRAM_VIEWS } from '../store/address.js';
 import { defineView, switchView } from '../ui/view.js';
 import {
@@ -71,19 +71,7 @@ function diagramButtons(store, active) {
     ${(names.length > 1 ? names : []).map(
       (name) => html`<button id="view-${name}" aria-pressed=${name === shownView(store, active)}
         @click=${() => store.dispatch({ type: 'view', view: name })}>${viewTitle(store.state(), name)}</button>`,
-    )}<button class="enlarge" aria-pressed="false" @click=${toggleEnlarged}
-      >${icons.enlarge}${t('panel-enlarge')}</button></div>`;
-}
-
-/**
- * Toggles the button "Enlarge". While it is pressed, style/layout.css lays the side panel over the
- * stage.
- * @param {Event} event
- */
-function toggleEnlarged({ currentTarget }) {
-  const button = /** @type {HTMLElement} */ (currentTarget);
-  button.ariaPressed = String(button.ariaPressed !== 'true');
-  button.scrollIntoView({ block: 'nearest' });
+    )}${enlargeButton()}</div>`;
 }
 
 /** @type {View} */

@@ -2,13 +2,16 @@
 // change a setting, the first one is on the axis, and choosing a point changes it.
 
 import { html, nothing } from 'lit';
+import { shownChart } from '../store/chart.js';
 import { defineView } from '../ui/view.js';
+import { offeredAxes } from '../views/many-runs/axes.js';
 import { chart } from '../views/many-runs/chart.js';
+import { sweepView } from '../views/many-runs/job.js';
 import { summaryTexts } from '../views/many-runs/texts.js';
-import { sweepView } from '../views/many-runs/view.js';
 import { changeSettings } from './tasks/goal.js';
 
-/** @import { Sweep } from '../views/many-runs/view.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { SweepState } from '../views/many-runs/job.js' */
 /** @import { Goal } from './tasks/goal.js' */
 
 /** @type {import('../ui/view.js').Mount<import('./controller.js').LessonController>} */
@@ -16,20 +19,29 @@ export const mount = defineView(({ update }, control) => {
   const goal = () => /** @type {Goal} */ (control.step()?.task);
   const goalKey = () => goal()?.settings?.[0]?.key ?? '';
 
-  /** @param {Sweep} sweep */
-  function stepChart({ plan, work: { cells } }) {
-    const [key, values] = plan.sweep.axes[0].split('=');
-    if (key !== goalKey()) return chart(plan, cells, -1, null);
+  /** @param {State} state */
+  function subjectOf(state) {
+    const opening = shownChart({ ...state, chart: null });
+    const against =
+      opening && offeredAxes(opening.parsed, opening.offer, state.description).get(goalKey());
+    return against ? { ...opening, chart: { ...opening.chart, against, and: '' } } : opening;
+  }
+
+  /** @param {SweepState} shown */
+  function stepChart({ plan, job }) {
+    if (!plan || !job) return nothing;
+    const { key, values } = plan.axes[0];
+    if (key !== goalKey()) return chart(plan, job.cells, -1, null);
     const pick = (/** @type {number} */ index) =>
-      changeSettings(goal(), control, { [key]: values.split(',')[index] });
-    const runs = cells[plan.stageCell];
+      changeSettings(goal(), control, { [key]: values[index] });
+    const runs = job.cells[plan.stageCell];
     return html`<p class="small">${runs && summaryTexts(runs).join(': ')}</p>
-    ${chart(plan, cells, plan.stageCell, pick)}`;
+    ${chart(plan, job.cells, plan.stageCell, pick)}`;
   }
 
   return sweepView(control.commands, update, {
-    requestedChoice: (offer) => ({ ...offer.initialChoice, keys: [goalKey()] }),
-    render: (sweep, progress) => html`${stepChart(sweep)}
-          ${sweep.work.phase === 'done' ? nothing : progress}`,
+    subjectOf,
+    render: (shown) => html`${stepChart(shown)}
+          ${shown.job?.phase === 'done' ? nothing : shown.status}`,
   });
 });

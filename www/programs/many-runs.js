@@ -2,7 +2,6 @@
 // how many nodes are needed to tolerate a given number of faulty ones.
 
 import { t } from '../i18n/index.js';
-import { settingAxis, lossAxis } from '../store/controls.js';
 import { statedStrategy } from './settings.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -28,22 +27,16 @@ export function manyRuns(parsed) {
   const hasProperties = properties.length > 0;
   return {
     question: hasProperties ? t('runs-question-programs') : '',
-    initialChoice: hasProperties
-      ? { show: 'all=held', keys: ['n', 't'] }
-      : { show: 'messages', keys: ['n'] },
+    show: hasProperties ? 'all=held' : 'messages',
+    keys: hasProperties ? ['n', 't'] : ['n'],
     measures: ['rounds', 'messages'],
-    axes: [
-      settingAxis('n', [3, 4, 5, 6, 7]),
-      settingAxis('t', [0, 1, 2], {
-        requiredChanges: { faulty: 'random', strategy },
-      }),
-      lossAxis(),
-      settingAxis('delay', [1, 10, 50, 100, 200], { unit: 'ms' }),
-    ],
+    axes: {
+      n: { values: [3, 4, 5, 6, 7] },
+      t: { values: [0, 1, 2], changes: { faulty: 'random', strategy } },
+    },
     // If the program implements a replicated log, the sweep must send it requests, or the log stays
     // empty, and must set a deadline, or a late commit would not count as a violation.
-    fixedSettings:
-      values.problem === 'log' ? { requests: 'on', deadline: values.deadline ?? '4s' } : {},
-    runsPerPoint: 20,
+    settings: values.problem === 'log' ? { requests: 'on', deadline: values.deadline ?? '4s' } : {},
+    runs: 20,
   };
 }

@@ -8,6 +8,7 @@
 import { readLink, writeLink } from '../platform/link.js';
 import { parseParams, withoutParams, withParams } from '../trace/scenario.js';
 import { formatScenarioTime } from '../trace/time.js';
+import { chartOptions } from './chart.js';
 import { shownCounterexample } from './counterexample.js';
 import { INITIAL_STATE } from './state.js';
 
@@ -28,7 +29,9 @@ export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? I
 
 /**
  * How the user looks at a run, apart from the playhead.
- * @typedef {Pick<State, 'view' | 'stage' | 'selection' | 'entry' | 'headline'> & { isCounterexample: boolean }} Look
+ * @typedef {Pick<State, 'view' | 'stage' | 'selection' | 'entry' | 'headline'> & { isCounterexample: boolean,
+ *   options: Record<string, string> }} Look `options` are all parameters of the link. Those of a chart
+ *   can be read only once the scenario is parsed
  */
 
 /**
@@ -50,6 +53,7 @@ function lookOptions(state) {
     entry: headline === 'event' ? headline : entry,
     // The counterexample of a built-in algorithm looks like any other run.
     counterexample: preview?.parsed?.has_program && shownCounterexample(state) ? 'on' : null,
+    ...(view === 'many-runs' && chartOptions(state)),
   };
 }
 
@@ -72,6 +76,7 @@ export function readLook(options) {
     entry: number('entry'),
     headline: word('entry') === 'event' ? 'event' : null,
     isCounterexample: word('counterexample') === 'on',
+    options: Object.fromEntries([...options].reverse()),
   };
 }
 

@@ -32,7 +32,8 @@
  * @property {(scene: Scene) => Renderer<any, any>} renderer draws the stage of a run
  * @property {(run: Run, followed?: number | null) => Entry[]} story the main events of a run, sorted
  *   by time. Must return the same array for the same run
- * @property {(parsed: ParsedScenario) => ManyRuns} manyRuns the charts of the tab "Many runs"
+ * @property {(parsed: ParsedScenario) => ManyRuns | null} manyRuns the charts of the tab "Many runs";
+ *   null if chance plays no part in the scenario
  * @property {string[]} sources the papers about the algorithm
  * @property {Question[]} [questions] what the view "How it works" asks and answers
  * @property {(run: Run, tick: number) => string} [status] one sentence about the state of the run,
@@ -157,47 +158,31 @@
  */
 
 /**
- * The charts that the tab "Many runs" offers for a scenario. Besides the measurements in
- * `measures`, the tab can chart how often any property holds.
+ * The opening chart of the tab "Many runs", and what an algorithm knows about other charts. Any
+ * number, time or choice can be an axis, and the tab can chart how often any property holds.
  * @typedef {object} ManyRuns
- * @property {string} question the question that the initial chart answers
- * @property {ManyRunsChoice} initialChoice the initial chart
- * @property {{ label: string, at: (value: number) => number }} [baseline] a reference line in the
- *   initial chart
+ * @property {string} question the question that the opening chart answers
+ * @property {string} show what the opening chart shows: one of `measures`, or `NAME=held`
+ * @property {string[]} keys the one or two `axes` of the opening chart
+ * @property {number} runs the number of runs for each of its points
  * @property {string[]} measures the measurements of a run that can be charted: `name` charts the
  *   mean, and `name=1` the fraction of runs in which the measurement is 1
- * @property {Axis[]} axes
- * @property {Changes} [fixedSettings] scenario settings that apply
- *   to all runs of the sweep
- * @property {number} runsPerPoint the number of runs for each data point
- * @property {number | false} [initialRuns] replaces `runsPerPoint` in the initial chart
+ * @property {Record<string, Axis>} axes the settings that are offered first, by key. Joined keys, as
+ *   in `m-n-t`, vary together
+ * @property {Changes} [settings] changes to the scenario for all charts
+ * @property {Baseline[]} [baselines]
  */
 /**
- * @typedef {{ show: string, keys: string[] }} ManyRunsChoice a chart of the tab "Many runs": the
- *   measure or property to show, and the settings on its axes
- */
-/**
- * A setting that the tab "Many runs" can vary along an axis of its chart.
  * @typedef {object} Axis
- * @property {string} key
- * @property {string} label
- * @property {number[]} values
- * @property {'share' | 'ms'} [unit]
- * @property {(value: number) => string} [toScenarioValue] converts a value to the scenario's
- *   syntax, if that is not a plain number
- * @property {string} [note] a text that says what theory predicts for this axis; shown with the
- *   chart
- * @property {number} [current] the displayed run's value on this axis, if it cannot be read
- *   directly from the setting `key`
- * @property {boolean} [isApproximate] true if the runs at `current` differ from the displayed
- *   scenario, for example because the axis gives all honest miners the same hash power
- * @property {(faultyCount: number) => Record<string, number>} [durationsAt] on the axis of faulty
- *   nodes, returns settings such as `rounds`, which may differ between runs with and without any
- * @property {(value: number) => Record<string, number>} [tiedSettings] returns the values of other
- *   settings that change along with this one, such as n = 3m + 1. Such an axis cannot be combined
- *   with a second axis
- * @property {Changes} [requiredChanges] changes that the sweep makes
- *   to the scenario when it uses this axis, because the axis would otherwise have no effect
+ * @property {(number | string)[]} values the suggested values, as a scenario has them
+ * @property {string} [current] the displayed scenario's value, if the setting does not give it; empty
+ *   if no value of the axis has the same runs
+ * @property {Changes} [changes] changes to the scenario without which the axis would have no effect
+ * @property {string} [note] what theory predicts along this axis
+ */
+/**
+ * A reference line in the charts of the quantity `show` against the setting `key`.
+ * @typedef {{ show: string, key: string, label: string, at: (amount: number) => number }} Baseline
  */
 
 export {};

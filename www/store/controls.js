@@ -9,7 +9,6 @@ import { MS, SECOND } from '../trace/time.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Changes } from '../trace/scenario.js' */
-/** @import { Axis } from './algorithm-ui.js' */
 
 /**
  * @typedef {object} Control
@@ -195,24 +194,3 @@ export const delayControl = ({ values }) => ({
  * @returns {Changes}
  */
 export const nextSeedChanges = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
-
-/**
- * Describes a setting that the "Many runs" tab can vary along a chart axis. The axis is labelled
- * with the UI text `runs-setting-<key>`, unless `overrides.label` is given.
- * @param {string} key
- * @param {number[]} values
- * @param {Partial<Axis>} [overrides]
- * @returns {Axis}
- */
-export const settingAxis = (key, values, overrides) => ({
-  key,
-  values,
-  ...overrides,
-  label: overrides?.label ?? t(`runs-setting-${key}`),
-});
-
-/**
- * Returns the axis for the probability of message loss in the "Many runs" tab.
- */
-export const lossAxis = (values = [0, 0.1, 0.2, 0.3, 0.4]) =>
-  settingAxis('loss', values, { unit: 'share' });

@@ -1,6 +1,7 @@
 // Defines the reducer, which computes the next state for each action. It is pure: it uses no DOM,
 // clock or worker.
 
+import { readChart } from './chart.js';
 import { currentStep, withPlayhead, withStep } from './history.js';
 import { SOURCES } from './scenario-sources.js';
 import {
@@ -55,7 +56,22 @@ function lookAtNewRun(state, next) {
   if (!state.opened?.look)
     return { ...carriedOverSelection(state, next), stage: carriedOverStage(state) };
   const { view, stage, selection, entry, headline } = state.opened.look;
-  return { view, stage, selection, entry, headline };
+  // The user may have chosen a tab while the link was loading.
+  const shownView = state.view === state.opened.earlierView ? view : state.view;
+  return { view: shownView, stage, selection, entry, headline };
+}
+
+/**
+ * The chart of a new run: that of its link, or else the user's, as long as the algorithm stays.
+ * @param {State} state
+ * @param {Pick<State, 'preview' | 'ui'>} next
+ * @returns {State['chart']}
+ */
+function chartOfNewRun({ opened, chart, preview }, next) {
+  if (opened?.look) return readChart(next, opened.look.options);
+  if (opened?.chart) return opened.chart;
+  if (next.preview?.parsed?.algorithm !== preview?.parsed?.algorithm) return null;
+  return chart?.text ? { ...chart, text: undefined } : chart;
 }
 
 /**
@@ -141,7 +157,17 @@ const REDUCERS = {
     const isReplay = Boolean(SOURCES[from].fastForwards && start.at === 0 && hasSeenEnd(state));
     return {
       ...(!staysInLesson && NO_LESSON),
-      opened: { text, from, edit, isReplay, baseHistory, look, ...start },
+      opened: {
+        text,
+        from,
+        edit,
+        isReplay,
+        baseHistory,
+        look,
+        chart: request.chart,
+        earlierView: state.view,
+        ...start,
+      },
       comparison: compare ? { scenario: compare, runs: [] } : keptComparison,
       isOpening: true,
       playing: false,
@@ -163,6 +189,7 @@ const REDUCERS = {
     scenario,
     notices: notices.filter(({ key }) => !state.rules.unusedKeys?.includes(key ?? '')),
     edit: currentStep(state.history)?.edit ?? null,
+    chart: chartOfNewRun(state, { preview, ui }),
     ...lookAtNewRun(state, preview),
   }),
   phase: (_, { phase }) => ({ phase, progress: null }),
@@ -233,6 +260,7 @@ const REDUCERS = {
   brush: copyFields,
   previewEdit: copyFields,
   view: copyFields,
+  chart: copyFields,
   theme: copyFields,
   dialog: (_, { dialog }) => ({ dialog, playing: false }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),

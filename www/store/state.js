@@ -82,6 +82,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {FaultEdit | null} edit the fault edit that produced the scenario
  * @property {History} [baseHistory] see `OpenRequest`
  * @property {import('./address.js').Look} [look] see `OpenRequest`
+ * @property {State['chart']} [chart] see `OpenRequest`
+ * @property {string} [earlierView] the view that was open when the scenario began to open
  */
 /**
  * @typedef {object} OpenRequest
@@ -93,6 +95,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {History} [baseHistory] the undo history to add the scenario to, in place of the
  *   current one
  * @property {import('./address.js').Look} [look] how a link wants its run to be shown
+ * @property {State['chart']} [chart] the chart to which the run belongs, and which stays as it is
  * @property {string | null} [compare] the scenario to show beside this one; null ends a comparison
  * @property {boolean} [prefersReducedMotion] true if the user has asked the operating system for
  *   less animation
@@ -168,6 +171,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {import('./changed-results.js').ChangedResults | null} changedResults is set for a moment
  *   after a change has shown its new end without a replay
  * @property {string} view the name of the view that is open in the side panel, such as `story`
+ * @property {import('./chart.js').Chart | null} chart the user's chart in the tab "Many runs"; null
+ *   for the opening chart
  * @property {Theme} theme
  * @property {DialogName} dialog
  * @property {Description | null} description the core's description of all algorithms and their
@@ -209,6 +214,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'stage', options?: StageOptions } | { type: 'brush', brush: State['brush'] }
  *   | { type: 'previewEdit', editPreview: State['editPreview'] }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
+ *   | { type: 'chart', chart: State['chart'] }
  *   | { type: 'dialog', dialog: DialogName }
  *   | { type: 'check', change: Partial<Check> }
  *   | { type: 'lesson', lesson: LessonState, rules: Rules } | { type: 'freePlay' }
@@ -266,6 +272,7 @@ export const INITIAL_STATE = Object.freeze({
   stage: {},
   brush: 0,
   view: 'story',
+  chart: null,
   theme: 'auto',
   dialog: null,
   description: null,

@@ -57,7 +57,7 @@ function createCellReader({ header }, key, column) {
  * @param {string | number | null} cell
  * @returns {string}
  */
-function escapeCell(cell) {
+export function escapeCell(cell) {
   const plain = String(cell ?? '');
   const isFormula = /^ *[=+\-@]/.test(plain) && !Number.isFinite(Number(plain));
   const text = (isFormula ? `'${plain}` : plain).replace(

@@ -8,7 +8,7 @@ import { chainOf } from '../../../www/algorithms/lottery/chain.js';
 import { listEdges } from '../../../www/trace/run.js';
 import { parseParams, withParams } from '../../../www/trace/scenario.js';
 import { parseTime } from '../../../www/trace/time.js';
-import { call } from '../support/core.js';
+import { resultsOf, sample } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { byLevel } from '../support/level.js';
 import { load } from '../support/store.js';
@@ -49,8 +49,7 @@ test('in the voter model, A wins as often as the exercise says', async () => {
         .join(),
       inputs: exercise.header.inputs.map((value) => 'ab'[value]).join(),
     });
-    const runs = call({ sample: { text, fact: 'winner', from: 0, to: 5000 } });
-    const wins = runs.map((/** @type {string[]} */ [, winner]) => Number(winner === 'a'));
+    const wins = resultsOf(sample(text, 'winner', 5000)).map((winner) => Number(winner === 'a'));
     assertMean(wins, exercise, 'chance that a wins');
   }
 });

@@ -87,8 +87,8 @@ test('charts predict nothing if the schedule has a move', () => {
       const { parsed } = endOf(
         `v=2&alg=lottery&n=4&t=1&strategy=${strategy}&schedule=${kind}-3-at-1s`,
       );
-      const { baseline, axes } = manyRuns(parsed);
-      return Boolean(baseline) || axes.some(({ note }) => note);
+      const { baselines, axes } = manyRuns(parsed);
+      return baselines.length > 0 || Object.values(axes).some(({ note }) => note);
     });
     assert.deepEqual(predicts, [true, false, false]);
   }

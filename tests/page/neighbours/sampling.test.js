@@ -4,30 +4,22 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { range, sum } from 'd3-array';
 import { axisScale } from '../../../www/views/many-runs/chart.js';
-import { planSweep } from '../../../www/views/many-runs/plan.js';
 import { histogramBars } from '../../../www/views/many-runs/runs.js';
 import {
   statisticValue,
   inconclusiveRunCount,
   summaryTexts,
 } from '../../../www/views/many-runs/texts.js';
-import { runSweep } from '../../../www/worker/sweep.js';
-import { call, parse } from '../support/core.js';
+import { cellsOf, planOf } from '../support/charts.js';
 import { slowTest } from '../support/slow-test.js';
-import { uiOf } from '../support/store.js';
 
 const NODES = 25;
 
-/** @type {Pick<import('../../../www/worker/pool.js').Pool, 'request'>} */
-const pool = { request: async (request) => call(request) };
-
 /** @param {string} keys */
 async function firstChart(keys) {
-  const { parsed } = parse(`v=2&alg=neighbours&update=sync&${keys}`);
-  const offer = uiOf(parsed).manyRuns(parsed);
-  const plan = planSweep(parsed.scenario, parsed, offer, offer.initialChoice);
-  const cells = await runSweep(pool, plan.sweep);
-  return { plan, points: cells.map((runs, i) => ({ share: plan.axes[0].values[i], runs })) };
+  const plan = planOf(`v=2&alg=neighbours&update=sync&${keys}`);
+  const cells = await cellsOf(plan.sweep);
+  return { plan, points: cells.map((runs, i) => ({ share: plan.axes[0].amounts[i], runs })) };
 }
 
 /**
@@ -100,7 +92,7 @@ test('on a grid, the runs that alternate for ever are counted separately', async
     assertNear(open / 1000, 2 * p * (1 - p), 1000);
     assertNear(statisticValue(runs), p ** 2 / (p ** 2 + (1 - p) ** 2), 1000 - open);
     const bars = Object.fromEntries(
-      histogramBars(runs.values).map((bar) => [bar.tick, bar.runs.length]),
+      histogramBars(runs.outcomes).map((bar) => [bar.tick, bar.count]),
     );
     assert.deepEqual(summaryTexts(runs), [
       `${bars.A} of ${bars.A + bars.B} runs`,

@@ -13,8 +13,8 @@ import { LIBRARY, programIn } from '../../../www/programs/library.js';
 import { scenarioToShare } from '../../../www/store/share-link.js';
 import { programSource } from '../../../www/store/state.js';
 import { parseParams, scenarioWith } from '../../../www/trace/scenario.js';
-import { planSweep } from '../../../www/views/many-runs/plan.js';
 import { built } from '../../browser/support/site.js';
+import { planOfState } from '../support/charts.js';
 import { pageWithPrograms, stepControl } from '../support/commands.js';
 import { call, run } from '../support/core.js';
 import { sampleOf } from '../support/level.js';
@@ -70,13 +70,7 @@ function menusOf({ store }) {
   return { ...others, t };
 }
 
-/** The sweeps of the first chart in "Many runs". */
-function sweepsOf({ store }) {
-  const { ui, preview, scenario } = store.state();
-  const offer = ui.manyRuns(preview.parsed);
-  return planSweep(scenario, preview.parsed, offer, offer.initialChoice);
-}
-
+const sweepsOf = ({ store }) => planOfState(store.state());
 const firstLineOf = ({ store }) => store.state().program.text.split('\n')[0];
 const digestOf = ({ store }) => store.run().report.digest;
 const asArguments = (/** @type {object} */ settings) =>
@@ -108,9 +102,9 @@ async function assertAgreement(page, program) {
   ];
   assert.ok(sizes.map(String).includes(controls.n), scenario);
   assert.equal(programIn(plan.sweep.text), page.store.state().program.text, scenario);
-  if (plan.strategy)
+  if (plan.axes.some(({ key }) => key === 't'))
     assert.equal(
-      ['crash', 'silent'].includes(plan.strategy),
+      ['crash', 'silent'].includes(plan.points.at(-1).values.strategy),
       menus.faults !== 'byzantine',
       scenario,
     );

@@ -59,6 +59,10 @@ export function ask(question, text) {
  * @param {number} count
  */
 export function sample(text, fact, count) {
-  const runs = call({ sample: { text, fact, from: 0, to: count } });
-  return call({ run_set: { text, fact, marked: null, runs } });
+  const [totals] = call({ chart_runs: { text, fact, from: 0, to: count } });
+  return call({ chart_point: { text, fact, marked: null, totals: [totals] } })[1];
 }
+
+/** All results of a set of runs, in no particular order. */
+export const resultsOf = ({ outcomes }) =>
+  outcomes.flatMap(({ value, count }) => Array(count).fill(value));

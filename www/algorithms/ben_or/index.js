@@ -2,7 +2,6 @@
 // stage, the diagram and the Story from algorithms/neighbours.
 
 import { t } from '../../i18n/index.js';
-import { settingAxis, lossAxis } from '../../store/controls.js';
 import { choiceControl } from '../../ui/setting-fields.js';
 import { messageRound } from '../../views/details/parts.js';
 import { controlsAmongAll } from '../neighbours/controls.js';
@@ -39,14 +38,15 @@ export default {
     ]),
   manyRuns: ({ n, given, values }) => ({
     question: t('runs-question-votes'),
-    initialChoice: { show: 'rounds', keys: ['t'] },
+    show: 'rounds',
+    keys: ['t'],
     measures: ['rounds', 'messages', 'tosses'],
-    axes: [settingAxis('t', faultyCounts(n)), settingAxis('n', SWEEP_NODE_COUNTS), lossAxis()],
-    fixedSettings: {
+    axes: { t: { values: faultyCounts(n) }, n: { values: SWEEP_NODE_COUNTS } },
+    settings: {
       rounds: Math.max(given.includes('rounds') ? +values.rounds : 0, SWEEP_ROUNDS_MIN),
       until: null,
     },
-    runsPerPoint: n > 16 ? 20 : 100,
+    runs: n > 16 ? 20 : 100,
   }),
   describeNode: (scene, node) => describeVoter(scene, node, explainValue),
   details: {

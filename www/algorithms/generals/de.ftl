@@ -3,9 +3,9 @@
 runs-question-generals = Wie viele Verräter toleriert eine Armee einer bestimmten Größe?
     .depth = Wie viele Verräter toleriert eine Armee einer bestimmten Größe mit { $name }({ $m })?
 runs-question-loss = Wie oft einigen sich die Generäle, wenn Boten verloren gehen?
-runs-setting-generals = Generäle
-runs-setting-traitors = Verräter
-runs-setting-m = m (m Verräter unter 3m + 1 Generälen)
+runs-setting-om-n = Generäle
+runs-setting-om-t = Verräter
+runs-setting-om-m-n-t = m (m Verräter unter 3m + 1 Generälen)
 runs-fact-heard_attack = „Angriff“-Nachrichten
 runs-fact-heard_retreat = „Rückzug“-Nachrichten
 runs-bound-n-3t-1 = Verräteranteil unter einem Drittel

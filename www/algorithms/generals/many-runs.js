@@ -2,7 +2,6 @@
 // many generals are needed to tolerate a given number of traitors.
 
 import { t } from '../../i18n/index.js';
-import { settingAxis, lossAxis } from '../../store/controls.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { ManyRuns } from '../../store/algorithm-ui.js' */
@@ -13,41 +12,32 @@ import { settingAxis, lossAxis } from '../../store/controls.js';
  * @returns {ManyRuns}
  */
 export function manyRuns({ algorithm, n, m, faulty, values }) {
-  const loss = lossAxis([0, 0.1, 0.2, 0.3, 0.4, 0.5]);
-  if (m === undefined) {
-    const initialChoice = { show: 'all=held', keys: ['loss'] };
-    return {
-      question: t('runs-question-loss'),
-      initialChoice,
-      measures: ['messages'],
-      axes: [loss],
-      runsPerPoint: 100,
-    };
-  }
+  const loss = { values: [0, 0.1, 0.2, 0.3, 0.4, 0.5] };
+  const common = { show: 'all=held', runs: 100, measures: ['messages'] };
+  if (m === undefined)
+    return { ...common, question: t('runs-question-loss'), keys: ['loss'], axes: { loss } };
   // Unless the scenario sets a different depth, m equals the number of traitors (at most n - 2),
   // and so changes along with that number during the sweep.
   const hasOwnDepth = m !== Math.max(0, Math.min(faulty.length, n - 2));
   // The variants have no fast evaluation, and do not count attacks and retreats.
   const isVariant = algorithm === 'om-all' || 'values' in values;
   return {
+    ...common,
     question: t(hasOwnDepth ? 'runs-question-generals.depth' : 'runs-question-generals', {
       name: algorithm === 'sm' ? 'SM' : 'OM',
       m,
     }),
-    fixedSettings: hasOwnDepth ? { m } : {},
-    initialChoice: { show: 'all=held', keys: ['n', 't'] },
+    keys: ['n', 't'],
+    settings: hasOwnDepth ? { m } : {},
     measures: isVariant ? ['messages'] : ['messages', 'heard_attack', 'heard_retreat'],
-    axes: [
-      settingAxis('n', [3, 4, 5, 6, 7, 8, 9, 10], { label: t('runs-setting-generals') }),
-      settingAxis('t', [0, 1, 2, 3], { label: t('runs-setting-traitors') }),
-      settingAxis('m', isVariant ? [1, 2, 3] : [1, 2, 3, 4], {
-        // Start at m = 1: with n = 3m + 1, m = 0 would leave only the commander.
-        current: m > 0 ? m : NaN,
-        tiedSettings: (depth) => ({ n: 3 * depth + 1, t: depth }),
-        requiredChanges: { rule: null },
-      }),
+    axes: {
+      n: { values: [3, 4, 5, 6, 7, 8, 9, 10] },
+      t: { values: [0, 1, 2, 3] },
+      'm-n-t': {
+        values: ['1-4-1', '2-7-2', '3-10-3', ...(isVariant ? [] : ['4-13-4'])],
+        changes: { rule: null },
+      },
       loss,
-    ],
-    runsPerPoint: 100,
+    },
   };
 }

@@ -2,7 +2,6 @@
 // payment takes to spread.
 
 import { t } from '../../i18n/index.js';
-import { settingAxis, lossAxis } from '../../store/controls.js';
 
 /**
  * Returns the charts that the "Many runs" tab offers for gossip.
@@ -10,8 +9,9 @@ import { settingAxis, lossAxis } from '../../store/controls.js';
  */
 export const manyRuns = () => ({
   question: t('runs-question-gossip'),
-  initialChoice: { show: 'last_heard_ms', keys: ['n'] },
+  show: 'last_heard_ms',
+  keys: ['n'],
+  runs: 20,
   measures: ['last_heard_ms', 'messages', 'coverage_pm', 'tampered_pm'],
-  axes: [settingAxis('n', [8, 16, 32, 64, 128]), settingAxis('t', [0, 1, 2, 3, 4, 5]), lossAxis()],
-  runsPerPoint: 20,
+  axes: { n: { values: [8, 16, 32, 64, 128] }, t: { values: [0, 1, 2, 3, 4, 5] } },
 });

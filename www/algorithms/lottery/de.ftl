@@ -17,11 +17,15 @@ runs-confirmations =
         Formel für ein ideales Netz selbst mit { $count } Bestätigungen über 1 %.
     .never = Hat der Angreifer { $power } der Rechenleistung, genügen auch noch so viele
         Bestätigungen nicht: Ab 50 % holt ein Angreifer, der weiterschürft, früher oder später auf.
+runs-without-chance = In diesem Lauf bestimmst du die Gewinner, also gibt es über viele Läufe nichts
+    zu messen. Überlass die Wahl dem Zufall, um ein Diagramm zu erhalten.
 runs-power-share = sein Anteil an der Rechenleistung
 runs-setting-power = Rechenleistung des Angreifers
+runs-setting-gamma = Zulauf bei Gleichstand (γ)
 runs-setting-block_time = Blockzeit
 runs-setting-confirmations = Bestätigungen
 runs-fact-faulty_blocks = Blöcke des Angreifers in der Kette
+runs-fact-faulty_pm = Anteil des Angreifers an der Kette, in Promille
 runs-fact-stale = verwaiste Blöcke
 runs-fact-forks = Forks
 runs-fact-shipped_lost = ohne Zahlung gelieferte Ware
@@ -31,8 +35,10 @@ runs-fact-shipped_lost = ohne Zahlung gelieferte Ware
 runs-fact-settled_blocks = Blöcke, bis alle Miner bei einer Version bleiben
 runs-formula-rosenfeld = Formel von Rosenfeld
     .note =
-        Rosenfeld (2014). Wie in diesen Läufen beginnt der Angreifer mit einem Block Vorsprung und
-        hat Zeit aufzuholen.
+        Die exakte Wahrscheinlichkeit nach Rosenfelds Methode (2014). Der Angreifer hat denselben
+        Vorsprung wie in diesen Läufen und genug Zeit aufzuholen.
+runs-nakamoto = Näherung von Nakamoto
+    .according = laut Nakamotos Näherung
 runs-formula-eyal-sirer = Formel von Eyal und Sirer
     .note = Eyal und Sirer (2014), Gleichung 8, mit derselben Rechenleistung und demselben Verhalten
         bei Gleichstand wie in diesen Läufen.

@@ -3,13 +3,12 @@
 
 import { bisectLeft, group } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
-import { settingAxis } from '../../store/controls.js';
 import { splitList } from '../../trace/scenario.js';
 import { attackerPower } from './controls.js';
 import { MINER_ACTIONS } from './moves.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
-/** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
+/** @import { Axis, Baseline, ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
  * Each run of a sweep mines this many blocks more than the confirmations that the merchant waits
@@ -17,8 +16,6 @@ import { MINER_ACTIONS } from './moves.js';
  * attacked run has 100 blocks, so a count of blocks is also a percentage.
  */
 const EXTRA_BLOCKS = { attacked: 94, honest: 14 };
-/** The maximum number of decimal places for a fraction in a scenario. */
-const SHARE_DIGITS = 6;
 
 /** The numbers of confirmations that a sweep can try. Beyond six, each is twice the previous. */
 const CONFIRMATION_CHOICES = [1, 2, 3, 4, 5, 6, 12, 24, 48, 96];
@@ -30,19 +27,15 @@ const USUAL_CONFIRMATIONS = 6;
  * @param {number} power the attacker's share of the mining power
  * @param {number | null | undefined} safeCount the fewest confirmations with a risk below 1 %, if
  *   there is such a number
- * @returns {Axis}
+ * @returns {Axis & { values: number[] }}
  */
 function confirmationsAxis(power, safeCount) {
   const needed = Math.max(safeCount ?? Infinity, USUAL_CONFIRMATIONS);
   const values = CONFIRMATION_CHOICES.slice(0, bisectLeft(CONFIRMATION_CHOICES, needed) + 1);
   const max = Math.max(...values);
   const kind = safeCount ? 'safe' : power < 0.5 ? 'beyond' : 'never';
-  return settingAxis('confirmations', values, {
-    note: t(`runs-confirmations.${kind}`, {
-      power: formatPercent(power),
-      count: safeCount ?? max,
-    }),
-  });
+  const args = { power: formatPercent(power), count: safeCount ?? max };
+  return { values, note: t(`runs-confirmations.${kind}`, args) };
 }
 
 /**
@@ -59,20 +52,15 @@ function hasEvenPowers({ faulty, values }) {
 /**
  * Returns the charts that the "Many runs" tab offers for a lottery, depending on its attacker.
  * @param {ParsedScenario} parsed
- * @returns {ManyRuns}
+ * @returns {ManyRuns | null}
  */
 export function manyRuns(parsed) {
   const { n, faulty, values, given } = parsed;
-  const delay = settingAxis('delay', [10, 50, 100, 200, 500, 1000], {
-    unit: 'ms',
-    requiredChanges: { network: null, latency: null, regions: null },
-  });
-  const power = settingAxis('power', [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45], {
-    current: Number(Number(attackerPower(parsed)).toFixed(SHARE_DIGITS)),
-    unit: 'share',
-    isApproximate: !hasEvenPowers(parsed),
-    requiredChanges: values.draw === 'normal' ? { draw: null } : {},
-  });
+  if (values.draw === 'manual') return null;
+  const delay = {
+    values: ['10ms', '50ms', '100ms', '200ms', '500ms', '1s'],
+    changes: { network: null, latency: null, regions: null },
+  };
   const measures = [
     ...(parsed.clients > 0 ? ['settled_blocks'] : []),
     'stale',
@@ -80,7 +68,7 @@ export function manyRuns(parsed) {
     'messages',
   ];
   const spendsTwice = faulty.length > 0 && values.strategy === 'private';
-  const confirmations = confirmationsAxis(Number(power.current), parsed.safe_confirmations);
+  const confirmations = confirmationsAxis(Number(attackerPower(parsed)), parsed.safe_confirmations);
   // All charts of a scenario mine the same number of blocks, so that their results agree.
   const confirmationsMax = Math.max(
     Number(values.confirmations),
@@ -90,35 +78,46 @@ export function manyRuns(parsed) {
     given.includes('blocks') ? Number(values.blocks) : 0,
     confirmationsMax + (faulty.length > 0 ? EXTRA_BLOCKS.attacked : EXTRA_BLOCKS.honest),
   );
+  const common = { settings: { blocks, until: null }, runs: n <= 12 ? 100 : 20, measures };
+  if (faulty.length === 0) {
+    const axes = { delay, block_time: { values: ['100ms', '250ms', '500ms', '1s', '2s'] } };
+    return values.client === 'conflicting'
+      ? {
+          ...common,
+          axes,
+          question: t('runs-question-settled'),
+          show: 'settled_blocks',
+          keys: ['block_time'],
+        }
+      : { ...common, axes, question: t('runs-question-forks'), show: 'stale', keys: ['delay'] };
+  }
   // Theory assumes that chance chooses the winners, and that attackers follow their strategy.
   const hasTheory = !parsed.schedule.some(({ kind }) => MINER_ACTIONS.includes(kind));
   if (!hasTheory) delete confirmations.note;
-  const commonOptions = {
-    fixedSettings: { blocks, until: null },
-    runsPerPoint: n <= 12 ? 100 : 20,
-  };
-  if (faulty.length === 0) {
-    const hasConflicts = values.client === 'conflicting';
-    const blockTime = settingAxis('block_time', [100, 250, 500, 1000, 2000], { unit: 'ms' });
-    const axes = hasConflicts ? [blockTime, delay] : [delay];
-    return {
-      question: t(hasConflicts ? 'runs-question-settled' : 'runs-question-forks'),
-      initialChoice: { show: hasConflicts ? 'settled_blocks' : 'stale', keys: [axes[0].key] },
-      measures,
-      axes,
-      ...commonOptions,
-    };
-  }
   const show = spendsTwice ? 'shipped_lost=1' : 'faulty_blocks';
+  /** @type {(show: string, whole: number) => Baseline} */
+  const fairShare = (show, whole) => ({
+    show,
+    key: 'power',
+    label: t('runs-power-share'),
+    at: (share) => share * whole,
+  });
   return {
+    ...common,
     question: hasTheory ? t(spendsTwice ? 'runs-question-merchant' : 'runs-question-attacker') : '',
-    initialChoice: { show, keys: ['power'] },
-    measures: [show, ...measures],
-    axes: [power, ...(spendsTwice ? [confirmations] : []), delay],
-    baseline:
-      spendsTwice || !hasTheory
-        ? undefined
-        : { label: t('runs-power-share'), at: (share) => share * blocks },
-    ...commonOptions,
+    show,
+    keys: ['power'],
+    measures: [show, 'faulty_pm', ...measures],
+    axes: {
+      power: {
+        values: [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45],
+        current: hasEvenPowers(parsed) ? attackerPower(parsed) : '',
+        changes: values.draw === 'normal' ? { draw: null } : {},
+      },
+      ...(spendsTwice && { confirmations }),
+      ...(values.strategy === 'selfish' && { gamma: { values: [0, 0.5, 1] } }),
+      delay,
+    },
+    baselines: hasTheory ? [fairShare('faulty_blocks', blocks), fairShare('faulty_pm', 1000)] : [],
   };
 }

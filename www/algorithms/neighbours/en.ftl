@@ -5,11 +5,15 @@ runs-question-votes = How many rounds do the nodes need to agree?
         still hold { $rounds } rounds later.
     .listed = How often does A win with these initial values?
     .sampled = How does A’s probability of winning depend on its initial share?
+    .counted = How does A’s probability of winning depend on the number of nodes that start with it?
+    .noise = How large is the majority at the end if nodes sometimes take a random value?
 runs-proportional = the voter model predicts probability = initial share, if all runs finish
-runs-setting-values = values
+runs-setting-neighbours-values = values
 runs-setting-shares = initial share of A, placed at random
-runs-setting-liars = liars
-runs-setting-degree = random neighbours
+runs-setting-neighbours-t = liars
+runs-setting-counts = nodes that start with A
+runs-setting-noise = noise
+runs-setting-degree = neighbours per node
 runs-fact-winner = the most common value at the end
     .is = { $value } is the most common value at the end
     .is-vacuous = several values are equally common at the end

@@ -1,11 +1,11 @@
 // Defines the charts that the "Many runs" tab offers for votes. The initial chart usually shows
 // whether agreement lasts despite liars. If the nodes decide by themselves, it shows how many
 // rounds they need. For a sampled vote without liars, it shows the probability that A wins.
+// With noise, it shows how much of the majority is left.
 
-import { mean, range, sum } from 'd3-array';
+import { range } from 'd3-array';
 import { t } from '../../i18n/index.js';
-import { settingAxis, lossAxis } from '../../store/controls.js';
-import { parseAmount, splitList } from '../../trace/scenario.js';
+import { splitList } from '../../trace/scenario.js';
 import { VALUE_LETTERS } from '../../trace/votes.js';
 import { firstLiars } from './controls.js';
 
@@ -13,19 +13,12 @@ import { firstLiars } from './controls.js';
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
- * The round limits for runs with faulty nodes. These runs often use all their rounds, so they get a
- * tenth of the usual limit.
- */
-const FAULTY_ROUNDS = { usual: 100, large: 1000 };
-/**
- * Votes with more nodes than this get a higher round limit, because regions take longer to grow.
- */
-const SMALL_NODES_MAX = 256;
-/**
  * Liars can cause a round in which all nodes agree by luck, so agreement counts only if it lasts
  * this many rounds.
  */
 const LASTING_ROUNDS = 10;
+/** A lower limit of rounds would leave no time for that, so the default replaces it. */
+const ROUNDS_MIN = 100;
 /**
  * Up to `nodesMax` nodes, the chance to win gets this many runs for each point. Its standard error
  * is then at most 1.6 %, so that a straight line looks straight.
@@ -49,44 +42,60 @@ export const faultyCounts = (n) =>
     .filter((count) => 2 * count <= n);
 
 /**
- * The sweep axis for the probability that a node starts with A. The other values share the rest
- * equally. The axis has the share of A among the scenario's `inputs`, if it lists them.
+ * The axis for the probability that a node starts with A. The other values share the rest equally.
  * @param {ParsedScenario['values']} values
  * @returns {Axis}
  */
-function shareAxis({ values, shares, inputs }) {
+function shareAxis({ values, shares = '1,'.repeat(Number(values)).slice(0, -1), inputs, counts }) {
   const others = Number(values) - 1;
-  const weights = shares ? splitList(shares).map(parseAmount) : Array(others + 1).fill(1);
-  const rounded = (/** @type {number} */ share) => Number(share.toFixed(4));
-  return settingAxis('shares', [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9], {
-    unit: 'share',
-    current: rounded(
-      mean(splitList(inputs), (input) => Number(input === 'a')) ?? weights[0] / sum(weights),
-    ),
-    isApproximate: new Set(weights.slice(1)).size > 1,
-    toScenarioValue: (share) =>
-      `[${[share * others, ...Array(others).fill(1 - share)].map(rounded)}]`,
-    requiredChanges: { inputs: null },
-  });
+  const weights = (/** @type {number} */ tenths) =>
+    [tenths * others, ...Array(others).fill(10 - tenths)].map((weight) => weight / 10).join();
+  const isEven = new Set(splitList(shares).slice(1)).size === 1;
+  return {
+    values: range(1, 10).map(weights),
+    current: isEven && !inputs && !counts ? shares : '',
+    changes: { inputs: null, counts: null },
+  };
 }
 
 /**
- * Returns the initial chart of a sampled vote without liars, which shows the chance that A wins. The
- * axis of starting shares draws new initial values, so it is not used if the scenario lists them.
+ * The axis for the exact number of nodes that start with A. Most happens close to an even split.
  * @param {ParsedScenario} parsed
- * @returns {Partial<ManyRuns>}
+ * @returns {Axis}
  */
-function chanceChart({ n, values }) {
-  if (values.inputs)
-    return {
-      question: t('runs-question-votes.listed'),
-      initialChoice: { show: 'winner=a', keys: ['t'] },
-    };
+function countAxis({ n, values }) {
+  const even = Math.round(n / Number(values.values));
+  const counts = splitList(values.counts);
   return {
-    question: t('runs-question-votes.sampled'),
-    initialChoice: { show: 'winner=a', keys: ['shares'] },
-    baseline: { label: t('runs-proportional'), at: (share) => share },
-    initialRuns: n <= PRECISE_SWEEP.nodesMax && PRECISE_SWEEP.runs,
+    values: range(Math.max(0, even - 3), Math.min(n, even + 3) + 1),
+    current: new Set(counts.slice(1)).size <= 1 ? (counts[0] ?? '') : '',
+    changes: { inputs: null, shares: null },
+  };
+}
+
+/**
+ * Returns the opening chart of a vote.
+ * @param {ParsedScenario} parsed
+ * @param {number} stable the rounds for which agreement must last
+ * @returns {Pick<ManyRuns, 'question' | 'show' | 'keys'> & Partial<ManyRuns>}
+ */
+function openingChart({ n, values, faulty }, stable) {
+  /** @type {(id: string, show: string, key: string) => ReturnType<typeof openingChart>} */
+  const chart = (id, show, key) => ({ question: t(id, { rounds: stable }), show, keys: [key] });
+  if (Number(values.noise) > 0)
+    return { ...chart('runs-question-votes.noise', 'winner_pm', 'noise'), runs: 20 };
+  if (faulty.length === 0 && values.counts)
+    return chart('runs-question-votes.counted', 'winner=a', 'counts');
+  if (faulty.length > 0 || !values.sample)
+    return values.stop === 'agreed'
+      ? chart('runs-question-votes.lasting', 'convergence=held', 't')
+      : chart('runs-question-votes', 'rounds', 't');
+  // The axis of shares draws new initial values, so it does not suit a scenario that lists them.
+  if (values.inputs) return chart('runs-question-votes.listed', 'winner=a', 't');
+  return {
+    ...chart('runs-question-votes.sampled', 'winner=a', 'shares'),
+    baselines: [{ show: 'winner=a', key: 'shares', label: t('runs-proportional'), at: Number }],
+    ...(n <= PRECISE_SWEEP.nodesMax && { runs: PRECISE_SWEEP.runs }),
   };
 }
 
@@ -96,48 +105,48 @@ function chanceChart({ n, values }) {
  * @returns {ManyRuns}
  */
 export function manyRuns(parsed) {
-  const { algorithm, n, given, values, faulty } = parsed;
-  const isObserved = values.stop === 'agreed';
+  const { algorithm, n, values, faulty } = parsed;
   const stable = Math.max(Number(values.stable), LASTING_ROUNDS);
-  const explicitRounds = given.includes('rounds') ? Number(values.rounds) : 0;
-  const rounds = n > SMALL_NODES_MAX ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
-  /** @param {number} faultyCount */
-  const durationsAt = (faultyCount) => ({
-    rounds: Math.max(explicitRounds, faultyCount > 0 ? rounds : 10 * rounds),
-    ...(isObserved && { stable: faultyCount > 0 ? stable : Number(values.stable) }),
-  });
+  const canLast = values.stop === 'agreed' && !(Number(values.noise) > 0);
+  const lasting = canLast && {
+    stable,
+    ...(Number(values.rounds) < ROUNDS_MIN && { rounds: null }),
+  };
   const winners = Array.from(
     VALUE_LETTERS.slice(0, +values.values),
     (letter) => `winner=${letter}`,
   );
-  const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SWEEP_NODE_COUNTS);
-  /** @type {(Axis | false)[]} */
-  const axes = [
-    settingAxis('t', faultyCounts(n), {
-      label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
-      durationsAt,
-      requiredChanges: algorithm === 'neighbours' && faulty.length === 0 ? firstLiars(parsed) : {},
-    }),
-    settingAxis('n', isField ? FIELD_SIZES : SWEEP_NODE_COUNTS),
-    settingAxis('values', [2, 3, 4, 6, 8], {
-      requiredChanges: { inputs: null, shares: null },
-    }),
-    algorithm === 'neighbours' &&
-      settingAxis('degree', [2, 4, 6, 8, 10], {
-        requiredChanges: { graph: 'regular', p: null, edges: null },
-      }),
-    algorithm === 'neighbours' && shareAxis(values),
-    lossAxis(),
-  ];
+  const isLarge = n > Math.max(...SWEEP_NODE_COUNTS);
+  const isField = values.graph === 'torus' || (isLarge && ['grid', 'ring'].includes(values.graph));
+  const isAmongNeighbours = algorithm === 'neighbours';
+  const hasDegree = 'degree' in values;
   return {
-    question: t(isObserved ? 'runs-question-votes.lasting' : 'runs-question-votes', {
-      rounds: stable,
-    }),
-    initialChoice: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
+    runs: n > 100 ? 20 : 100,
     measures: ['rounds', 'messages', ...winners, 'winner_pm'],
-    axes: axes.filter((one) => one !== false),
-    fixedSettings: { ...durationsAt(faulty.length), until: null },
-    runsPerPoint: n > 100 ? 20 : 100,
-    ...(values.sample && faulty.length === 0 && chanceChart(parsed)),
+    settings: { ...(faulty.length > 0 && lasting), until: null },
+    axes: {
+      t: {
+        values: faultyCounts(n),
+        changes: {
+          ...lasting,
+          ...(isAmongNeighbours && faulty.length === 0 && firstLiars(parsed)),
+        },
+      },
+      n: { values: isField ? FIELD_SIZES : SWEEP_NODE_COUNTS },
+      values: { values: [2, 3, 4, 6, 8], changes: { inputs: null, shares: null, counts: null } },
+      counts: countAxis(parsed),
+      shares: shareAxis(values),
+      ...(isAmongNeighbours && {
+        degree: {
+          values: [2, 4, 6, 8, 10],
+          changes: hasDegree ? {} : { graph: 'regular', p: null, edges: null },
+        },
+        noise: {
+          values: [0, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3],
+          changes: { stop: null, stable: null },
+        },
+      }),
+    },
+    ...openingChart(parsed, stable),
   };
 }

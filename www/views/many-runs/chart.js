@@ -1,16 +1,24 @@
-// Draws the chart of a sweep: a series of points if the sweep varies one setting, or a heat map if
-// it varies two. The chart also shows the theoretical formula and the fault-tolerance bound, if the
+// Draws the chart of a sweep: points along one setting, with a curve for each value of a second one,
+// or a heat map of a property against two counts. The chart also shows the theoretical formula and the fault-tolerance bound, if the
 // core provides them.
 
 import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
+import { paramType } from '../../trace/scenario.js';
+import { runCount } from '../../trace/run-count.js';
 import { lineSymbol, withLegend } from '../stage/legend.js';
-import { stepWidth, selectableChart, chartPicture, discreteScale, labelWidth } from './figure.js';
-import { cellPositions } from './plan.js';
+import { settingsText } from './caption.js';
+import {
+  radio,
+  stepWidth,
+  selectableChart,
+  chartPicture,
+  discreteScale,
+  labelWidth,
+} from './figure.js';
 import { isFailure } from './runs.js';
 import {
-  axisValue,
   boundText,
   omitsInconclusiveRuns,
   inconclusiveRunCount,
@@ -18,16 +26,15 @@ import {
   cellText,
   statisticValue,
   PER_MILLE,
-  settingsText,
+  resultCount,
   quantityName,
   nonNumericCount,
 } from './texts.js';
 
-/** @import { PlotOptions, ScaleOptions } from '@observablehq/plot' */
+/** @import { Markish, PlotOptions, ScaleOptions } from '@observablehq/plot' */
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { RunSet } from '../../pkg/types.js' */
-/** @import { Axis } from '../../store/algorithm-ui.js' */
-/** @import { Plan } from './plan.js' */
+/** @import { Plan, ShownAxis } from './plan.js' */
 
 /**
  * @typedef {{ x: number, y: number, runs: RunSet, value: number | null }} Cell the finished runs
@@ -46,6 +53,24 @@ const LOG_SCALE_RATIO_MIN = 100;
  */
 const LOG_AXIS_RATIO_MIN = 16;
 
+/** The colour tokens of the curves. */
+const CURVE_COLOURS = ['accent', 'attack', 'value-c', 'retreat', 'violated', 'value-g', 'value-e'];
+/** The shapes of the curves' points, each with its sign in the legend. */
+const CURVE_SHAPES = {
+  circle: '●',
+  square: '■',
+  triangle: '▲',
+  diamond: '◆',
+  cross: '✚',
+  star: '★',
+};
+
+/** @param {number} curve */
+const curveColour = (curve) => `var(--${CURVE_COLOURS[curve % CURVE_COLOURS.length]})`;
+/** @param {number} curve */
+const curveShape = (curve) =>
+  Object.entries(CURVE_SHAPES)[curve % Object.keys(CURVE_SHAPES).length];
+
 /**
  * The bar for the runs whose result is open. It is stacked on the data point, or starts at the axis
  * if the point's fraction excludes these runs.
@@ -55,28 +80,44 @@ const OPEN_BARS = {
   stacked: {
     y1: 'value',
     y2: ({ runs }) => (runs.share.count + inconclusiveRunCount(runs)) / runs.share.of,
-    stroke: 'var(--accent)',
+    stroke: ({ y }) => curveColour(y),
   },
-  separate: { y: ({ runs }) => inconclusiveRunCount(runs) / runs.values.length },
+  separate: { y: ({ runs }) => inconclusiveRunCount(runs) / runCount(runs) },
 };
 
 /**
  * Returns the Observable Plot scale for one axis of a sweep. If the values span a wide range, the
  * scale is logarithmic and its label says so.
- * @param {Axis} axis
+ * @param {ShownAxis} axis
  */
-export function axisScale(axis) {
-  const { values, label, unit } = axis;
-  const last = values.length - 1;
-  const isLog = unit !== 'share' && values[0] > 0 && values[last] >= LOG_AXIS_RATIO_MIN * values[0];
-  const amounts = isLog ? values.map(Math.log) : values;
-  const range = amounts[last] - amounts[0] || 1;
+export function axisScale({ key, label, labels, amounts }) {
+  if (!amounts) return discreteScale(labels, label);
+  const last = amounts.length - 1;
+  const isShare = ['share', 'weights'].includes(String(paramType(key)));
+  // Equal steps stay equal.
+  const isEven = amounts.every(
+    (amount, i) => amount === amounts[0] + i * (amounts[1] - amounts[0]),
+  );
+  const isWide = amounts[0] > 0 && amounts[last] >= LOG_AXIS_RATIO_MIN * amounts[0];
+  const isLog = isWide && !isShare && !isEven;
+  const places = isLog ? amounts.map(Math.log) : amounts;
+  const range = places[last] - places[0] || 1;
   return discreteScale(
-    values.map((_, i) => axisValue(axis, i)),
+    labels,
     isLog ? t('runs-logarithmic', { label }) : label,
-    amounts.map((amount) => (last * (amount - amounts[0])) / range),
+    places.map((place) => (last * (place - places[0])) / range),
   );
 }
+
+/**
+ * Returns the 95 % confidence interval of a point, if it has one.
+ * @param {RunSet} runs
+ */
+const intervalOf = ({ share, marked, interval }) =>
+  share ? [share.low, share.high] : !marked && interval;
+
+/** @param {RunSet} runs */
+const nakamotoOf = ({ formula }) => formula?.nakamoto_pm ?? null;
 
 /** @param {Cell} cell */
 const hasOpenRuns = ({ runs }) => inconclusiveRunCount(runs) > 0;
@@ -96,7 +137,7 @@ const shortFormat = ({ sweep }) =>
  * @param {Cell[]} cells
  */
 function boundSegments(cells) {
-  const cellsWithRuns = cells.filter(({ runs }) => runs.values.length > 0);
+  const cellsWithRuns = cells.filter(({ runs }) => runCount(runs) > 0);
   return cellsWithRuns.flatMap(({ x, y, runs }) =>
     cellsWithRuns
       .filter((other) => Math.abs(other.x - x) + Math.abs(other.y - y) === 1)
@@ -128,23 +169,57 @@ export function resultScale(plan, results) {
 }
 
 /**
+ * Returns the segments of the bound that a chart draws. Each of several curves may have its own
+ * bound, so such a chart leaves it to the text of each point.
+ * @param {Plan} plan
+ * @param {Cell[]} cells
+ */
+const shownBounds = ({ axes, isHeatMap }, cells) =>
+  isHeatMap || axes.length === 1 ? boundSegments(cells) : [];
+
+/**
  * @param {Plan} plan
  * @param {Cell[]} cells
  * @returns {PlotOptions}
  */
 function pointChartOptions(plan, cells) {
   const { axes, baseline, sweep } = plan;
+  const { amounts } = axes[0];
+  const hasCurves = axes.length > 1;
   const cellsWithValue = cells.filter(({ value }) => value !== null);
-  const formulaPoints = cells.flatMap(({ x, runs }) =>
-    runs.formula ? [[x, runs.formula.mean_pm * PER_MILLE]] : [],
+  const y = resultScale(
+    plan,
+    cellsWithValue.map(({ value }) => Number(value)),
   );
-  const baselinePoints = baseline ? axes[0].values.map((value, x) => [x, baseline.at(value)]) : [];
+  const colour = (/** @type {Cell} */ cell) => curveColour(cell.y);
+  const curves = { x: 'x', z: 'y', stroke: hasCurves ? colour : undefined };
+  /** @type {(thousandths: (runs: RunSet) => number | null, options?: object) => Markish} */
+  const formulaLine = (thousandths, options) =>
+    // Choices have no order, so a formula gives separate marks for them.
+    (amounts ? line : dot)(
+      cells.filter(({ runs }) => thousandths(runs) !== null),
+      {
+        ...curves,
+        y: ({ runs }) => Number(thousandths(runs)) * PER_MILLE,
+        ...(amounts ? { curve: 'monotone-x' } : { r: 9 }),
+        ...options,
+      },
+    );
+  const isJoined = hasCurves && amounts && !cells.some(({ runs }) => runs.formula);
+  const baselinePoints = baseline && amounts?.map((amount, x) => [x, baseline.at(amount)]);
   const isPartial = (/** @type {Cell} */ { runs }) => !sweep.marked && nonNumericCount(runs) > 0;
+  const bound = (/** @type {number} */ end) => (/** @type {Cell} */ cell) =>
+    Math.max(
+      Number(Object(intervalOf(cell.runs))[end]),
+      y.type === 'log' ? Number(cell.value) / 10 : 0,
+    );
   const marks = [
     frame({ anchor: 'bottom' }),
-    ruleX(boundSegments(cells), { x: 'x1', strokeWidth: 3 }),
-    line(baselinePoints, { stroke: 'var(--ink-2)', strokeDasharray: '5 4' }),
-    line(formulaPoints, { curve: 'monotone-x' }),
+    ruleX(shownBounds(plan, cells), { x: 'x1', strokeWidth: 3 }),
+    line(baselinePoints ?? [], { stroke: 'var(--ink-2)', strokeDasharray: '5 4' }),
+    formulaLine(({ formula }) => formula?.mean_pm ?? null),
+    formulaLine(nakamotoOf, { strokeDasharray: '1 4' }),
+    line(isJoined ? cellsWithValue : [], { ...curves, y: 'value', strokeWidth: 1 }),
     ruleX(cellsWithValue.filter(hasOpenRuns), {
       x: 'x',
       ...(omitsInconclusiveRuns(sweep) ? OPEN_BARS.separate : OPEN_BARS.stacked),
@@ -152,25 +227,22 @@ function pointChartOptions(plan, cells) {
       strokeWidth: 10,
     }),
     ruleX(
-      cellsWithValue.filter(({ runs }) => runs.share),
-      { x: 'x', y1: ({ runs }) => runs.share.low, y2: ({ runs }) => runs.share.high },
+      cellsWithValue.filter(({ runs }) => intervalOf(runs)),
+      { ...curves, y1: bound(0), y2: bound(1) },
     ),
     dot(cellsWithValue, {
       x: 'x',
       y: 'value',
-      r: 5,
-      stroke: 'var(--accent)',
-      fill: (cell) => (isPartial(cell) ? 'var(--surface)' : 'var(--accent)'),
+      r: hasCurves || axes[0].values.length > 20 ? 3.5 : 5,
+      symbol: hasCurves ? (/** @type {Cell} */ cell) => curveShape(cell.y)[0] : undefined,
+      stroke: colour,
+      fill: (cell) => (isPartial(cell) ? 'var(--surface)' : colour(cell)),
     }),
     text(
       cells.filter(({ value }) => value === null),
-      { x: 'x', text: cellSymbol, frameAnchor: 'bottom', dy: -12 },
+      { x: 'x', text: cellSymbol, fill: curves.stroke, frameAnchor: 'bottom', dy: -12 },
     ),
   ];
-  const y = resultScale(
-    plan,
-    cellsWithValue.map(({ value }) => Number(value)),
-  );
   return { height: 270, x: axisScale(axes[0]), y, marks };
 }
 
@@ -182,11 +254,10 @@ function pointChartOptions(plan, cells) {
  * @returns {string | null} null if the cell shows its number
  */
 export function cellSymbol({ runs, value }) {
-  const { values, marked } = runs;
-  if (marked === 'held' && value === 1) return boundText(runs) ? '?' : '✓';
+  if (runs.marked === 'held' && value === 1) return boundText(runs) ? '?' : '✓';
   if (value !== null) return null;
-  if (values.length === 0) return '';
-  return values.includes('error') ? '!' : values.includes('open') ? '∞' : '–';
+  if (runCount(runs) === 0) return '';
+  return resultCount(runs, 'error') ? '!' : resultCount(runs, 'open') ? '∞' : '–';
 }
 
 /**
@@ -197,11 +268,10 @@ export function cellSymbol({ runs, value }) {
  * @returns {[string, number]}
  */
 function cellShade({ runs, value }, max) {
-  const failureCount = runs.values.filter((result) => isFailure(runs, result)).length;
-  if (failureCount > 0)
-    return ['var(--violated)', 0.15 + (0.35 * failureCount) / runs.values.length];
+  const failureCount = runCount(runs, (result) => isFailure(runs, result));
+  if (failureCount > 0) return ['var(--violated)', 0.15 + (0.35 * failureCount) / runCount(runs)];
   if (cellSymbol({ runs, value }) === '✓') return ['var(--held)', 0.25];
-  if (runs.marked || value === null) return ['var(--ink-2)', runs.values.length > 0 ? 0.1 : 0];
+  if (runs.marked || value === null) return ['var(--ink-2)', runCount(runs) > 0 ? 0.1 : 0];
   return ['var(--accent)', 0.05 + (0.45 * value) / (max || 1)];
 }
 
@@ -247,17 +317,17 @@ function heatMapOptions(plan, cells) {
  * @param {Plan} plan
  * @param {Cell[]} cells
  */
-function legendEntries({ axes, baseline, sweep }, cells) {
+function legendEntries(plan, cells) {
+  const { isHeatMap, baseline, sweep } = plan;
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
-  const bound = [...new Set(boundSegments(cells).map((border) => border.bound))].join('; ');
+  const bound = [...new Set(shownBounds(plan, cells).map((border) => border.bound))].join('; ');
   const isPartial = cells.some(({ runs, value }) => value !== null && nonNumericCount(runs) > 0);
   const signs = cells.map(cellSymbol);
-  const isHeatMap = axes.length > 1;
   const isOmitted = omitsInconclusiveRuns(sweep);
   const entries = {
     held: isHeatMap && sweep.marked === 'held' && t('runs-legend.held'),
     unproven: isHeatMap && signs.includes('?') && t('runs-legend.unproven'),
-    interval: !isHeatMap && sweep.marked && t('runs-legend.interval'),
+    interval: !isHeatMap && cells.some(({ runs }) => intervalOf(runs)) && t('runs-legend.interval'),
     partial: !isHeatMap && !sweep.marked && isPartial && t('runs-legend.partial'),
     open:
       cells.some(hasOpenRuns) &&
@@ -267,6 +337,7 @@ function legendEntries({ axes, baseline, sweep }, cells) {
     error: signs.includes('!') && t('runs-legend.error'),
     bound: bound && t('runs-legend.bound', { bound }),
     formula: !isHeatMap && formula && t(`runs-formula-${formula.name}`),
+    nakamoto: cells.some(({ runs }) => nakamotoOf(runs) !== null) && t('runs-nakamoto'),
     baseline: baseline?.label,
   };
   return Object.entries(entries).flatMap(([kind, text]) => (text ? { kind, text } : []));
@@ -280,17 +351,17 @@ function legendEntries({ axes, baseline, sweep }, cells) {
  *   while they are being computed
  * @returns {Cell[]}
  */
-const finishedCells = ({ axes }, results) =>
-  cellPositions(axes).flatMap(([x, y = 0], i) => {
+const finishedCells = ({ positions }, results) =>
+  positions.flatMap(([x, y], i) => {
     const runs = results[i];
     return runs
-      ? [{ x, y, runs, value: runs.values.includes('error') ? null : statisticValue(runs) }]
+      ? [{ x, y, runs, value: resultCount(runs, 'error') ? null : statisticValue(runs) }]
       : [];
   });
 
 /** @type {typeof pointChartOptions} */
 const plotOptions = (plan, cells) =>
-  (plan.axes.length > 1 ? heatMapOptions : pointChartOptions)(plan, cells);
+  (plan.isHeatMap ? heatMapOptions : pointChartOptions)(plan, cells);
 
 /**
  * The symbols of the lines in the legend of a figure.
@@ -299,8 +370,17 @@ const plotOptions = (plan, cells) =>
 const LEGEND_SYMBOLS = {
   bound: (pen) => pen.move(-9, 0).line(9, 0).paint('ink-line', { width: 3 }),
   formula: lineSymbol('ink-line', 9),
+  nakamoto: (pen) =>
+    [-9, -3, 3, 8].reduce((path, x) => path.move(x, 0).line(x + 1, 0), pen).paint('ink-line'),
   baseline: (pen) => pen.move(-9, 0).line(-3, 0).move(3, 0).line(9, 0).paint('ink-line'),
 };
+
+/**
+ * Names the curves of a chart, if it has a second axis and is no heat map.
+ * @param {Plan} plan
+ */
+const curveNames = ({ axes: [, axis], isHeatMap }) =>
+  axis && !isHeatMap ? axis.values.map((_, curve) => cellName([axis], [curve])) : [];
 
 /**
  * Returns the chart of a sweep with its legend, as a figure that can be saved as a file.
@@ -314,8 +394,9 @@ export function chartFigure(plan, results) {
     draw: LEGEND_SYMBOLS[kind],
   }));
   // The axes of a heat map do not say what its cells show, so the legend does.
-  const subject =
-    plan.axes.length > 1 ? [{ text: quantityName(plan.sweep.fact, plan.sweep.marked) }] : [];
+  const subject = plan.isHeatMap
+    ? [{ text: quantityName(plan.sweep.fact, plan.sweep.marked) }]
+    : curveNames(plan).map((name, curve) => ({ text: `${curveShape(curve)[1]} ${name}` }));
   const settings = [{ text: settingsText(plan) }].filter(({ text }) => text);
   return withLegend(chartPicture(plotOptions(plan, cells)), [...subject, ...entries, ...settings]);
 }
@@ -329,8 +410,7 @@ export function chartFigure(plan, results) {
  *   for a read-only chart
  */
 export function chart(plan, results, selectedIndex, choose) {
-  const { axes } = plan;
-  const positions = cellPositions(axes);
+  const { axes, positions, isHeatMap } = plan;
   const cells = finishedCells(plan, results);
   const choices = positions.map((position, i) => ({
     label: cellText(cellName(axes, position), results[i]),
@@ -338,12 +418,20 @@ export function chart(plan, results, selectedIndex, choose) {
     choose: choose && (() => choose(i)),
   }));
   const rows = (axes[1]?.values ?? [0]).map((_, y) =>
-    choices.filter((_, i) => (positions[i][1] ?? 0) === y),
+    choices.filter((_, i) => positions[i][1] === y),
   );
-  const name = axes.length > 1 ? 'cells' : 'points';
+  // Curves may overlap, so the legend selects a curve, and the chart selects one of its points.
+  const [selectedX, selectedY] = positions[selectedIndex] ?? [0, 0];
+  const curves = curveNames(plan).map((label, y) => {
+    const choice = { ...rows[y][selectedX], label };
+    return html`<label><span aria-hidden="true" .style=${`color: ${curveColour(y)}`}
+      >${curveShape(y)[1]}</span> ${axes[1].labels[y]}${radio('curves', choice)}</label>`;
+  });
   const items = legendEntries(plan, cells).map(
     ({ kind, text }) => html`<li data-line=${kind}>${text}</li>`,
   );
-  return html`${selectableChart(plotOptions(plan, cells), name, t('runs-chart'), rows)}
+  const [name, shownRows] = isHeatMap ? ['cells', rows] : ['points', [rows[selectedY]]];
+  return html`${selectableChart(plotOptions(plan, cells), name, t('runs-chart'), shownRows)}
+    ${curves.length > 0 ? html`<div class="runs-curves" role="radiogroup" aria-label=${axes[1].label}>${axes[1].label} ${curves}</div>` : nothing}
     <ul class="runs-legend">${items}</ul>`;
 }

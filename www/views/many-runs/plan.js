@@ -1,279 +1,192 @@
-// Plans the sweep for the "Many runs" tab. The algorithm's UI offers several charts, and the user's
-// choice of chart determines which scenarios are run.
+// Describes a chart once the core has listed its points: its axes, what is wrong with them, and which
+// point has the runs of the scenario on the stage.
 
-import { range, sort } from 'd3-array';
-import { changesRemovingLies } from '../../store/fault-schedule.js';
+import { range } from 'd3-array';
+import { errorText, noticeText } from '../../i18n/core-texts.js';
+import { formatNumber, t } from '../../i18n/index.js';
 import {
-  parseAmount,
+  amountOf,
+  axisKey,
+  currentValue,
+  SINGLE_RUN_KEYS,
+  sweptScenario,
+  variedKeys,
+} from '../../store/chart.js';
+import {
   paramKeysWithRole,
+  paramType,
   parseParams,
-  TOLERANCE_KEYS,
   withoutParams,
-  withoutSizeDependentParams,
   withParams,
 } from '../../trace/scenario.js';
-import { MS } from '../../trace/time.js';
+import { axisLabel, valueLabel } from './axes.js';
 
-/** @import { ParsedScenario } from '../../pkg/types.js' */
-/** @import { Axis, ManyRuns, ManyRunsChoice } from '../../store/algorithm-ui.js' */
+/** @import { ChartGrid, ChartPoint, ParsedScenario } from '../../pkg/types.js' */
+/** @import { ManyRuns } from '../../store/algorithm-ui.js' */
+/** @import { Chart } from '../../store/chart.js' */
+/** @import { Sweep } from '../../worker/sweep.js' */
 
-/** @typedef {ReturnType<typeof planSweep>} Plan */
-
+/** @typedef {{ parsed: ParsedScenario, offer: ManyRuns, chart: Chart }} Subject */
+/** @typedef {ReturnType<typeof planChart>} Plan */
 /**
- * These settings can end a run before its result is known, so the caption under a sweep's chart
- * always states their values.
+ * @typedef {object} ShownAxis
+ * @property {string} key the setting that gives its values, or the first of several
+ * @property {string} label
+ * @property {string[]} values as a scenario has them
+ * @property {string[]} labels one for each value
+ * @property {number[] | null} amounts null unless the values are ascending amounts
+ * @property {string} problem what is wrong with some value, or empty
  */
-const LIMIT_KEYS = ['until', 'rounds', 'blocks'];
+
+/** The most runs for each point. */
+export const RUNS_MAX = 100_000;
+
 /**
  * These settings only say how long a run is observed. A sweep may change them and still count as
  * measuring the scenario on the stage.
  */
-const DURATION_KEYS = [...LIMIT_KEYS, 'stable', 'deadline'];
-/**
- * The scenario keys that apply only to the displayed run, such as its seed and its title. They are
- * removed from the scenario that the sweep repeats.
- */
-const SINGLE_RUN_KEYS = ['c', 'seed', ...paramKeysWithRole('label')];
+const DURATION_KEYS = ['until', 'rounds', 'blocks', 'stable', 'deadline'];
 
 /**
- * Lists the quantities that the chart can show. An entry such as `agreement=held` stands for the
- * fraction of runs with that result, and a plain name stands for the mean of that measure.
- * @param {ManyRuns} offer
- * @param {ParsedScenario} parsed
+ * Returns the sweep that computes a chart.
+ * @param {Subject} subject
+ * @returns {Sweep | null} null if its number of runs is not allowed
  */
-export function chartableFacts({ measures }, { properties }) {
-  const names = ['all', ...properties.map(({ name }) => name)];
-  return [...names.map((name) => `${name}=held`), ...measures];
+export function sweepOf({ parsed, offer, chart }) {
+  const runs = /^\d+$/.test(chart.runs) ? Number(chart.runs) : 0;
+  if (runs < 1 || runs > RUNS_MAX) return null;
+  const [fact, marked = null] = chart.show.split('=');
+  const axes = [chart.and, chart.against].filter(Boolean);
+  return { text: sweptScenario(parsed, offer, chart), axes, fact, marked, runs };
 }
 
 /**
- * The chart to show: the user's choice if it is still valid for the scenario, or else the
- * algorithm's default chart.
- * @param {ManyRuns} offer
+ * Lists the keys in which a point can differ from the displayed scenario.
  * @param {ParsedScenario} parsed
- * @param {ManyRunsChoice | null} userChoice
+ * @param {ChartPoint[]} points
  */
-export function resolveChoice(offer, parsed, userChoice) {
-  const isOffered = (/** @type {string} */ key) => offer.axes.some((axis) => axis.key === key);
-  const isApplicable =
-    userChoice?.keys.every(isOffered) && chartableFacts(offer, parsed).includes(userChoice.show);
-  if (!userChoice || !isApplicable) return offer.initialChoice;
-  const tiedAxis = offer.axes.find(
-    ({ key, tiedSettings }) => tiedSettings && userChoice.keys.includes(key),
-  );
-  return tiedAxis ? { ...userChoice, keys: [tiedAxis.key] } : userChoice;
-}
-
-/**
- * Returns the value that the displayed scenario has for the setting that a chart axis varies.
- * @param {Axis} axis
- * @param {ParsedScenario} parsed
- * @returns {number} NaN if the scenario has none
- */
-function currentValue({ key, unit, current }, { values, faulty }) {
-  if (current !== undefined) return current;
-  if (key === 't') return faulty.length;
-  return key in values ? parseAmount(values[key]) / (unit === 'ms' ? MS : 1) : NaN;
-}
-
-/**
- * @param {Axis} axis
- * @param {ParsedScenario} parsed
- * @returns {Axis} the axis with the scenario's current value added
- */
-function withCurrentValue(axis, parsed) {
-  const values = new Set([...axis.values, currentValue(axis, parsed)]);
-  return { ...axis, values: sort(values).filter(Number.isFinite) };
-}
-
-/**
- * Returns the settings that follow from a value on an axis, such as n = 3m + 1.
- * @param {Axis} axis
- * @param {number} value
- */
-const followingSettings = ({ tiedSettings, durationsAt }, value) => ({
-  ...tiedSettings?.(value),
-  ...durationsAt?.(value),
-});
-
-/**
- * @param {Axis} axis
- * @returns {string[]} the scenario keys that vary along the axis
- */
-const variedKeys = (axis) => [axis.key, ...Object.keys(followingSettings(axis, axis.values[0]))];
-
-/**
- * Prepares a scenario for a sweep that varies the number of nodes or of faulty nodes, by removing
- * the settings that depend on that number. If the number of faulty nodes varies, each run picks them at
- * random, unless the scenario's faulty nodes are simply those with the highest ids.
- * @param {string} scenario
- * @param {ParsedScenario} parsed
- * @param {string[]} keys the keys that the sweep varies
- */
-function withoutSizeSettings(scenario, parsed, keys) {
-  const { n, faulty } = parsed;
-  const params = parseParams(scenario);
-  const isRandom = params.faulty === 'random' || faulty.some((id) => id < n - faulty.length);
-  const isListed = isRandom && params.faulty !== 'random' && !keys.includes('t');
-  const withoutLies = withParams(scenario, changesRemovingLies(parsed));
-  const general = keys.includes('n')
-    ? withoutSizeDependentParams(withoutLies)
-    : withoutParams(withoutLies, TOLERANCE_KEYS);
-  return withParams(general, {
-    schedule: null,
-    t: faulty.length || null,
-    faulty: isRandom && (faulty.length > 0 || keys.includes('t')) ? 'random' : null,
-    ...(isListed && { t: null, faulty }),
-  });
-}
-
-/**
- * @param {Axis} axis
- * @returns {string} the axis in the core's syntax, such as `n=4,7,10`
- */
-function axisText(axis) {
-  const {
-    values,
-    unit,
-    toScenarioValue = (value) => (unit === 'ms' ? `${value}ms` : value),
-  } = axis;
-  const step = (/** @type {number} */ value) =>
-    [toScenarioValue(value), ...Object.values(followingSettings(axis, value))].join('-');
-  return `${variedKeys(axis).join('-')}=${values.map(step)}`;
+export function comparedKeys({ values, given }, points) {
+  const ignored = [...SINGLE_RUN_KEYS, ...paramKeysWithRole('code')];
+  if (!given.includes('graph_seed')) ignored.push('graph_seed');
+  const all = Object.assign({}, values, ...points.map((point) => point.values));
+  return Object.keys(all).filter((key) => !ignored.includes(key));
 }
 
 /**
  * Describes which nodes a scenario makes faulty, so that `t=1` and `faulty=3` compare as equal among
  * four nodes.
- * @param {Record<string, string>} params
- * @param {number} n
+ * @param {Record<string, string>} values
  */
-function faultyNodesText({ t = '0', faulty }, n) {
-  if (faulty === 'random') return t === '0' ? '' : `${t} at random`;
-  return faulty ?? range(n - Number(t), n).join();
+function faultyNodesText({ n, t = '0', faulty }) {
+  if (faulty !== 'random' && /^\d+$/.test(t)) return faulty ?? range(+n - +t, +n).join();
+  return t === '0' ? '' : `${t} ${faulty}`;
 }
 
 /**
- * Finds the point of a sweep whose runs are those of the scenario on the stage. In case of doubt,
- * such as when the sweep drops a setting that may have its default value, it finds none.
- * @param {Axis[]} axes
- * @param {string} sweepText the scenario of the sweep, without the settings that the axes vary
- * @param {string} stageText
- * @param {ParsedScenario} parsed
- * @returns {number} an index into `cellPositions(axes)`, or -1
+ * Whether the runs of a point are those of the scenario on the stage.
+ * @param {Subject} subject
+ * @param {ChartPoint} point
  */
-function findStageCell(axes, sweepText, stageText, parsed) {
-  const { n, faulty, values } = parsed;
-  const position = axes.map((axis) => axis.values.indexOf(currentValue(axis, parsed)));
-  if (position.includes(-1) || axes.some(({ isApproximate }) => isApproximate)) return -1;
-
-  const changes = axes.map((axis, i) => {
-    const value = axis.values[position[i]];
-    return { [axis.key]: value, ...followingSettings(axis, value) };
-  });
-  const cell = parseParams(withParams(sweepText, Object.assign({}, ...changes)));
-  const stage = parseParams(stageText);
+function isOnStage({ parsed, offer, chart }, point) {
+  const { values, error } = point;
+  const varied = variedKeys(chart);
   /** @param {string} key */
   function isSame(key) {
     if (key === 't' || key === 'faulty')
-      return faultyNodesText(cell, n) === faultyNodesText(stage, n);
-    if (axes.some((axis) => axis.key === key)) return true;
-    if (key === 'strategy' && faulty.length === 0) return true;
-    const adjustedValue = TOLERANCE_KEYS.includes(key) ? String(faulty.length) : undefined;
-    return (cell[key] ?? adjustedValue) === (stage[key] ?? values[key]);
+      return faultyNodesText(values) === faultyNodesText(parsed.values);
+    if (values[key] === parsed.values[key]) return true;
+    if (varied.includes(key))
+      return amountOf(key, values[key] ?? '') === amountOf(key, currentValue(key, parsed, offer));
+    return DURATION_KEYS.includes(key) || (key === 'strategy' && parsed.faulty.length === 0);
   }
-  const [x, y = 0] = position;
-  return Object.keys({ ...cell, ...stage }).every(isSame) ? y * axes[0].values.length + x : -1;
+  return !error && comparedKeys(parsed, [point]).every(isSame);
 }
 
 /**
- * Builds the sweep for the chosen chart, and collects the data for the chart's caption. In the
- * result, `stageCell` is the index of the point that matches the scenario on the stage. If no point
- * matches, `stageCell` is -1, and `stageSweep` runs that scenario separately.
- * @param {string} scenario
- * @param {ParsedScenario} parsed
- * @param {ManyRuns} offer
- * @param {ManyRunsChoice} choice
+ * Says what is wrong with an axis: that no point with one of its values can run, or that its setting
+ * has no effect.
+ * @param {string} key
+ * @param {string[]} values
+ * @param {ChartPoint[][]} pointsByValue
  */
-export function planSweep(scenario, parsed, offer, choice) {
-  const { show } = choice;
-  const axes = choice.keys
-    .flatMap((key) => offer.axes.filter((axis) => axis.key === key))
-    .map((axis) => withCurrentValue(axis, parsed));
-  const keys = axes.flatMap(variedKeys);
-  const isResized = keys.includes('n') || keys.includes('t');
-  const sweepBase = withParams(
-    isResized ? withoutSizeSettings(scenario, parsed, keys) : scenario,
-    Object.assign({}, offer.fixedSettings, ...axes.map(({ requiredChanges }) => requiredChanges)),
-  );
-  const text = withoutParams(sweepBase, [...SINGLE_RUN_KEYS, ...keys]);
-  const [fact, marked = null] = show.split('=');
-  const isInitialChart =
-    show === offer.initialChoice.show && `${choice.keys}` === `${offer.initialChoice.keys}`;
-  const runs = (isInitialChart && offer.initialRuns) || offer.runsPerPoint;
-  const sweep = { text, axes: axes.map(axisText).reverse(), fact, marked, runs };
+function axisProblem(key, values, pointsByValue) {
+  const index = pointsByValue.findIndex((points) => points.every(({ error }) => error));
+  const error = pointsByValue[index]?.[0].error;
+  if (error) return t('runs-wrong-value', { value: values[index], reason: errorText(error) });
+  const notices = pointsByValue
+    .flat()
+    .filter((point) => !point.error)
+    .map((point) => point.notices.find((notice) => 'key' in notice && notice.key === key));
+  // A setting at its default value gets no notice.
+  const found = notices.filter((notice) => notice !== undefined);
+  const defaultCount = pointsByValue[0].length;
+  return found.length > 0 && found.length >= notices.length - defaultCount
+    ? noticeText(found[0])
+    : '';
+}
 
-  const durations = Object.entries(offer.fixedSettings ?? {}).filter(([key]) =>
-    DURATION_KEYS.includes(key),
-  );
-  const stageText = withoutParams(
-    withParams(scenario, Object.fromEntries(durations)),
-    SINGLE_RUN_KEYS,
-  );
-  const stageCell = findStageCell(axes, text, stageText, parsed);
+/**
+ * Describes a chart for drawing. In the result, `stageCell` is the index of the point that has the
+ * runs of the scenario on the stage. If it is -1, `stageSweep` measures that scenario separately.
+ * @param {Subject} subject
+ * @param {Sweep} sweep
+ * @param {ChartGrid} grid
+ */
+export function planChart(subject, sweep, { axes: axisValues, points }) {
+  const { parsed, offer, chart } = subject;
+  const names = sweep.axes.map(axisKey).reverse();
+  const valuesByAxis = axisValues.toReversed();
+  const positions = points.map((_, i) => {
+    const width = valuesByAxis[0].length;
+    return [i % width, Math.floor(i / width)];
+  });
+  /** @type {ShownAxis[]} */
+  const axes = valuesByAxis.map((values, axis) => {
+    const [key] = names[axis].split('-');
+    const amounts = values.map((value) => amountOf(key, value));
+    const pointsByValue = values.map((_, at) => points.filter((_, i) => positions[i][axis] === at));
+    return {
+      key,
+      label: axisLabel(parsed, names[axis]),
+      values,
+      labels: values.map((value) => valueLabel(parsed, key, value)),
+      amounts: amounts.every((amount, i) => amount > (amounts[i - 1] ?? -1)) ? amounts : null,
+      problem: axisProblem(key, values, pointsByValue),
+    };
+  });
 
-  const durationsAt = axes.find((axis) => axis.durationsAt)?.durationsAt ?? (() => ({}));
-  const [shownParams, sweepParams, faultFreeParams] = [
-    scenario,
-    withParams(text, durationsAt(1)),
-    withParams('', durationsAt(0)),
-  ].map(parseParams);
-  const strategy = keys.includes('t') ? (sweepParams.strategy ?? parsed.values.strategy) : '';
-  const placement = keys.includes('t') ? (sweepParams.faulty ?? 'last') : '';
-  const adjusted = TOLERANCE_KEYS.filter(
-    (key) => isResized && key in parsed.values && !(key in sweepParams) && !keys.includes(key),
+  const stageCell = points.findIndex((point) => isOnStage(subject, point));
+  const swept = parseParams(sweep.text);
+  const durations = DURATION_KEYS.filter((key) => !variedKeys(chart).includes(key));
+  const stageText = withParams(
+    withoutParams(parsed.scenario, SINGLE_RUN_KEYS),
+    Object.fromEntries(durations.map((key) => [key, swept[key]])),
   );
-  const unlistedKeys = [
-    ...keys.filter((key) => !DURATION_KEYS.includes(key)),
-    ...adjusted,
-    ...SINGLE_RUN_KEYS,
-    ...(placement ? ['strategy', 'faulty'] : []),
-  ];
+  const stageSweep = {
+    ...sweep,
+    text: stageText,
+    axes: [],
+    runs: Math.min(sweep.runs, offer.runs),
+  };
+  const isCount = (/** @type {ShownAxis} */ { key, amounts }) =>
+    amounts && ['int', 'count'].includes(String(paramType(key)));
+  const isOpening = chart.show === offer.show && `${names}` === `${offer.keys}`;
   return {
-    algorithm: parsed.algorithm,
-    family: parsed.family,
-    values: parsed.values,
-    axes,
+    ...subject,
     sweep,
+    points,
+    positions,
+    axes,
+    isHeatMap: axes.length > 1 && sweep.marked === 'held' && axes.every(isCount),
     stageCell,
-    stageSweep: stageCell < 0 ? { ...sweep, text: stageText, axes: [] } : null,
-    settings: Object.entries(sweepParams).filter(
-      ([key, value]) =>
-        !unlistedKeys.includes(key) &&
-        (LIMIT_KEYS.includes(key) || value !== (shownParams[key] ?? parsed.values[key])),
+    stageSweep: stageCell < 0 ? stageSweep : null,
+    question: isOpening ? offer.question : (offer.axes[names[0]]?.note ?? ''),
+    // A line in blocks cannot serve curves with different numbers of blocks.
+    baseline: offer.baselines?.find(
+      ({ show, key }) => show === chart.show && key === names[0] && names[1] !== 'blocks',
     ),
-    faultFreeSettings: Object.entries(faultFreeParams).filter(
-      ([key, value]) => value !== sweepParams[key],
-    ),
-    leftOut: Object.keys(shownParams).filter(
-      (key) => !(key in sweepParams) && !unlistedKeys.includes(key),
-    ),
-    adjusted,
-    hasSchedule: Boolean(sweepParams.schedule),
-    strategy,
-    placement,
-    question: isInitialChart ? offer.question : '',
-    note: axes.find((axis) => axis.note)?.note ?? '',
-    baseline: isInitialChart ? offer.baseline : undefined,
   };
 }
 
-/**
- * Lists the combinations of settings in a sweep over one or two axes, row by row.
- * @param {Axis[]} axes
- * @returns {number[][]} for each combination, its index on each axis
- */
-export function cellPositions([xAxis, yAxis]) {
-  const row = (/** @type {number[]} */ ...y) => xAxis.values.map((_, x) => [x, ...y]);
-  return yAxis ? yAxis.values.flatMap((_, y) => row(y)) : row();
-}
+/** The message for a number of runs that is not allowed. */
+export const runsProblem = () => t('runs-wrong-count', { max: formatNumber(RUNS_MAX) });

@@ -2,16 +2,24 @@
 // a histogram. Clicking a square or bar opens a run. The "Many runs" tab shows this for the
 // selected point of its chart, and lessons show it for questions about many runs.
 
-import { extent, range } from 'd3-array';
+import { extent, range, sum } from 'd3-array';
 import { rectY, ruleY } from '@observablehq/plot';
 import { html, nothing } from 'lit';
 import { formatNumber, formatPercent, t } from '../../i18n/index.js';
-import { withParams } from '../../trace/scenario.js';
+import { parseParams, withParams } from '../../trace/scenario.js';
 import { selectableChart, radio, discreteScale } from './figure.js';
-import { expectedText, factName, resultLetter, resultText, summaryTexts } from './texts.js';
+import { runCount } from '../../trace/run-count.js';
+import {
+  expectedText,
+  factName,
+  formatDecimal,
+  resultLetter,
+  resultText,
+  summaryTexts,
+} from './texts.js';
 import { linkButton } from '../../ui/buttons.js';
 
-/** @import { RunSet } from '../../pkg/types.js' */
+/** @import { Outcome, RunSet } from '../../pkg/types.js' */
 
 /**
  * @typedef {object} RunOpener
@@ -19,8 +27,8 @@ import { linkButton } from '../../ui/buttons.js';
  * @property {(scenario: string) => void} open
  */
 /**
- * @typedef {{ value: string, tick: string, runs: number[] }} Bar a bar of the histogram. `tick` is
- *   its axis label, and `runs` are indices into the run set
+ * @typedef {{ value: string, tick: string, count: number, seeds: string[] }} Bar a bar of the
+ *   histogram. `tick` is its axis label, and `seeds` are those of some of its `count` runs
  */
 
 /** The maximum number of numeric bars. More would be too narrow to touch. */
@@ -45,10 +53,19 @@ export const isFailure = ({ statistic, marked }, value) =>
 
 /**
  * @param {RunSet} runs
- * @param {number} index
+ * @param {string} seed
  */
-const scenarioWithSeed = ({ scenario, seeds }, index) =>
-  withParams(scenario, { seed: seeds[index] });
+const scenarioWithSeed = ({ scenario }, seed) => withParams(scenario, { seed });
+
+/**
+ * Returns the seed of the opened scenario if that is one of the set's, and otherwise an empty text.
+ * @param {RunSet} runs
+ * @param {string} openedScenario
+ */
+function openedSeed(runs, openedScenario) {
+  const { seed } = parseParams(openedScenario);
+  return seed && scenarioWithSeed(runs, seed) === openedScenario ? seed : '';
+}
 
 /**
  * @param {RunSet} runs
@@ -56,7 +73,7 @@ const scenarioWithSeed = ({ scenario, seeds }, index) =>
  */
 function runSquares(runs, { openedScenario, open }) {
   const all = runs.values.map((value, i) => {
-    const scenario = scenarioWithSeed(runs, i);
+    const scenario = scenarioWithSeed(runs, runs.seeds[i]);
     const label = t('runs-square', { run: i + 1, result: resultText(runs.fact, value) });
     const tone = isFailure(runs, value) ? 'wrong' : value === 'held' ? 'held' : nothing;
     const sign =
@@ -73,27 +90,29 @@ function runSquares(runs, { openedScenario, open }) {
 /**
  * Bins results for a histogram: equally wide bars for the numbers, then one bar for each other
  * result, such as `a`, `open` or `error`.
- * @param {string[]} values
+ * @param {Outcome[]} outcomes
  * @returns {Bar[]}
  */
-export function histogramBars(values) {
+export function histogramBars(outcomes) {
+  const values = outcomes.map(({ value }) => value);
   const numbers = values.map(Number).filter(Number.isFinite);
   const [min = 0, max = -1] = extent(numbers);
   const width = Math.ceil((max - min + 1) / BARS_MAX) || 1;
-  const indicesWhere = (/** @type {(value: string) => boolean} */ fits) =>
-    range(values.length).filter((i) => fits(values[i]));
+  /** @param {(value: string) => boolean} fits */
+  function runsWhere(fits) {
+    const fitting = outcomes.filter(({ value }) => fits(value));
+    return { count: sum(fitting, ({ count }) => count), seeds: fitting.map(({ seed }) => seed) };
+  }
   const bars = range(min, max + 1, width).map((from) => {
     const to = from + width - 1;
     const tick = formatNumber(from) + (width > 1 ? `–${formatNumber(to)}` : '');
-    const runs = indicesWhere((value) => from <= Number(value) && Number(value) <= to);
-    return { value: tick, tick, runs };
+    const runs = runsWhere((value) => from <= Number(value) && Number(value) <= to);
+    return { value: tick, tick, ...runs };
   });
-  const others = [...new Set(values)]
-    .filter((value) => RESULT_SYMBOLS[value] ?? resultLetter(value))
-    .sort();
+  const others = values.filter((value) => RESULT_SYMBOLS[value] ?? resultLetter(value));
   const otherBar = (/** @type {string} */ value) => {
     const tick = value === 'open' ? '∞' : (RESULT_SYMBOLS[value] ?? resultLetter(value));
-    return { value, tick, runs: indicesWhere((result) => result === value) };
+    return { value, tick, ...runsWhere((result) => result === value) };
   };
   return [...bars, ...others.map(otherBar)];
 }
@@ -104,18 +123,18 @@ export function histogramBars(values) {
  * @param {RunOpener} runOpener
  */
 const singleRunLink = (runs, { open }) =>
-  html`<p>${linkButton('watch-run', t('runs-watch'), () => open(scenarioWithSeed(runs, 0)))}</p>`;
+  html`<p>${linkButton('watch-run', t('runs-watch'), () => open(scenarioWithSeed(runs, runs.outcomes[0].seed)))}</p>`;
 
 /**
  * @param {RunSet} runs
  * @param {RunOpener} runOpener
  */
 function histogram(runs, { openedScenario, open }) {
-  const bars = histogramBars(runs.values);
-  const choices = bars.map(({ value, runs: runIndices }) => ({
-    label: t('runs-bar', { result: resultText(runs.fact, value), count: runIndices.length }),
-    isChosen: runIndices.some((index) => scenarioWithSeed(runs, index) === openedScenario),
-    choose: runIndices.length > 0 ? () => open(scenarioWithSeed(runs, runIndices[0])) : null,
+  const bars = histogramBars(runs.outcomes);
+  const choices = bars.map(({ value, count, seeds }) => ({
+    label: t('runs-bar', { result: resultText(runs.fact, value), count }),
+    isChosen: seeds.includes(openedSeed(runs, openedScenario)),
+    choose: count > 0 ? () => open(scenarioWithSeed(runs, seeds[0])) : null,
   }));
   const ticks = bars.map(({ tick }) => tick);
   const half = Math.min(0.46, bars.length / 16);
@@ -123,29 +142,32 @@ function histogram(runs, { openedScenario, open }) {
     rectY(bars, {
       x1: (_, i) => i - half,
       x2: (_, i) => i + half,
-      y: (bar) => bar.runs.length,
-      fill: (bar) => (RESULT_SYMBOLS[bar.value] ? 'var(--violated)' : 'var(--accent)'),
+      y: 'count',
+      fill: ({ value }) =>
+        `var(--${value === 'held' ? 'held' : RESULT_SYMBOLS[value] ? 'violated' : 'accent'})`,
     }),
     ruleY([0]),
   ];
-  const max = Math.max(...bars.map((bar) => bar.runs.length));
+  const max = Math.max(...bars.map(({ count }) => count));
   const y = { label: t('runs-axis'), ticks: Math.min(3, max), tickFormat: 'd' };
   const options = { height: 170, x: discreteScale(ticks, factName(runs.fact)), y, marks };
-  return selectableChart(options, 'runs', t('runs-heading', { count: runs.values.length }), [
-    choices,
-  ]);
+  return selectableChart(options, 'runs', t('runs-heading', { count: runCount(runs) }), [choices]);
 }
 
 /** @param {RunSet} runs */
 function summary(runs) {
   const { formula, share } = runs;
   const [result, meaning] = summaryTexts(runs);
-  const interval =
-    share && t('runs-interval', { low: formatPercent(share.low), high: formatPercent(share.high) });
+  const [low, high] = share
+    ? [share.low, share.high].map((bound) => formatPercent(bound))
+    : (runs.interval ?? []).map(formatDecimal);
+  const interval = low && t('runs-interval', { low, high });
+  const nakamoto = expectedText(runs, formula?.nakamoto_pm ?? null);
   return html`<div class="run-figures">
       <p data-figure="runs" title=${interval ?? nothing}>
         <b>${result}</b> ${meaning}</p>
       ${formula && html`<p data-figure="formula"><b>${expectedText(runs)}</b> ${t('runs-formula')}</p>`}
+      ${nakamoto && html`<p data-figure="nakamoto"><b>${nakamoto}</b> ${t('runs-nakamoto.according')}</p>`}
     </div>`;
 }
 
@@ -153,15 +175,16 @@ const RUN_DISPLAYS = { squares: runSquares, bars: histogram, same: singleRunLink
 
 /**
  * Chooses how to display runs that differ only in their seed. If the chart shows a percentage, each
- * run is normally a square. In other cases the runs form a histogram, unless they all have the same
+ * run is a square, unless there are too many. In other cases the runs form a histogram, unless they all have the same
  * result, which needs only a single link.
  * @param {RunSet} runs
  * @returns {keyof typeof RUN_DISPLAYS}
  */
-export function chooseRunDisplay({ fact, statistic, values }) {
-  const areMany = fact === 'winner' && values.length > WINNER_SQUARES_MAX;
+export function chooseRunDisplay(runs) {
+  const { fact, statistic, values, outcomes } = runs;
+  const areMany = runCount(runs) > (fact === 'winner' ? WINNER_SQUARES_MAX : values.length);
   if (statistic === 'percent' && !areMany) return 'squares';
-  return new Set(values).size > 1 ? 'bars' : 'same';
+  return outcomes.length > 1 ? 'bars' : 'same';
 }
 
 /**
@@ -172,15 +195,14 @@ export function chooseRunDisplay({ fact, statistic, values }) {
  * @param {RunOpener} runOpener
  */
 export function runsPart(title, runs, runOpener) {
-  const { formula, values } = runs;
+  const { formula } = runs;
+  const count = runCount(runs);
   const form = chooseRunDisplay(runs);
-  const isShown = values.some((_, i) => scenarioWithSeed(runs, i) === runOpener.openedScenario);
-  const hint = t(`runs-heading.${isShown && form !== 'same' ? 'shown' : form}`, {
-    count: values.length,
-  });
+  const isShown = openedSeed(runs, runOpener.openedScenario) !== '';
+  const hint = t(`runs-heading.${isShown && form !== 'same' ? 'shown' : form}`, { count });
   return html`<section class="run-set">
-    <p>${title && html`<b>${title}.</b>`} ${values.length > 0 ? hint : nothing}</p>
-    ${values.length > 0 ? RUN_DISPLAYS[form](runs, runOpener) : nothing}
+    <p>${title && html`<b>${title}.</b>`} ${count > 0 ? hint : nothing}</p>
+    ${count > 0 ? RUN_DISPLAYS[form](runs, runOpener) : nothing}
     ${summary(runs)}
     ${formula && html`<p class="quiet small">${t(`runs-formula-${formula.name}.note`)}</p>`}</section>`;
 }

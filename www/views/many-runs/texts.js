@@ -10,17 +10,16 @@ import {
   t,
   tIfDefined,
 } from '../../i18n/index.js';
-import { settingLabel, optionLabel } from '../../store/setting-labels.js';
-import { joinSentences } from '../../ui/events.js';
+import { runCount } from '../../trace/run-count.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */
-/** @import { Axis } from '../../store/algorithm-ui.js' */
+/** @import { ShownAxis } from './plan.js' */
 
 /** The factor that converts the core's per-mille values (suffix `_pm`) to fractions. */
 export const PER_MILLE = 1e-3;
 
 /** @param {number} value */
-const formatDecimal = (value) =>
+export const formatDecimal = (value) =>
   formatNumber(roundKeepingExtremes(value, 1), { maximumFractionDigits: 20 });
 
 /**
@@ -61,51 +60,15 @@ export const quantityName = (fact, marked) =>
   !marked || marked === 'held' ? factName(fact) : resultText(fact, marked);
 
 /**
- * Formats one of the values on an axis, including its unit.
- * @param {Axis} axis
- * @param {number} position
- */
-export function axisValue({ values, unit }, position) {
-  const value = values[position];
-  if (unit === 'share') return formatPercent(value);
-  return unit === 'ms' ? t('name-milliseconds', { ms: value }) : formatNumber(value);
-}
-
-/**
- * Names one combination of settings in a sweep, such as "Generals: 7, traitors: 2".
- * @param {Axis[]} axes
- * @param {number[]} position
+ * Names one point of a chart, such as "Generals: 7, traitors: 2".
+ * @param {ShownAxis[]} axes
+ * @param {number[]} position its index on each axis
  * @returns {string}
  */
 export function cellName(axes, position) {
-  const part = (/** @type {Axis} */ axis, /** @type {number} */ i) =>
-    t('runs-result', { fact: axis.label, value: axisValue(axis, position[i]) });
+  const part = (/** @type {ShownAxis} */ axis, /** @type {number} */ i) =>
+    t('runs-result', { fact: axis.label, value: axis.labels[position[i]] });
   return capitalize(axes.map(part).join(', '));
-}
-
-/**
- * Returns the caption below a chart. It lists the settings in which the chart's runs differ from
- * the displayed run, and the limits that can end them early.
- * @param {import('./plan.js').Plan} plan
- */
-export function settingsText(plan) {
-  const { family, adjusted, settings, faultFreeSettings, leftOut, strategy, placement } = plan;
-  /** @param {string[]} setting */
-  const settingText = ([key, value]) =>
-    t('runs-result', { fact: settingLabel(plan, key), value: optionLabel(plan, key, value) });
-  const strategyLabel = optionLabel(plan, 'strategy', strategy);
-  const labels = leftOut.map((key) => settingLabel(plan, key));
-  /** @type {(id: string, items: string[]) => string | false} */
-  const listText = (id, items) => items.length > 0 && t(id, { settings: items.join('; ') });
-  return joinSentences(
-    ...adjusted.map((key) => t('runs-adjusted', { setting: settingLabel(plan, key), family })),
-    strategy && t('runs-strategy', { who: settingLabel(plan, 'strategy'), does: strategyLabel }),
-    placement && t(`runs-placement.${placement}`),
-    listText('runs-settings', settings.map(settingText)),
-    listText('runs-settings.fault-free', faultFreeSettings.map(settingText)),
-    plan.hasSchedule && t('runs-schedule'),
-    listText('runs-left-out', labels),
-  );
 }
 
 /**
@@ -119,20 +82,26 @@ export function statisticValue({ statistic, share, mean, marked }) {
 }
 
 /**
+ * Counts the runs that have a result.
+ * @param {RunSet} runs
+ * @param {string} result
+ */
+export const resultCount = (runs, result) => runCount(runs, (value) => value === result);
+
+/**
  * Counts the runs whose result is not a number. These runs are left out of the mean.
  * @param {RunSet} runs
  * @returns {number}
  */
-export const nonNumericCount = ({ values }) =>
-  values.filter((value) => isNaN(Number(value))).length;
+export const nonNumericCount = (runs) => runCount(runs, (value) => isNaN(Number(value)));
 
 /**
  * Counts the runs that were cut off before their result was known (their result is `open`).
  * @param {RunSet} runs
  * @returns {number} always 0 unless the chart shows a fraction of runs
  */
-export const inconclusiveRunCount = ({ share, values, marked }) =>
-  share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
+export const inconclusiveRunCount = (runs) =>
+  runs.share && runs.marked !== 'open' ? resultCount(runs, 'open') : 0;
 
 /**
  * Returns true if a percentage ignores the runs that were cut off before they had a result. This is
@@ -148,37 +117,37 @@ export const omitsInconclusiveRuns = ({ fact }) => fact === 'winner';
  * @returns {[string, string]} the formatted number, and a text that says what it measures
  */
 export function summaryTexts(runs) {
-  const { fact, statistic, share, marked, values } = runs;
+  const { fact, statistic, share, marked, outcomes } = runs;
   const figure = statisticValue(runs);
-  if (values.length === 0) return ['', t('runs-none.impossible')];
-  if (values.includes('error')) {
-    const count = values.filter((value) => value === 'error').length;
-    return [t('runs-count', { count, all: values.length }), t('runs-none.error')];
-  }
-  if (figure === null) return ['', resultText(fact, values[0])];
+  const all = runCount(runs);
+  const errors = resultCount(runs, 'error');
+  if (all === 0) return ['', t('runs-none.impossible')];
+  if (errors > 0) return [t('runs-count', { count: errors, all }), t('runs-none.error')];
+  if (figure === null) return ['', resultText(fact, outcomes[0].value)];
   if (share) {
     const result = resultText(fact, marked ?? '');
     const count = inconclusiveRunCount(runs);
     // A lesson's query counts all of its runs.
-    const isOmitted = omitsInconclusiveRuns(runs) && share.of < values.length;
+    const isOmitted = omitsInconclusiveRuns(runs) && share.of < all;
     const meaning = count > 0 ? t('runs-count.open', { result, count, isOmitted }) : result;
     return [t('runs-count', { count: share.count, all: share.of }), meaning];
   }
-  const count = values.length - nonNumericCount(runs);
-  const kind = count < values.length ? 'some' : statistic;
+  const count = all - nonNumericCount(runs);
+  const kind = count < all ? 'some' : statistic;
   return [formatDecimal(figure), t(`runs-statistic.${kind}`, { fact: factName(fact), count })];
 }
 
 /**
  * Formats the result that the theory predicts. Returns an empty string if there is no formula.
  * @param {RunSet} runs
+ * @param {number | null} [thousandths] the prediction, if it is not that of the main formula
  * @returns {string}
  */
-export function expectedText({ formula, statistic }) {
-  if (!formula) return '';
+export function expectedText({ formula, statistic }, thousandths = formula?.mean_pm ?? null) {
+  if (thousandths === null) return '';
   const format = statistic === 'percent' ? formatPercent : formatDecimal;
   // The core rounds to thousandths, and no formula is exactly 0, so 0 means "less than 0.001".
-  return formula.mean_pm === 0 ? `< ${format(PER_MILLE)}` : format(formula.mean_pm * PER_MILLE);
+  return thousandths === 0 ? `< ${format(PER_MILLE)}` : format(thousandths * PER_MILLE);
 }
 
 /**

@@ -1,0 +1,66 @@
+// Writes the caption below a chart. It names every setting in which the chart's runs differ from the
+// displayed run, and the limits that can end them early.
+
+import { t } from '../../i18n/index.js';
+import { variedKeys } from '../../store/chart.js';
+import { optionLabel, settingLabel } from '../../store/setting-labels.js';
+import { decodeValue, parseParams, TOLERANCE_KEYS } from '../../trace/scenario.js';
+import { joinSentences } from '../../ui/events.js';
+import { comparedKeys } from './plan.js';
+
+/** These settings can end a run before its result is known, so the caption always states them. */
+const LIMIT_KEYS = ['until', 'rounds', 'blocks'];
+/** Of a setting that has more values along the axes, only the first and the last are named. */
+const LISTED_VALUES_MAX = 3;
+
+/**
+ * Returns the caption of a chart.
+ * @param {import('./plan.js').Plan} plan
+ */
+export function settingsText({ parsed, chart, sweep, points }) {
+  const varied = variedKeys(chart);
+  const swept = parseParams(sweep.text);
+  const validPoints = points.filter(({ error }) => !error);
+  const label = (/** @type {string} */ key) => settingLabel(parsed, key);
+  const valuesOf = (/** @type {string} */ key) => [
+    ...new Set(validPoints.flatMap(({ values }) => values[key] ?? [])),
+  ];
+  const differs = (/** @type {string} */ key) =>
+    validPoints.some(({ values }) => values[key] !== parsed.values[key]);
+  /** @param {string} key */
+  function valuesText(key) {
+    const all = valuesOf(key).map((value) => optionLabel(parsed, key, decodeValue(value)));
+    return all.length > LISTED_VALUES_MAX ? `${all[0]} … ${all.at(-1)}` : all.join(' / ');
+  }
+
+  const variesFaulty = varied.includes('t');
+  const isResized = variesFaulty || varied.includes('n');
+  const keys = comparedKeys(parsed, validPoints).filter(
+    (key) => !varied.includes(key) && !(variesFaulty && ['strategy', 'faulty'].includes(key)),
+  );
+  const adjusted = keys.filter((key) => isResized && TOLERANCE_KEYS.includes(key) && !swept[key]);
+  const others = keys.filter((key) => !adjusted.includes(key));
+  const leftOut = others.filter((key) => parsed.given.includes(key) && !swept[key] && differs(key));
+  // The default of `until` lies far beyond the other limits.
+  const settings = others.filter(
+    (key) =>
+      valuesOf(key).length > 0 &&
+      (key !== 'until' || swept.until) &&
+      (LIMIT_KEYS.includes(key) || differs(key)),
+  );
+  const settingText = (/** @type {string} */ key) =>
+    t('runs-result', { fact: label(key), value: valuesText(key) });
+  /** @type {(id: string, items: string[]) => string | false} */
+  const listText = (id, items) => items.length > 0 && t(id, { settings: items.join('; ') });
+  return joinSentences(
+    ...adjusted.map((key) => t('runs-adjusted', { setting: label(key), family: parsed.family })),
+    variesFaulty &&
+      !varied.includes('strategy') &&
+      valuesOf('strategy').length > 0 &&
+      t('runs-strategy', { who: label('strategy'), does: valuesText('strategy') }),
+    variesFaulty && t(`runs-placement.${swept.faulty === 'random' ? 'random' : 'last'}`),
+    listText('runs-settings', settings.map(settingText)),
+    Boolean(swept.schedule) && t('runs-schedule'),
+    listText('runs-left-out', leftOut.filter((key) => !settings.includes(key)).map(label)),
+  );
+}
