@@ -71,6 +71,7 @@ function menusOf({ store }) {
 }
 
 const sweepsOf = ({ store }) => planOfState(store.state());
+const strategyIn = (page) => sweepsOf(page).points.at(-1).values.strategy;
 const firstLineOf = ({ store }) => store.state().program.text.split('\n')[0];
 const digestOf = ({ store }) => store.run().report.digest;
 const asArguments = (/** @type {object} */ settings) =>
@@ -205,7 +206,7 @@ test('a menu keeps what the controls have set, and replaces faults of another ki
   assert.match(firstLineOf(page), /n=6 f=1 faults=crash timing=sync problem=agreement$/);
   assert.equal(controlsOf(page).t, '1');
   await page.changeFaultModel({ f: '2', faults: 'byzantine' });
-  assert.deepEqual([menusOf(page).t, sweepsOf(page).strategy], ['2', 'equivocate']);
+  assert.deepEqual([menusOf(page).t, strategyIn(page)], ['2', 'equivocate']);
 });
 
 test('a mistake in the first line is shown, and nothing runs', async () => {
@@ -239,7 +240,7 @@ test('Share and "Many runs" use the text in the editor, with its first line', as
 
 test('"Many runs" tests a program for crashes against crashes', async () => {
   const page = await visit(scenarioWith({ alg: 'program', n: 3, f: 1, py: FIXED }));
-  assert.equal(sweepsOf(page).strategy, 'silent');
+  assert.equal(strategyIn(page), 'silent');
 });
 
 test('the choices of the checker stay with its counterexample, also in a fresh browser', async () => {
