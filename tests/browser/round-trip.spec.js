@@ -170,6 +170,9 @@ for (const [index, [name, tab]] of CASES.entries()) {
     // A click on an edge only offers to remove it, and a link does not keep an unfinished edit.
     if (await page.locator('[data-action=remove-edge]').isVisible())
       await page.keyboard.press('Escape');
+    // The unfolded controls take room from the stage, and a link does not keep an open menu.
+    const unfolded = page.locator('.more-controls[aria-expanded=true]');
+    if (await unfolded.isVisible()) await unfolded.click();
     // At the moment of an edit, the headline confirms that edit, which only its author needs.
     await expect(page.locator('.control-row').first()).not.toHaveAttribute('aria-busy', 'true');
     const track = page.locator('.track[aria-disabled=false]');

@@ -101,6 +101,7 @@ test('the many badges of Raft take one row, and all are printed', async ({ page 
 test('the steps of a counterexample of Raft never break inside a word', async ({ page }) => {
   const py = programIn('alg=raft').replace('me.voted_for in (None, message.sender)', 'True');
   await page.goto(`./#${scenarioWith({ alg: 'program', n: 3, py })}`);
+  await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
   await openView(page, 'code');
   await page.locator('[data-action=check]').click();
   const steps = page.locator('#counterexample .story-text');
