@@ -2,7 +2,7 @@
 // longer than usual.
 
 import { expect, test } from './support/test.js';
-import { addressHas } from './support/header.js';
+import { addressHas, unfoldSettings } from './support/header.js';
 import { slowEngine } from './support/slow-engine.js';
 import { openView } from './support/panel.js';
 
@@ -30,6 +30,7 @@ async function open(page, text, lateMs) {
 async function openSettings(page, text) {
   await open(page, text);
   await page.locator('[data-action=settings]').click();
+  await unfoldSettings(page);
 }
 
 /**
@@ -55,6 +56,21 @@ test('no letter of a title is lost, and no digit of a number @firefox', async ({
   await page.keyboard.press('Enter');
   await expect(page.locator('.run-title')).toHaveText(TITLE);
   await addressHas(page, 'n=10&faulty=3&delay=0.5ms');
+});
+
+test('a field keeps its place and the focus when it gets a value or loses it', async ({ page }) => {
+  await openSettings(page, 'v=2&alg=lottery&n=3&p=0.5');
+  const folded = page.locator('.more-settings');
+  await retype(page, 'loss', '0.25');
+  await expect(folded.locator('#field-loss')).toBeFocused();
+  // Only a random graph uses p, so its field is there only because the link sets it.
+  await retype(page, 'p', '0.75');
+  await expect(folded.locator('#field-p')).toHaveCount(0);
+
+  await page.keyboard.press('Escape');
+  await page.locator('[data-action=settings]').click();
+  await expect(folded.locator('#field-loss')).toHaveCount(0);
+  await expect(page.locator('#field-loss')).toHaveValue('0.25');
 });
 
 test('an error shows what was typed, and a list may have spaces', async ({ page }) => {

@@ -89,6 +89,25 @@ test('a setting shows only beside the choice that it needs', () => {
   assert.ok(shown('v=2&alg=lottery&n=9&t=1&strategy=selfish').includes('gamma'));
 });
 
+test('a setting is hidden if it is overridden, or lacks a faulty node, a client or chance', () => {
+  for (const [key, without, added] of [
+    ['strategy', 'om&n=4', 't=1'],
+    ['strategy', 'om&n=4', 'schedule=corrupt-1-at-5ms'],
+    ['leader', 'lottery&n=4', 't=random'],
+    ['head_start', 'lottery&n=4&strategy=private', 't=1'],
+    ['payments', 'lottery&n=4', 'client=honest'],
+    ['graph_seed', 'lottery&n=4', 'client=honest'],
+    ['graph_seed', 'neighbours&n=9', 'graph=small_world'],
+  ]) {
+    assert.ok(!shown(`v=2&alg=${without}`).includes(key), `${key} in ${without}`);
+    assert.ok(shown(`v=2&alg=${without}&${added}`).includes(key), `${key} with ${added}`);
+  }
+  assert.ok(!shown('v=2&alg=neighbours&n=3&edges=0-1,1-2').includes('graph'));
+  const manual = shown('v=2&alg=lottery&n=4&t=1&draw=manual');
+  for (const key of ['power', 'blocks', 'block_time', 'leader'])
+    assert.ok(!manual.includes(key), key);
+});
+
 test('what a setting needs is a choice that there is', () => {
   const { params } = describe();
   const choices = (/** @type {string} */ key) =>

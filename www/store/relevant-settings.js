@@ -7,6 +7,7 @@
  * it names the values of choices.
  */
 const KEYS_ABOUT_FAULTY = ['strategy', 'leader', 'gamma', 'head_start'];
+const RANDOM_GRAPHS = ['random', 'regular', 'scale_free', 'small_world'];
 
 /**
  * Returns true if a setting can be edited as a field. The algorithm, the Python program and most of
@@ -30,6 +31,12 @@ const mayHaveFaulty = ({ faulty, values, schedule }) =>
   faulty.length > 0 || values.t === 'random' || schedule.some(({ kind }) => kind === 'corrupt');
 
 /**
+ * Whether some links are drawn from `graph_seed`. Those of a client always are.
+ * @param {ParsedScenario} parsed
+ */
+const hasRandomLinks = ({ clients, values }) => clients > 0 || RANDOM_GRAPHS.includes(values.graph);
+
+/**
  * Returns the settings that have an effect on a scenario's run. A setting without effect is
  * included if the scenario sets it, so that the user can remove it.
  * @param {Description} description
@@ -47,7 +54,8 @@ export function relevantParams({ params }, parsed, explicitValues) {
   /** @param {Param} param */
   const hasEffect = ({ key, needs, overridden_by }) =>
     needs.every(([other, choices]) => !hasParam(other) || choices.includes(values[other])) &&
-    !(overridden_by && overridden_by in explicitValues) &&
+    !(overridden_by && explicitValues[overridden_by]) &&
+    (key !== 'graph_seed' || hasRandomLinks(parsed)) &&
     (mayHaveFaulty(parsed) || !KEYS_ABOUT_FAULTY.includes(key));
   return algorithmParams.filter(
     (param) => hasField(param, has_program) && (param.key in explicitValues || hasEffect(param)),

@@ -26,12 +26,22 @@ export async function openExample(page, name) {
 }
 
 /**
+ * Shows the folded fields of All settings.
+ * @param {Page} page
+ */
+export async function unfoldSettings(page) {
+  const fold = page.locator('.more-settings');
+  if ((await fold.getAttribute('open')) === null) await fold.locator('summary').click();
+}
+
+/**
  * Types into fields of All settings, and runs the result.
  * @param {Page} page
  * @param {Record<string, string>} values by key
  */
 export async function runSettings(page, values) {
   await page.locator('[data-action=settings]').click();
+  await unfoldSettings(page);
   for (const [key, value] of Object.entries(values)) await page.fill(`#field-${key}`, value);
   await page.locator('[data-action=run]').click();
   await expect(page.locator('#dialog')).toBeHidden();

@@ -1,6 +1,7 @@
-// The "All settings" dialog shows a field for each setting that the core declares, the scenario as
-// text, and the cost of running it. The fields and the text area edit the same working copy of the
-// scenario, which is kept exactly as typed until the user runs it.
+// The "All settings" dialog shows a field for each setting that has an effect, the scenario as
+// text, and the cost of running it. The common fields come first, and the others are folded. The
+// fields and the text area edit the same working copy of the scenario, which is kept exactly as
+// typed until the user runs it.
 
 import { group } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -20,6 +21,7 @@ import {
   splitList,
   withParams,
 } from '../../trace/scenario.js';
+import { disclosure } from '../../ui/buttons.js';
 import { costCard } from '../../ui/cost.js';
 import { settingLabel, optionLabel } from '../../store/setting-labels.js';
 import { selectOptions } from '../../ui/setting-fields.js';
@@ -39,7 +41,7 @@ import { withInputValue } from '../../ui/view.js';
  *   being edited, without defaults
  * @property {ParsedScenario} parsed
  * @property {InputError[]} errors
- * @property {(changes: Changes) => void} change
+ * @property {(param: Param, value: string) => void} setValue an empty value removes the setting
  */
 
 /**
@@ -72,10 +74,11 @@ function choicesOf(kind, { values }) {
  * @param {SettingsForm} form
  * @param {Param} param
  */
-function field({ explicitValues, parsed, errors, change }, { key, kind }) {
+function field({ explicitValues, parsed, errors, setValue }, param) {
+  const { key, kind } = param;
   const error = errors.find((candidate) => candidate.key === key);
   const defaultValue = decodeValue(parsed.values[key] ?? '');
-  const edit = withInputValue((text) => change({ [key]: text || null }));
+  const edit = withInputValue((text) => setValue(param, text));
   const value = explicitValues[key] ?? defaultValue;
   const label = settingLabel(parsed, key);
   const repeatsLabel = label.toLowerCase().replaceAll(' ', '_') === key;
@@ -96,9 +99,21 @@ function field({ explicitValues, parsed, errors, change }, { key, kind }) {
 }
 
 /**
- * Renders the dialog's fields, in one group for each role that the core gives to settings, such as
- * the network graph. Lit's `repeat` keeps each field's element, and therefore the focus, when other
- * fields appear.
+ * Renders a list of fields. Lit's `repeat` keeps each field's element, and therefore the focus, when
+ * other fields appear.
+ * @param {SettingsForm} form
+ * @param {Param[]} params
+ */
+const fieldList = (form, params) =>
+  repeat(
+    params,
+    ({ key }) => key,
+    (param) => field(form, param),
+  );
+
+/**
+ * Renders fields in one group for each role that the core gives to settings, such as the network
+ * graph.
  * @param {SettingsForm} form
  * @param {Param[]} params
  */
@@ -106,12 +121,8 @@ const fieldGroups = (form, params) =>
   repeat(
     group(params, ({ role }) => role),
     ([role]) => role,
-    ([role, roleParams]) => html`<fieldset><legend><h3>${t(`settings-group.${role}`)}</h3></legend>
-      ${repeat(
-        roleParams,
-        ({ key }) => key,
-        (param) => field(form, param),
-      )}</fieldset>`,
+    ([role, roleParams]) => html`<fieldset class="setting-list">
+      <legend><h3>${t(`settings-group.${role}`)}</h3></legend>${fieldList(form, roleParams)}</fieldset>`,
   );
 
 /**
@@ -148,6 +159,12 @@ export function createSettingsDialog(store, { commands }, redraw) {
    * @type {ParsedScenario | null}
    */
   let parsed = null;
+  /**
+   * For each field that the user has edited since the dialog opened, whether it was a common one.
+   * Such a field neither moves nor vanishes, because it would lose the focus.
+   * @type {Map<string, boolean>}
+   */
+  const editedFields = new Map();
 
   /** @param {string} typedText */
   async function setText(typedText) {
@@ -218,12 +235,31 @@ export function createSettingsDialog(store, { commands }, redraw) {
     const { description } = store.state();
     if (!description || !parsed) return nothing;
     const explicitValues = parseParams(editableText());
-    const params = relevantParams(description, parsed, explicitValues);
-    return fieldGroups({ explicitValues, parsed, errors: preview?.errors ?? [], change }, params);
+    const errors = preview?.errors ?? [];
+    const emptyValues = Object.fromEntries(Array.from(editedFields, ([key]) => [key, '']));
+    const params = relevantParams(description, parsed, { ...emptyValues, ...explicitValues });
+    /** @param {Param} param */
+    const isCommon = ({ key, prominent }) =>
+      editedFields.get(key) ??
+      (prominent || key in explicitValues || errors.some((error) => error.key === key));
+    /** @type {SettingsForm} */
+    const form = {
+      explicitValues,
+      parsed,
+      errors,
+      setValue(param, value) {
+        editedFields.set(param.key, isCommon(param));
+        change({ [param.key]: value || null });
+      },
+    };
+    const folded = params.filter((param) => !isCommon(param));
+    return html`<div class="setting-list">${fieldList(form, params.filter(isCommon))}</div>
+      ${disclosure(t('settings-more'), fieldGroups(form, folded), 'more-settings')}`;
   }
 
   return {
     onOpen() {
+      editedFields.clear();
       commands.loadDescription();
       syncToDisplayedScenario();
     },

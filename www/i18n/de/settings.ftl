@@ -29,6 +29,7 @@ control-examples = Beispiele
 ## All settings.
 
 settings-title = Alle Einstellungen
+settings-more = Weitere Einstellungen
 settings-text = Das Szenario als Text
 settings-repair = Einstellungen ändern
 settings-run = Starten

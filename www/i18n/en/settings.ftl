@@ -28,6 +28,7 @@ control-examples = Examples
 ## All settings.
 
 settings-title = All settings
+settings-more = More settings
 settings-text = The scenario as text
 settings-repair = Change the settings
 settings-run = Run
