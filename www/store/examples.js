@@ -9,8 +9,9 @@ import { memoizeLast } from '../trace/memoize.js';
 import { isSameRunScenario, withParams } from '../trace/scenario.js';
 
 /**
- * Where the header lists an algorithm. Within a group, lower positions come first.
- * @typedef {{ group: string, position?: number }} MenuPlace
+ * Where the header lists an algorithm. Within a group, lower positions come first. If `example`
+ * names an example, the menu has its title and opens it instead of the algorithm's first one.
+ * @typedef {{ group: string, position?: number, example?: string }} MenuPlace
  */
 
 /**

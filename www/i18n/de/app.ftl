@@ -13,6 +13,7 @@ header-algorithm = Algorithmen
 header-others = Weitere Algorithmen
     .short = Weitere
 header-group =
+    .first = Vom Double Spend zur Einigung
     .replication = In der Praxis im Einsatz
     .liars = Tolerieren Lügner
     .crashes = Tolerieren Abstürze und Verluste
