@@ -55,10 +55,10 @@ for (const algorithm of BUILT_IN) {
     await open(page, 'v=2&alg=leader&n=3');
     await openAlgorithm(page, algorithm);
     // Neighbours also have controls for the tie, whom to ask and how liars lie, and generals have
-    // them for signatures and values.
-    const most = { neighbours: 9, om: 8 }[algorithm] ?? 6;
+    // them for signatures and values. The lottery has them for the winners and the head start.
+    const most = { neighbours: 9, om: 8, lottery: 8 }[algorithm] ?? 6;
     if (['neighbours', 'om'].includes(algorithm)) await page.locator('.more-controls').click();
-    const fields = page.locator('[data-control] :is(input, select)');
+    const fields = page.locator('[data-control]:not([hidden]) :is(input, select)');
     for (const end of /** @type {const} */ (['last', 'first'])) {
       // A control can bring another one, so they are counted again after each.
       for (let index = 0; index < (await fields.count()); index++) {
@@ -113,14 +113,21 @@ test('a selfish miner gets its power from a slider, and the keyboard undoes that
   await expect(power).toHaveAttribute('aria-valuetext', /^40\s%$/);
 });
 
-test('Raft is the first of the other algorithms, and its leader crashes in an example', async ({
+test('the other algorithms begin with a client that spends twice, and include Raft with its examples', async ({
   page,
 }) => {
   await open(page, SEVEN);
   await page.getByRole('button', { name: 'More algorithms' }).click();
+  await expect(page.locator('#algorithms button')).toContainText([
+    'Gossip: a client spends twice',
+    'Majority of all nodes',
+    'Ben-Or',
+    'Raft',
+  ]);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await addressHas(page, 'alg=raft');
+  await addressHas(page, 'client=conflicting');
+  await openAlgorithm(page, 'raft');
   await openExample(page, 'raft-leader-crashes');
   await expect(page.locator('#narration')).toContainText('and crashes');
   await expect(page.locator('#examples')).toBeHidden();

@@ -465,3 +465,26 @@ test('the menu of liars has five strategies, and shows another one that a link s
     );
   }
 });
+
+test('choosing the winners removes the settings that conflict with it or lose their effect', async () => {
+  for (const keys of [
+    'power=40,30,30&blocks=3&block_time=2s&until=9s',
+    'network=p2psimpy&gossip=pull&interval=1s&churn=0.1&blocks=2',
+    'draw=slots&winners=2&blocks=2',
+  ])
+    assert.equal(
+      await after(`alg=lottery&n=3&${keys}`, ['draw', 'manual']),
+      'alg=lottery&n=3&draw=manual',
+    );
+  assert.equal(
+    await after('alg=lottery&n=3&draw=manual', ['attacker', 'selfish']),
+    'alg=lottery&n=3&t=1&strategy=selfish&draw=manual',
+  );
+});
+
+test('the head start follows the confirmations down, and leaves with the double spender', async () => {
+  const start = 'alg=lottery&n=3&t=1&strategy=private&draw=manual&confirmations=4&head_start=3';
+  assert.match(await after(start, ['confirmations', '2']), /confirmations=2&head_start=2$/);
+  assert.match(await after(start, ['confirmations', '5']), /head_start=3$/);
+  assert.doesNotMatch(await after(start, ['attacker', 'selfish']), /head_start/);
+});

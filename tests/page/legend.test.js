@@ -48,6 +48,8 @@ for (const [name, { randomScenario }] of Object.entries({ generals, lottery })) 
       const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
       const { errors, parsed } = parse(scenario);
       if (errors.length > 0 || !parsed || parsed.n > NODES_MAX) continue;
+      // A lottery without blocks may have nothing to explain.
+      if (name === 'lottery' && load(scenario).trace.blocks.length === 0) continue;
       assert.deepEqual(needlessEntries(scenario), [], scenario);
     }
   });

@@ -48,8 +48,9 @@
  * @property {Viewpoint} [viewpoint] lets the stage follow one node
  * @property {Clock} [clock] how its time is named and played
  * @property {VerdictNotes} [verdicts] which verdicts matter more or less than they seem to
- * @property {false | { keeps: string[] }} [search] the search for a failing run starts from the
- *   user's faulty nodes and these settings; false if the algorithm can fail even without faults
+ * @property {false | { keeps: string[], isPointless?: (parsed: ParsedScenario) => boolean }} [search]
+ *   the search for a failing run starts from the user's faulty nodes and the settings in `keeps`. It
+ *   is not offered where it is pointless, or if false because the algorithm can fail without faults
  * @property {Views} [views] its own parts of the page
  * @property {Details} [details] additions to the tab "Details"
  * @property {SpacetimeParts} [spacetime] additions to the space-time diagram

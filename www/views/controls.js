@@ -165,7 +165,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
   /** @type {string[]} */
   let phoneControls = [];
   /**
-   * The keys that the scenario set before the user edited it.
+   * The keys that the scenario set before the user edited it, and the controls used since.
    * @type {string[]}
    */
   let openedKeys = [];
@@ -202,6 +202,8 @@ export const mount = defineView(({ store, update }, { commands }) => {
    */
   async function move(shownControl, choice, notice) {
     const { ui, preview } = store.state();
+    // A control must not vanish while it is in use, even if its new value makes it advanced.
+    if (!isExpanded) openedKeys = [...openedKeys, shownControl.name];
     pendingValues.set(shownControl.name, choice(shownControl) ?? shownControl.value);
     await change(
       (parsed) => {

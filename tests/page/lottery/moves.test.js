@@ -4,7 +4,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nothing } from 'lit';
 import { manyRuns } from '../../../www/algorithms/lottery/many-runs.js';
-import { minerMoveButtons, winnerButtons } from '../../../www/algorithms/lottery/moves.js';
+import {
+  fork,
+  minerMoveButtons,
+  pauseAfter,
+  win,
+  winnerButtons,
+} from '../../../www/algorithms/lottery/moves.js';
 import { currentRunAtPlayhead } from '../../../www/store/commands/edits.js';
 import { addFault } from '../../../www/store/fault-schedule.js';
 import { splitNamedMoment } from '../../../www/trace/scenario.js';
@@ -30,6 +36,55 @@ test('a win at the end extends a run that has reached its blocks or its time lim
     assert.equal(run.index.faults.all[0].tick, before.now + 1000);
     assert.ok(now > before.now);
   }
+});
+
+/**
+ * Makes moves as the page does, each at the pause after the one before it.
+ * @param {string} keys of a lottery
+ * @param {import('../../../www/store/fault-schedule.js').Edit[]} moves
+ * @returns {string[]} each block with its parent, such as `2b on 1`
+ */
+function treeAfter(keys, moves) {
+  let moment = endOf(`v=2&alg=lottery&draw=manual&${keys}`);
+  for (const move of moves) {
+    const { text, edit } = move(moment) ?? assert.fail('the move is not offered');
+    moment = endOf(text);
+    moment.now = Number(pauseAfter(moment.run, edit));
+  }
+  const { blocks } = lotteryOf(recordOf(moment.scenario));
+  return blocks.slice(1).map(({ name, chain }) => `${name} on ${chain.at(-2)?.name || 0}`);
+}
+
+test('with chosen winners, a die extends the chain and Fork extends another branch', () => {
+  assert.deepEqual(treeAfter('n=4', [win(0), win(1), fork(2), fork(3), win(1), fork(2), win(2)]), [
+    ...['1 on 0', '2a on 1', '2b on 1', '2c on 1'],
+    ...['3a on 2a', '3b on 2b', '4 on 3b'],
+  ]);
+});
+
+test('each press gives a double spender without a head start one secret block', () => {
+  const keys = 'n=3&t=1&strategy=private&head_start=0';
+  assert.deepEqual(treeAfter(keys, [win(0), win(2), win(2), win(2)]), [
+    '1a on 0',
+    ...['1b on 0', '2 on 1b', '3 on 2'],
+  ]);
+});
+
+test('a move waits for a selfish miner’s answer to the move before it', () => {
+  // With gamma=1, miner 1 adopts the attacker's block as soon as that has arrived.
+  const tree = treeAfter('n=3&t=1&strategy=selfish&gamma=1', [win(2), win(0), win(1)]);
+  assert.deepEqual(tree, ['1a on 0', '1b on 0', '2 on 1a']);
+});
+
+test('Fork is not offered for a secret block, after a later fault, or with chance', () => {
+  for (const keys of [
+    'draw=manual',
+    'draw=manual&schedule=win-1-at-1ms',
+    'draw=manual&t=1&strategy=selfish&schedule=win-2-at-1ms',
+    'draw=manual&schedule=win-0-at-1ms,isolate-2-at-50ms',
+    'until=50ms&schedule=win-0-at-1ms',
+  ])
+    assert.equal(fork(1)(endOf(`v=2&alg=lottery&n=3&${keys}`)), null, keys);
 });
 
 test('in the lesson, nobody wins by chance, however long the student plays', () => {

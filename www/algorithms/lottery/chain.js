@@ -24,7 +24,8 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  * @property {number} miner
  * @property {number} tick
  * @property {boolean} isByAttacker whether the miner was an attacker when it mined the block
- * @property {boolean} isHeadStart whether this is the free block that a double spender starts with
+ * @property {boolean} isHeadStart whether this is one of the free blocks that a double spender starts
+ *   with
  * @property {number | null} winEvent the event `win`, if the schedule chose the block's winner
  * @property {number | null} secretUntil if the block was mined in secret, the tick of its
  *   publication, or Infinity if it stays secret

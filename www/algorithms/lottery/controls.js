@@ -1,4 +1,5 @@
-// Defines the lottery's controls above the stage. They set the miners, the attacker and the timing.
+// Defines the lottery's controls above the stage. They set the miners, the attacker, who picks the
+// winners, and the timing.
 
 import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -12,7 +13,7 @@ import {
   integerStrings,
 } from '../../store/controls.js';
 import { splitList } from '../../trace/scenario.js';
-import { strategyDropDown } from '../../ui/setting-fields.js';
+import { choiceControl, strategyDropDown } from '../../ui/setting-fields.js';
 import { RACING_STRATEGIES } from './moves.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
@@ -100,7 +101,48 @@ function attackerControl(parsed) {
 }
 
 /**
- * The controls for a lottery. Which ones appear depends on the attacker's strategy.
+ * The control that chooses between chance and the user. The core reports the settings that conflict
+ * with `draw=manual` or have no effect then, so they are removed like those of any other control.
+ * @param {ParsedScenario} parsed
+ * @returns {Control}
+ */
+const drawControl = (parsed) => ({
+  ...choiceControl(parsed, 'draw', ['exponential', 'manual']),
+  // An attacker's share takes its place in the row.
+  isAdvanced: parsed.faulty.length > 0 && parsed.values.draw !== 'manual',
+  // A time limit would cut off the blocks that the user adds.
+  changesFor: (draw) => ({ draw, ...(draw === 'manual' && { until: null }) }),
+});
+
+/**
+ * The controls for the merchant's patience and the attacker's head start, which cannot exceed it.
+ * @param {ParsedScenario} parsed
+ * @returns {Control[]}
+ */
+const doubleSpendControls = (parsed) => [
+  {
+    name: 'confirmations',
+    isMain: true,
+    widget: 'stepper',
+    label: t('control-confirmations'),
+    value: parsed.values.confirmations,
+    choices: integerStrings(1, CONFIRMATIONS_MAX),
+    changesFor: (count) => ({
+      confirmations: count,
+      ...(+count < +parsed.values.head_start && { head_start: count }),
+    }),
+  },
+  settingControl(parsed, 'head_start', {
+    isAdvanced: true,
+    widget: 'stepper',
+    label: t('control-head-start'),
+    choices: integerStrings(0, +parsed.values.confirmations),
+  }),
+];
+
+/**
+ * The controls for a lottery. Which ones appear depends on the attacker's strategy, and on who picks
+ * the winners.
  * @param {ParsedScenario} parsed
  * @returns {Control[]}
  */
@@ -109,6 +151,7 @@ export function controls(parsed) {
     nodesMax: Number(MINER_COUNT_CHOICES.at(-1)),
     keepsRoles: true,
   });
+  const { draw, strategy } = parsed.values;
   const hasAttacker = parsed.faulty.length > 0;
   /** @type {Control} */
   const power = {
@@ -127,19 +170,15 @@ export function controls(parsed) {
     choices: BLOCK_TIMES,
     formatValue: durationText,
   });
-  const confirmations = settingControl(parsed, 'confirmations', {
-    isMain: true,
-    widget: 'stepper',
-    label: t('control-confirmations'),
-    choices: integerStrings(1, CONFIRMATIONS_MAX),
-  });
+  const timing = draw === 'manual' ? [] : [blockTime];
   return [
     { ...miners, choices: MINER_COUNT_CHOICES, label: t('control-miners') },
     attackerControl(parsed),
-    ...(hasAttacker && parsed.values.draw !== 'normal' ? [power] : []),
-    // The row has no room for both of these controls. The block time can be left out, because only
-    // its ratio to the delay matters, and the delay has a control.
-    hasAttacker && parsed.values.strategy === 'private' ? confirmations : blockTime,
+    drawControl(parsed),
+    ...(hasAttacker && ['exponential', 'slots'].includes(draw) ? [power] : []),
+    // The row has no room for the block time beside the confirmations. It can be left out, because
+    // only its ratio to the delay matters, and the delay has a control.
+    ...(hasAttacker && strategy === 'private' ? doubleSpendControls(parsed) : timing),
     delayControl(parsed),
   ];
 }

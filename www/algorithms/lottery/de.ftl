@@ -59,6 +59,7 @@ param-lottery-strategy = Angreifer
 control-power = Angreiferanteil
 control-block-time = Blockzeit
 control-confirmations = Bestätigungen
+control-head-start = Vorsprung
 
 ## The tree of blocks. Texts inside a block have room for about ten letters.
 
@@ -89,9 +90,11 @@ lottery-check-others =
        *[other] Mit den Angreifern deines Laufs ließ sich keine Verletzung finden. Deshalb hat die
             Suche andere Miner zu Angreifern gemacht.
     }
+blocks-fork = Fork
 blocks-hint =
     .dice = per Würfel Gewinner wählen
     .win = Einen Block gewinnen lassen
+    .fork = Zugleich mit dem letzten Gewinner gewinnen lassen
     .split = Das Netz hier teilen
     .heal = Das Netz wieder verbinden
 blocks-legend = Die längste Kette gewinnt.
@@ -110,13 +113,15 @@ blocks-legend = Die längste Kette gewinnt.
 blocks-power = { $percent } Rechenleistung
 blocks-miner =
     hat { $share } der Rechenleistung{ $isMining ->
-        [true] , schürft auf { $secret ->
+        [true] , { blocks-miner.tip }
+       *[false] { "" }
+    }
+    .tip =
+        schürft auf { $secret ->
             [true] seinem geheimen Block { $name }
            *[false] Block { $name }
         }
-       *[false] { "" }
-    }
-    .relay = stellt seine Rechenleistung dem Pool zur Verfügung
+    .relay = überlässt das Schürfen seinem Pool
 blocks-share =
     Angreifer schürften { $count } von { $all } { $all ->
         [one] Block
@@ -301,8 +306,7 @@ reason-chain = Er folgt der längsten gültigen Kette, die er kennt. Sie endet m
             [one] Block { $name }
            *[other] { $depth } Blöcke
         }.
-    .relay = Er stellt seine Rechenleistung dem Pool zur Verfügung und leitet Blöcke deshalb nur
-        weiter.
+    .relay = Er leitet Blöcke nur weiter, weil ein anderes Mitglied seines Pools für ihn schürft.
     .own-branch = Allerdings schürft er einen eigenen Zweig, der auf Block { $name } aufbaut.
     .picked = Er schürft noch auf Block { $name }, den er zu Beginn seines aktuellen Versuchs
         gewählt hat.
@@ -325,10 +329,24 @@ reason-merchant = Als Händler lieferte er die Ware zum Zeitpunkt { $time }, als
 ## The Story
 
 story-lottery = Eine Lotterie bestimmt, wer den nächsten Block schürft, und die längste Kette gewinnt.
-    .attacker = { story-lottery.power } Er steuert { $nodes }.
+    .manual = Du bestimmst, wer den nächsten Block schürft, und die längste Kette gewinnt.
+    .attacker = { story-lottery.opening } Er steuert { $nodes }.
     .rivals =
-        { CAPITALIZE($nodes) } sind Angreifer. Zusammen haben sie { $share } der Rechenleistung, aber
-        jeder schürft für sich.
+        { CAPITALIZE($nodes) } sind Angreifer. { $isManual ->
+            [true] Jeder schürft für sich.
+           *[false] Zusammen haben sie { $share } der Rechenleistung, aber jeder schürft für sich.
+        }
+    .opening =
+        { $isManual ->
+            [true] { story-lottery.aim }
+           *[false] { story-lottery.power }
+        }
+    .aim =
+        { $strategy ->
+            [private] Der Angreifer versucht, eine Münze zweimal auszugeben.
+            [selfish] Der Angreifer hält Blöcke zurück, damit andere verwaisen.
+           *[other] In diesem Lauf gibt es einen Angreifer.
+        }
     .power =
         Der Angreifer hat { $share } der Rechenleistung{ $strategy ->
             [private] {" "}und versucht, eine Münze zweimal auszugeben.
@@ -336,7 +354,7 @@ story-lottery = Eine Lotterie bestimmt, wer den nächsten Block schürft, und di
            *[other] {"."}
         }
     .pool =
-        { story-lottery.power } Er steuert einen Pool ({ $nodes }), in dem { $node } für alle
+        { story-lottery.opening } Er steuert einen Pool ({ $nodes }), in dem { $node } für alle
         schürft.
     .luck = Auch wenn alle Annahmen gelten, kann ein Angreifer mit weniger als der Hälfte der
         Rechenleistung Glück haben und gewinnen.
@@ -350,7 +368,11 @@ story-status =
     }.
 story-block = { CAPITALIZE($node) } gewann Block { $name }.
     .secret = { CAPITALIZE($node) } gewann Block { $name } und hielt ihn geheim.
-    .given = { CAPITALIZE($node) } startete mit dem geheimen Block { $name } als Vorsprung.
+    .given =
+        { CAPITALIZE($node) } startete mit { $count ->
+            [one] dem geheimen Block { $name }
+           *[other] { $count } geheimen Blöcken
+        } als Vorsprung.
 story-fork =
     { CAPITALIZE($node) } gewann Block { $name }{ $isUnaware ->
         [true] , bevor er Block { $first } kannte:
@@ -435,13 +457,15 @@ story-chains =
         } geheim.
     .nobody = Es gibt keine { story-honest }en Miner.
     .no-blocks = Es wurde kein Block geschürft.
+    .no-winner = Noch hat niemand einen Block gewonnen. Wähle den ersten Gewinner.
 
 ## The names of settings and of their values
 
-param-draw = Blöcke werden geschürft
-    .exponential = jederzeit
+param-draw = Schürfen
+    .exponential = zu zufälligen Zeiten
     .normal = in normalverteilten Abständen
     .slots = in Zeitfenstern
+    .manual = nur ich wähle die Gewinner
 param-block_time = Blockzeit
 param-power = Rechenleistung
 param-winners = Blöcke je Zeitfenster
@@ -449,6 +473,7 @@ param-leader = Wer schürfen darf
     .any = alle Knoten
     .honest = nur ehrliche Knoten
 param-confirmations = Nötige Bestätigungen
+param-head_start = Vorsprung des Angreifers
 param-gamma = Anteil der Miner, die bei Gleichstand dem Angreifer folgen
 param-blocks = Ende bei Kettenlänge
 
@@ -467,7 +492,8 @@ about-lottery = { core-algorithms.lottery }
         Knoten zu erreichen. Sonst gibt es viele [fork:Forks].
     .assumption-3 = Anders als Bitcoin kennt dieses Modell keine Anpassung der Schwierigkeit, keine
         Merkle-Bäume, keine Transaktions-Outputs und keine Gebühren. Wer den nächsten Block findet,
-        wird ausgelost. Die passende Nonce wird erst danach gesucht.
+        wird ausgelost, sofern du es nicht selbst bestimmst. Die passende Nonce wird erst danach
+        gesucht.
     .step-mine = Ein Knoten schürft einen Block: Er fasst die Zahlungen, die er kennt, in einem
         neuen Block zusammen und hängt ihn an seine Kette an.
     .step-spread = Die Knoten geben den Block weiter. Fehlen einem Knoten frühere Blöcke, fordert er
@@ -488,7 +514,7 @@ question-confirmations = Wie viele Bestätigungen reichen?
         davon, bleibt nach sechs Bestätigungen ein Risiko von weniger als eins zu tausend. Hat er
         die Hälfte, reicht keine Zahl von Bestätigungen. Die Tabelle in Nakamotos Artikel ist eine
         Näherung und kann das Risiko unterschätzen: Bei 30 % der Rechenleistung und 10 Bestätigungen
-        steht dort 4,2 %. Der exakte Wert ist 6,5 % (Rosenfeld). Wie in Bivouac hat der Angreifer
-        bei Rosenfeld einen Block Vorsprung. Bei Nakamoto hat er keinen, gewinnt aber schon, wenn er
-        gleichzieht.
+        steht dort 4,2 %. Der exakte Wert ist 6,5 % (Rosenfeld). Bei Rosenfeld hat der Angreifer
+        einen Block Vorsprung, wie standardmäßig auch in Bivouac. Bei Nakamoto gewinnt er schon, wenn
+        er gleichzieht, was auf dasselbe hinausläuft.
     .see = Einen Double Spend ansehen

@@ -210,7 +210,7 @@ export const PAYMENTS = [
     says: about(
       'about-lottery',
       'This model leaves out Bitcoin’s difficulty adjustment, Merkle trees, transaction outputs and fees',
-      'It draws the miner of the next block at random, and only then searches for a matching nonce',
+      'It draws the miner of the next block at random, unless you choose it, and only then searches for a matching nonce',
     ),
     source: `${NAKAMOTO}, sections 4, 6, 7 and 9, for what is left out`,
   },
@@ -422,8 +422,8 @@ export const PAYMENTS = [
       'It depends on the attacker’s share of the hash power',
       'If the attacker has a tenth, six confirmations reduce the risk to less than one in a thousand',
       'The table in Nakamoto’s paper is an approximation and can understate the risk: for 30 % of the hash power and 10 confirmations, it gives 4.2 %, but the exact result is 6.5 % (Rosenfeld)',
-      'Like Bivouac, Rosenfeld gives the attacker a head start of one block',
-      'Nakamoto gives it no head start, but counts catching up as a win',
+      'Rosenfeld gives the attacker a head start of one block, as Bivouac does by default',
+      'Nakamoto counts a tie as a win, which amounts to the same',
     ),
     source: `${NAKAMOTO}, section 11; ${ROSENFELD}, table 1`,
     always() {

@@ -14,7 +14,7 @@ import { isByzantine, isCrashed } from '../../../views/stage/scene.js';
 import { paymentName } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
 import { ledgerOf } from '../ledger.js';
-import { minersOf } from '../miners.js';
+import { isManual, minersOf } from '../miners.js';
 import { gossipQueries } from '../../gossip/queries.js';
 import { blockBox } from './blocks.js';
 import { LABEL_HEIGHT } from './layout.js';
@@ -46,7 +46,7 @@ export function drawTreeLabels(pen, tree, obstacles) {
     occupiedBoxes.push(...drawConfirmations(pen, tree, purchase));
     drawDoubleSpend(pen, tree, purchase, occupiedBoxes);
   }
-  if (tree.isForked) drawShares(pen, tree, occupiedBoxes);
+  if (tree.isForked && !isManual(tree.scene)) drawShares(pen, tree, occupiedBoxes);
 }
 
 /**
@@ -78,16 +78,15 @@ function drawShares(pen, { scene: { run, now }, blocks, chain, grid, minedTips }
 }
 
 /**
- * Draws the band behind the visible blocks that were mined in secret. During a race, the band's
+ * Lays out the band behind the visible blocks that were mined in secret, if there are any. During a race, the band's
  * label says how far the secret chain is ahead.
- * @param {Pen} pen
  * @param {PlacedTree} tree
  * @param {Box[]} tags the boxes of the tags that the band must also enclose
  */
-export function drawSecretBand(pen, tree, tags) {
+export function layOutSecretBand(tree, tags) {
   const { blocks, lanes, grid } = tree;
   const centers = [...blocks].flatMap(([position, at]) => (lanes.of(position) < 0 ? at : []));
-  if (centers.length === 0) return;
+  if (centers.length === 0) return null;
   const { width: blockWidth, height } = grid.block;
   const [first = 0, last = 0] = extent(centers, ({ x }) => x);
   const [highest = 0, lowest = 0] = extent(centers, ({ y }) => y);
@@ -104,10 +103,22 @@ export function drawSecretBand(pen, tree, tags) {
     width: right - left + 2 * BAND_PADDING,
     height: label.y + LABEL_HEIGHT - top,
   };
+  return { band, label, text };
+}
+
+/**
+ * @param {Pen} pen
+ * @param {PlacedTree} tree
+ * @param {Box[]} tags
+ */
+export function drawSecretBand(pen, tree, tags) {
+  const layout = layOutSecretBand(tree, tags);
+  if (!layout) return;
+  const { band, label, text } = layout;
   addRoundedRect(pen, band, BAND_PADDING).paint('secret-band');
   // The label is at the right end, so that it does not seem to be about a published one.
   if (placeLabel([label], [...tags]))
-    pen.text(text, right, label.y + TEXT_SIZE + 2, 'secret-label');
+    pen.text(text, label.x + label.width, label.y + TEXT_SIZE + 2, 'secret-label');
 }
 
 /**

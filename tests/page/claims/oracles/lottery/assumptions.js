@@ -1,9 +1,10 @@
 // The assumptions of a lottery about computing power, forks and the spread of blocks. A run with a
-// violation states one if and only if it had broken it by then.
+// violation states one if and only if it had broken it by then. If the user chooses all winners,
+// there is neither power nor a block time, so only the last assumption applies.
 
 import { ticksIn } from '../../record.js';
 import { assumptionOracles } from '../shared/story.js';
-import { isIn, lotteryOf, sum } from './lottery.js';
+import { isIn, isManual, lotteryOf, sum } from './lottery.js';
 
 /** @import { RunRecord } from '../../record.js' */
 
@@ -22,11 +23,12 @@ function lacksMajority(run) {
   const [honest, attackers] = [run.correct, run.everChosen].map((nodes) =>
     sum(nodes.map((node) => lotteryOf(run).powers[node])),
   );
-  return run.everChosen.length > 0 && honest <= attackers + 1e-9;
+  return !isManual(run) && run.everChosen.length > 0 && honest <= attackers + 1e-9;
 }
 
 /** @param {RunRecord} run */
 function hasFrequentForks({ settings, nodes }) {
+  if (settings.draw === 'manual') return false;
   if (settings.draw === 'slots' && Number(settings.winners) > 1) return true;
   const gap = ticksOf(settings.block_time) / (settings.draw === 'normal' ? nodes.length : 1);
   return gap < 10 * ticksOf(settings.network === 'ideal' ? settings.delay : P2PSIMPY_DELAY);
@@ -38,6 +40,7 @@ function hasFrequentForks({ settings, nodes }) {
  * @param {RunRecord} run
  */
 function hasLateBlock(run) {
+  if (isManual(run)) return false;
   const { blocks, block } = lotteryOf(run);
   const news = run
     .all('mine', 'arrive')
@@ -54,5 +57,5 @@ export const oracles = assumptionOracles(['lottery'], {
   'Forks must be rare, which requires one winner at a time and an average time between blocks of at least ten times the message delay.':
     hasFrequentForks,
   'Every published block must reach all honest miners within one block interval.': hasLateBlock,
-  'Every winner must be chosen at random.': (run) => run.all('win').length > 0,
+  'Every winner must be chosen at random.': (run) => isManual(run) || run.all('win').length > 0,
 });

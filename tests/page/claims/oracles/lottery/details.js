@@ -100,7 +100,7 @@ const chain = [
     },
   ),
   ofNode(
-    '[It only relays blocks, because it contributes its hash power to the pool.|contributes its hash power to the pool[,|]]',
+    '[It only relays blocks, because another member of its pool mines on its behalf.|leaves the mining to its pool[,|]]',
     ({ lottery, tick, node }) => lottery.pool(tick).indexOf(node) > 0,
   ),
 ];
@@ -163,6 +163,13 @@ const node = [
       run.messages[message].events.some((one) => one.node === id && one.tick > tick);
     return arrived.filter(isUnread).length === count;
   }),
+  ofNode(
+    'mines on {block|its secret block} {block}[,|]',
+    ({ lottery, tick, node: id }, kind, block) =>
+      lottery.mining(tick).includes(id) &&
+      block === lottery.tip(tick, id) &&
+      lottery.isSecret(tick, block) === (kind !== 'block'),
+  ),
   ofNode(
     'has {percent} of the hash power[, mines on {block|its secret block} {block}|][,|]',
     ({ lottery, tick, node: id }, share, kind, block) =>

@@ -30,6 +30,8 @@ export const isIn = (block, tip) => tip.chain[block.height] === block;
 /** @type {(one: Block, other: Block) => Block} the last block that two chains share */
 export const forkOf = (one, other) =>
   /** @type {Block} */ (one.chain.findLast((block) => isIn(block, other)));
+/** @param {RunRecord} run */
+export const isManual = ({ settings }) => settings.draw === 'manual';
 /** @type {(said: number, share: number) => boolean} */
 export const isShare = (said, share) => Math.abs(said - share) < 0.00501;
 
@@ -105,6 +107,7 @@ function powersOf({ nodes, settings, faultyAtStart: faulty }) {
   const given = settings.power?.split(',').map(Number) ?? nodes.map(() => 1);
   const weights = nodes.map((node) => {
     const isFaulty = faulty.includes(node);
+    if (settings.draw === 'manual') return 1;
     if (isFaulty && settings.leader === 'honest') return 0;
     if (given.length === nodes.length) return given[node];
     return isFaulty ? given[0] / faulty.length : (1 - given[0]) / (nodes.length - faulty.length);
@@ -236,14 +239,15 @@ function read(run) {
       return open.filter((one) => one.height === height);
     },
     /**
-     * Whether a block was won in a draw, which ends when its miner's timer fires. The first block of
+     * Whether a block was won in a draw, which ends when its miner's timer fires. The first blocks of
      * an attacker that spends twice may instead be there from the moment at which that miner starts.
      * A miner also wins if the schedule chooses it.
      */
     isWon(one = genesis) {
       if (choiceOf(one)) return true;
       const own = run.changes.filter(({ node }) => node === one.miner);
-      const isFirst = blocks.find(({ miner }) => miner === one.miner) === one;
+      const number = blocks.filter(({ miner }) => miner === one.miner).indexOf(one);
+      const isFirst = number < Number(run.settings.head_start);
       const isAtStart = isFirst && own[0]?.tick === one.tick && isOfAttacker(one);
       return (
         !(isAtStart && run.settings.strategy === 'private') &&
@@ -258,9 +262,14 @@ function read(run) {
     /** Whether the merchant has not shipped, and its chain has a version that pays somebody else. */
     isDiverted: (/** @type {number} */ tick, /** @type {string} */ payment) =>
       !shipment(tick, payment) && (placeOf(head(tick, merchant), payment)?.version ?? 'a') !== 'a',
-    /** The changes of a miner to another branch, each with the chains before and after it. */
-    switches: run.all('reorganise').map(({ tick, row, node, subject }) => {
-      const [old, next] = [headBefore(row, node), block(subject)];
+    /**
+     * The changes of a miner to another branch, each with the chains before and after it. An attacker
+     * that publishes adds its blocks one by one, but in a single step.
+     */
+    switches: run.all('reorganise').map(({ tick, row, node, subject, cause }) => {
+      const added = run.at(tick, 'head').filter((one) => one.node === node && one.row > row);
+      const last = added.findLast((one) => one.cause === cause);
+      const [old, next] = [headBefore(row, node), block(last?.subject ?? subject)];
       return { tick, node, old, next, depth: old.height - forkOf(old, next).height };
     }),
   };

@@ -2,7 +2,7 @@
 
 import { range } from 'd3-array';
 import { colourOf, fact, labels, take } from '../oracle.js';
-import { claim, hasBranches, isShare, lotteryOf, placeOf } from './lottery.js';
+import { claim, hasBranches, isManual, isShare, lotteryOf, placeOf } from './lottery.js';
 import { drawnBlocks, kindOf, kindsOf, purchasesIn } from './tree.js';
 
 /** @import { Mark, Moment } from '../../observe.js' */
@@ -68,9 +68,13 @@ const miners = [
           ? pool(tick).indexOf(node) > 0
           : !said || isShare(Number(said.replace(/ %$/, '')) / 100, share(tick, node));
       expect(isRight, true, said);
-      expect(!said, areEqual && honest.includes(node), `no share at ${node}`);
+      const isCommon = isManual(run)
+        ? pool(tick).indexOf(node) < 1
+        : areEqual && honest.includes(node);
+      expect(!said, isCommon, `no share at ${node}`);
       const dice = panel.filter(({ style }) => /^die(-won)?\./.test(style)).length;
-      const wanted = mining(tick).includes(node) ? Math.max(1, total * share(tick, node)) : 0;
+      const byPower = isManual(run) ? 1 : Math.max(1, total * share(tick, node));
+      const wanted = mining(tick).includes(node) ? byPower : 0;
       expect(Math.abs(dice - wanted) < 0.501, true, `${dice} dice of ${node}`);
     }
   }),
@@ -136,6 +140,19 @@ const miners = [
       expect(shown.join(''), wanted ?? '-'.repeat(shown.length), 'the versions');
     },
   ),
+
+  ...labels('Fork'),
+  fact('only a miner that has not won the latest block can fork it', (moment, run, expect) => {
+    const { mined, mining } = lotteryOf(run);
+    const blocks = mined(moment.tick).slice(1);
+    const latest = blocks.filter(({ tick }) => tick === blocks.at(-1)?.tick);
+    const winners = latest.filter(lotteryOf(run).choiceOf).map(({ miner }) => miner);
+    for (const { data } of moment.pictures.stage.filter(({ text }) => text === 'Fork')) {
+      const node = Number(data.target.replace('fork-', ''));
+      const canFork = winners.length > 0 && !winners.includes(node);
+      expect(isManual(run) && canFork && mining(latest[0].tick).includes(node), true, data.target);
+    }
+  }),
 
   fact('only the newest winner has a star', (moment, run, expect) => {
     const { mined, isWon, choiceOf, mining } = lotteryOf(run);

@@ -45,16 +45,59 @@ function randomNetwork(pick, n) {
  * @param {Pick} pick
  * @param {number} n
  * @param {number} ms about how long the run takes
+ * @param {number} length
  */
-const randomMoves = (pick, n, ms) =>
-  Array.from({ length: pick(0, 0, 0, 1, 3, 8) }, () => {
+const randomMoves = (pick, n, ms, length) =>
+  Array.from({ length }, () => {
     const node = pick(0, n - 1, n - 1, pick(...Array(n).keys()));
     const at = Math.round(ms * pick(0, 0.05, 0.15, 0.25, 0.4, 0.6, 0.8));
     return `${pick('win', 'win', 'publish')}-${node}-at-${at}ms`;
   });
 
+/**
+ * Adds moves to a scenario, before or after the entries of its schedule.
+ * @param {Pick} pick
+ * @param {string} scenario
+ * @param {string[]} moves
+ */
+function withMoves(pick, scenario, moves) {
+  if (moves.length === 0) return scenario;
+  if (!scenario.includes('schedule')) return `${scenario}&schedule=${moves}`;
+  return scenario.replace(/(?<=schedule=)[^&]*/, pick(`$&,${moves}`, `${moves},$&`));
+}
+
+/**
+ * @param {Pick} pick
+ * @param {string} strategy
+ * @param {number} confirmations
+ */
+const randomHeadStart = (pick, strategy, confirmations) =>
+  strategy === 'private'
+    ? `&head_start=${pick(0, 1, 1, Math.min(2, confirmations), confirmations)}`
+    : '';
+
+/**
+ * A run in which the user chooses all winners, some of them at the same time.
+ * @param {Pick} pick
+ */
+function randomManualScenario(pick) {
+  const n = pick(2, 3, 4, 4, 5, 8, pick(1, 10));
+  const strategy = pick(...STRATEGIES);
+  const confirmations = pick(1, 2, 3);
+  const client = strategy === 'private' ? 'honest' : pick('none', 'honest', 'conflicting');
+  const ms = 400;
+  const scenario = [
+    `v=2&alg=lottery&n=${n}&draw=manual&strategy=${strategy}&t=${Math.min(n, pick(0, 1, 1, 2))}`,
+    `&confirmations=${confirmations}&client=${client}`,
+    randomHeadStart(pick, strategy, confirmations),
+    pick('', '', '&delay=60ms', '&gossip=direct', n > 2 ? '&graph=ring' : ''),
+    pick('', randomFaults(pick, { n, ms, values: ['a', 'b'] }).replace(/&churn=[^&]*/, '')),
+  ].join('');
+  return withMoves(pick, scenario, randomMoves(pick, n, ms, pick(0, 2, 5, 9, 16)));
+}
+
 /** @param {Pick} pick */
-export function randomScenario(pick) {
+function randomDrawnScenario(pick) {
   const n = pick(2, 3, 3, 4, 4, 4, 5, 5, 8, 10, pick(1, 1, 6, 42));
   const t = Math.min(n, pick(0, 1, 1, 1, 2, pick(1, 2, n)));
   const strategy = pick(...STRATEGIES);
@@ -75,10 +118,12 @@ export function randomScenario(pick) {
     `crash-${n}-at-${ms / 10}ms`,
     `isolate-0-${n}-at-0ms,heal-at-${ms / 2}ms`,
   );
+  const confirmations = pick(1, 1, 2, 2, 3, 6);
   const own = client !== 'none' && ofClient;
   const scenario = [
     `v=2&alg=lottery&n=${n}&strategy=${strategy}&block_time=${time}ms&blocks=${blocks}`,
-    `&confirmations=${pick(1, 1, 2, 2, 3, 6)}&client=${client}`,
+    `&confirmations=${confirmations}&client=${client}`,
+    randomHeadStart(pick, strategy, confirmations),
     t === 1 ? pick('&t=1', '&t=1', '&faulty=0') : `&t=${t}`,
     client === 'none' ? '' : `&payments=${isLong ? 30 : pick(1, 1, 1, 3)}`,
     ['selfish', 'private', 'honest'].includes(strategy) ? pick('', '&gamma=0.5', '&gamma=1') : '',
@@ -90,8 +135,9 @@ export function randomScenario(pick) {
     // Without a limit, a run in which few blocks spread may take a hundred times as long.
     faults.includes('until') ? '' : `&until=${3 * ms}ms`,
   ].join('');
-  const moves = randomMoves(pick, n, ms);
-  if (moves.length === 0) return scenario;
-  if (!scenario.includes('schedule')) return `${scenario}&schedule=${moves}`;
-  return scenario.replace(/(?<=schedule=)[^&]*/, pick(`$&,${moves}`, `${moves},$&`));
+  return withMoves(pick, scenario, randomMoves(pick, n, ms, pick(0, 0, 0, 1, 3, 8)));
 }
+
+/** @param {Pick} pick */
+export const randomScenario = (pick) =>
+  pick(randomManualScenario, ...Array(4).fill(randomDrawnScenario))(pick);

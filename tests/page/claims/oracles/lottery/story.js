@@ -7,6 +7,7 @@ import {
   forkOf,
   hasFork,
   isIn,
+  isManual,
   isShare,
   isSwitch,
   isValid,
@@ -97,8 +98,32 @@ const start = [
   ...labels('The longest chain wins.'),
   claim(
     'A lottery (proof of work) decides who mines the next block, and the longest chain wins.',
-    ({ run }) => run.all('win').length === 0,
+    ({ run }) => run.all('win').length === 0 && !isManual(run),
   ),
+  claim(
+    'You choose who mines the next block, and the longest chain wins.',
+    ({ run, lottery }) =>
+      isManual(run) &&
+      lottery.blocks.slice(1).every((one) => lottery.choiceOf(one) || !lottery.isWon(one)),
+  ),
+  claim(
+    'The attacker {tries to spend a coin twice|withholds blocks to make other blocks stale}.',
+    ({ run }, aim) =>
+      attackersAtStart(run).length > 0 &&
+      run.settings.strategy === (aim.startsWith('tries') ? 'private' : 'selfish'),
+  ),
+  claim('This run has an attacker.', ({ run }) => attackersAtStart(run).length === 1),
+  claim('Each mines on its own.', ({ lottery }) => lottery.pool(0).length === 0),
+  fact('no hash power is shown if the user chooses the winners', (moment, run, expect) => {
+    if (!isManual(run)) return;
+    const marks = moment.pictures.stage.filter((mark) => mark.text);
+    const texts = [...moment.passages, ...moment.story, ...marks].map(({ text = '' }) => text);
+    expect(
+      texts.filter((text) => /hash power|block time|lucky/i.test(text)),
+      [],
+    );
+    expect(marks.filter(({ text }) => text?.includes('%')).length, 0, 'shares on the stage');
+  }),
   claim('It controls {node}.', ({ run }, node) => areNodes([node], attackersAtStart(run))),
   claim('{nodes} are attackers.', ({ run }, nodes) => areNodes(nodes, attackersAtStart(run))),
   claim(
@@ -155,12 +180,15 @@ const blocks = [
       hasJustWon(context, node, block) && context.lottery.isSecret(context.tick, block),
   ),
   claim(
-    '{node} got a head start with the secret block {block}.',
-    ({ lottery, tick }, node, block) =>
-      block.miner === node &&
-      block.tick === tick &&
-      !lottery.isWon(block) &&
-      lottery.isSecret(tick, block),
+    '{node} got a head start [with the secret block {block}|of {number} secret blocks].',
+    ({ lottery, tick }, node, block, count = 1) => {
+      const given = lottery.blocks.filter((one) => one.miner === node && !lottery.isWon(one));
+      return (
+        given.length === count &&
+        given[0] === (block ?? given[0]) &&
+        given.every((one) => one.tick === tick && lottery.isSecret(tick, one))
+      );
+    },
   ),
   claim(
     '{node} won block {block} {before it had heard of|at the same height as} block {block}, so the chain forked.',
@@ -334,6 +362,11 @@ const end = [
   claim(
     'There are no {honest|correct} miners.',
     ({ run }, word) => finalChains(run, word)?.length === 0,
+  ),
+  claim(
+    'Nobody has won a block yet, so choose the first winner.',
+    ({ run, lottery }) =>
+      isManual(run) && !lottery.blocks.slice(1).some((one) => lottery.isWon(one)),
   ),
   claim('No blocks were mined.', ({ run }) => run.all('mine').length === 0),
   claim(

@@ -7,6 +7,7 @@ import {
   hasBranches,
   idOf,
   isIn,
+  isManual,
   isShare,
   lotteryOf,
   placeOf,
@@ -264,6 +265,13 @@ const blocks = [
       Math.max(...visible.map(({ block }) => block.height)),
       Math.max(...tips.map(({ height }) => height)),
     );
+  }),
+
+  fact('a small tree that the user has built is not folded', (moment, run, expect) => {
+    const { blocks, mined } = lotteryOf(run);
+    // A phone has room for eight columns.
+    if (isManual(run) && blocks.every(({ height }) => height < 8))
+      expect(drawnBlocks(moment, run).length, mined(moment.tick).length);
   }),
 
   fact('a share beside a block is that of the miners that build on it', (moment, run, expect) => {
