@@ -28,6 +28,9 @@ pub(super) fn estimate_message_count(scenario: &Scenario) -> u128 {
 /// mining power sets the pace. The run also lasts at least `confirmations` blocks beyond the last
 /// fault.
 fn estimated_duration(scenario: &Scenario, lottery: &LotteryConfig) -> Tick {
+    if lottery.mining == DrawMode::Manual {
+        return Tick::MAX;
+    }
     let publishes =
         |&node: &NodeId| scenario.is_honest(node) || lottery.strategy == MinerPolicy::Publish;
     let power = |node: NodeId| lottery.power.get(node as usize).copied().unwrap_or(0);

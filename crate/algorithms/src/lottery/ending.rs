@@ -214,9 +214,10 @@ impl<'a> Miners<'a> {
     /// accepted by all, races against the correct nodes that it is connected to.
     pub(super) fn undecided_races(self) -> Vec<Race<'a>> {
         let mut races = Vec::new();
-        if self.all_miners().all(|miner| {
-            miner.attack.private_height() == 0 && miner.attack.published_block().is_none()
-        }) {
+        if self
+            .all_miners()
+            .all(|miner| !miner.has_secret_branch() && miner.attack.published_block().is_none())
+        {
             return races;
         }
         for component in self.active_miner_components() {
@@ -230,7 +231,7 @@ impl<'a> Miners<'a> {
             };
             let public_power = self.effective_power(&component);
             let attackers = component.iter().filter_map(|&node| self.get(node)).filter(|miner| {
-                miner.attack.private_height() > 0
+                miner.has_secret_branch()
                     || miner.attack.published_block().is_some_and(is_contested)
             });
             races.extend(attackers.map(|attacker| Race { attacker, public, public_power }));

@@ -124,30 +124,31 @@ pub(super) fn double_spend_probability(q: f64, n: u32, head_start: u32) -> f64 {
     let (p, depth) = (1.0 - q, f64::from(n));
     // The blocks that the attacker finds before the merchant ships are negative binomial.
     let next = |m: f64| q * (m + depth) / (m + 1.0);
-    catch_up_probability(q, n + 1 - head_start, libm::pow(p, depth), next)
+    catch_up_probability(q, n + 1 - head_start, depth * libm::log(p), next)
 }
 
 /// The same chance as Nakamoto approximates it (2008, section 11), with a Poisson distribution for
 /// the attacker's blocks. He counts a tie as a win, which equals a head start of one.
 fn nakamoto_probability(q: f64, n: u32) -> f64 {
     let mean = f64::from(n) * q / (1.0 - q);
-    catch_up_probability(q, n, libm::exp(-mean), |m| mean / (m + 1.0))
+    catch_up_probability(q, n, -mean, |m| mean / (m + 1.0))
 }
 
 /// The chance that an attacker with share `q` ever gains `needed` blocks, counting those that it
-/// finds before the merchant ships. It finds none with the chance `first`, and the chance of m + 1
-/// is `next(m)` times that of m. With half of the power or more, it always catches up.
-fn catch_up_probability(q: f64, needed: u32, first: f64, next: impl Fn(f64) -> f64) -> f64 {
+/// finds before the merchant ships. It finds none with the chance exp(`log_first`), which may be too
+/// small for an `f64`, and the chance of m + 1 is `next(m)` times that of m. With half of the power
+/// or more, it always catches up.
+fn catch_up_probability(q: f64, needed: u32, log_first: f64, next: impl Fn(f64) -> f64) -> f64 {
     if q >= 0.5 {
         return 1.0;
     }
-    let mut chance = first;
+    let mut log_chance = log_first;
     let mut fails = 0.0;
     for m in 0..needed {
-        fails += chance * (1.0 - libm::pow(q / (1.0 - q), (needed - m).into()));
-        chance *= next(m.into());
+        fails += libm::exp(log_chance) * (1.0 - libm::pow(q / (1.0 - q), (needed - m).into()));
+        log_chance += libm::log(next(m.into()));
     }
-    1.0 - fails
+    (1.0 - fails).max(0.0)
 }
 
 /// The share of the blocks that a selfish miner with share `alpha` of the power gets, if `gamma` of

@@ -85,8 +85,12 @@ pub(super) struct LotteryConfig {
 }
 
 impl LotteryConfig {
-    /// The default of `until` for a run with this schedule.
+    /// The default of `until` for a run with this schedule. With `draw=manual`, a run needs no
+    /// limit, because it comes to rest.
     pub(super) fn time_limit(&self, schedule: &[ScheduleEntry]) -> Tick {
+        if self.mining == DrawMode::Manual {
+            return Tick::MAX;
+        }
         (TIME_LIMIT_FACTOR * Tick::from(self.blocks))
             .saturating_mul(self.block_time)
             .saturating_add(schedule::last_tick(schedule))
@@ -234,10 +238,11 @@ fn check_comes_to_rest(reader: &mut ParamReader) {
     if reader.choice("network") == P2PSIMPY {
         reader.reject_value("network", Allowed::Either { one: "network=p2psimpy", other });
     }
-    if GossipVariant::from_name(reader.choice("gossip")).is_periodic() {
-        reader.reject_value("gossip", Allowed::Either { one: "gossip", other });
+    let gossip = reader.choice("gossip");
+    if GossipVariant::from_name(gossip).is_periodic() {
+        reader.reject_value("gossip", Allowed::Either { one: gossip, other });
     }
-    if reader.settings.has("churn") {
+    if reader.settings.share("churn").is_some_and(|share| share > 0) {
         reader.reject_value("churn", Allowed::Either { one: "churn", other });
     }
 }
