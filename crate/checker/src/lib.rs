@@ -305,6 +305,7 @@ impl Checker {
                     case.inputs.iter().map(|&it| orders.name(it).into()).collect(),
                 ),
             };
+            settings.remove("counts");
             settings.set("inputs", inputs);
         }
         settings

@@ -67,7 +67,8 @@ pub(crate) fn draw_fault_free_case(checker: &Checker, run: u32) -> Case {
     let mut random = Random::of_run(base.seed, run, Stream::Inputs);
     let base_inputs: Vec<Value> = base.inputs.iter().copied().take(base.n as usize).collect();
     let values: Vec<Value> = (0..base.values).map(Value).collect();
-    let inputs = if base.settings.string("inputs").is_some_and(|text| text == SHUFFLED_KEYWORD) {
+    let is_shuffled = base.settings.string("inputs").is_some_and(|text| text == SHUFFLED_KEYWORD);
+    let inputs = if is_shuffled || base.settings.has("counts") {
         random.shuffled(base_inputs)
     } else if base.settings.has("inputs") {
         base_inputs

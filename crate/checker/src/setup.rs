@@ -135,6 +135,11 @@ fn fault_keys(settings: &Settings) -> impl Iterator<Item = &'static str> {
     faults.map(|param| param.key).filter(|key| settings.has(key))
 }
 
+/// Whether only the schedule makes blocks. The checker's runs would then have none to judge.
+fn is_drawn_by_hand(settings: &Settings) -> bool {
+    settings.choice("draw") == Some("manual")
+}
+
 /// The nodes that are Byzantine in all runs of a check, and stay so in its counterexample. A check
 /// of a built-in algorithm can name them in `faulty`; otherwise there are none.
 fn fixed_byzantine(scenario: &Scenario) -> &[NodeId] {
@@ -161,6 +166,9 @@ fn base_scenario(scenario: &Scenario) -> Result<Scenario, Errors> {
     let is_count = !settings.has("t") || settings.int("t").is_some();
     if let Some(key) = fault_keys(&settings).next().or((!is_count).then_some("t")) {
         return refuse(&settings, key, Allowed::Unchosen);
+    }
+    if is_drawn_by_hand(&settings) {
+        return refuse(&settings, "draw", Allowed::Nothing);
     }
     let is_election =
         settings.choice("problem") == Some("election") && scenario.named_values.is_none();
@@ -371,6 +379,9 @@ pub fn of_run(run: &Scenario) -> String {
     settings.set("t_max", ParamValue::Int(run.faulty.len() as u64));
     for key in fault_keys(&run.settings).chain(["t", "strategy", "title"]) {
         settings.remove(key);
+    }
+    if is_drawn_by_hand(&settings) {
+        settings.remove("draw");
     }
     settings.canonical_text()
 }
