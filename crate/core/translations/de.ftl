@@ -507,7 +507,7 @@ core-help =
     .p = Die Wahrscheinlichkeit, dass zwei beliebige Knoten verbunden sind. In einem
         Small-World-Netz ist es die Wahrscheinlichkeit, dass eine Kante umgelegt wird.
     .degree = Wie viele Nachbarn jeder Knoten hat. In einem skalenfreien Netz oder einem
-        Small-World-Netz ist es der Durchschnitt, der gerade sein muss.
+        Small-World-Netz muss die Zahl gerade sein und ist ungefähr der Durchschnitt.
     .edges = Die Knotenpaare, die miteinander verbunden sind, etwa „0-1,1-2“. Diese Angabe ersetzt
         „graph“.
     .graph_seed = Der Seed, mit dem ein zufälliger Graph erzeugt wird.

@@ -205,8 +205,8 @@ fn shares_notice(scenario: &Scenario) -> Option<Notice> {
     let ParamValue::Weights(weights) = &shares else { return None };
     let are_counts = weights.iter().all(|weight| weight.is_multiple_of(MILLION))
         && weights.iter().sum::<u64>() == u64::from(scenario.n) * MILLION;
-    (are_counts && !settings.has("inputs"))
-        .then(|| Notice::SharesLikeCounts { got: shares.to_display_text() })
+    let is_random = !settings.has("inputs") && weights.iter().filter(|&&it| it > 0).count() > 1;
+    (are_counts && is_random).then(|| Notice::SharesLikeCounts { got: shares.to_display_text() })
 }
 
 /// A notice for each given setting that has no effect, because another setting that it needs is

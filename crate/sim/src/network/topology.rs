@@ -54,8 +54,22 @@ impl GraphBuilder {
 
     /// Removes an edge, if it exists.
     fn disconnect(&mut self, (one, other): Edge) {
-        self.neighbours[one as usize].retain(|&node| node != other);
-        self.neighbours[other as usize].retain(|&node| node != one);
+        for (from, to) in [(one, other), (other, one)] {
+            if let Ok(index) = self.index(from, to) {
+                self.neighbours[from as usize].remove(index);
+            }
+        }
+    }
+
+    /// Draws one of the other nodes that are not linked to `node`, if there is any.
+    fn draw_unlinked(&self, node: NodeId, stream: &mut Stream) -> Option<NodeId> {
+        let linked = &self.neighbours[node as usize];
+        let count = (self.neighbours.len() - 1 - linked.len()) as u64;
+        let rank = (count > 0).then(|| stream.below(count))? as u32;
+        let nth_unlinked = |rank: u32| {
+            rank + linked.iter().zip(rank..).take_while(|&(&id, next)| id <= next).count() as u32
+        };
+        Some(nth_unlinked(rank + u32::from(nth_unlinked(rank) >= node)))
     }
 }
 
@@ -174,14 +188,10 @@ fn build_small_world(n: u32, reach: u32, p: u64, stream: &mut Stream) -> GraphBu
     let ring = || (1..=reach).flat_map(|step| (0..n).map(move |node| (node, (node + step) % n)));
     let mut graph = GraphBuilder::from_edges(n, &mut ring());
     for (node, far_end) in ring() {
-        let has_free_end = graph.neighbours[node as usize].len() + 1 < n as usize;
-        if stream.below(MILLION) < p && has_free_end {
-            loop {
-                let target = stream.below(n.into()) as NodeId;
-                if target != node && graph.connect((node, target)) {
-                    break;
-                }
-            }
+        if stream.below(MILLION) < p
+            && let Some(target) = graph.draw_unlinked(node, stream)
+        {
+            graph.connect((node, target));
             graph.disconnect((node, far_end));
         }
     }
