@@ -8,11 +8,12 @@ use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::table::{Destination, Each, TableWriter};
 use crate::threads::Threads;
 use crate::{progress, texts};
-use bivouac::scenario::{Pairs, unescape};
+use bivouac::scenario::{Allowed, Pairs, ParamType, unescape};
 use bivouac::sweep::{
-    Cell, Columns, DURATION_MEASURE, Grid, SeedBlock, Share, run_block, run_block_in_engine,
+    Cell, Columns, DURATION_MEASURE, Grid, SEEDS_MAX, SeedBlock, Share, run_block,
+    run_block_in_engine,
 };
-use bivouac::{Notice, REGISTRY, Scenario, Source, plain_text, preview};
+use bivouac::{InputError, Notice, REGISTRY, Scenario, Source, plain_text, preview};
 use clap::builder::ArgPredicate;
 use rayon::prelude::*;
 use serde_json::json;
@@ -113,21 +114,19 @@ impl Sweep {
             if link.has("against") && arguments.vary.is_empty() { link } else { Pairs::default() };
         let value = |key| chart.get(key).map(|raw| unescape(raw).unwrap_or_else(|| raw.into()));
         let linked_axes = ["and", "against"].into_iter().filter_map(value);
+        let allowed = Allowed::Type(ParamType::Int { min: 1, max: SEEDS_MAX });
         let runs = value("runs").map(|runs| {
-            runs.parse().map_err(|_| Error::Usage(format!("runs: “{runs}” is not a whole number.")))
+            let number = runs.parse().ok().filter(|number| (1..=SEEDS_MAX).contains(number));
+            number.ok_or_else(|| InputError::bad_value("runs", &runs, allowed))
         });
         // `with` has the settings in which the chart's runs differ from the link's run. An empty
         // value removes a setting.
         let changes = Pairs::of(&value("with").unwrap_or_default())
             .without(|key, _| arguments.input.sets(key));
-        let changed = input::with_settings(&text, &changes.to_string());
+        let text = input::with_settings(&text, &changes.to_string());
         let is_removed = |key: &str, _: &str| changes.get(key) == Some("");
         Ok(Self {
-            text: if changed == text {
-                text
-            } else {
-                Pairs::of(&changed).without(is_removed).to_string()
-            },
+            text: Pairs::of(&text).without(is_removed).to_string(),
             axes: arguments.vary.iter().cloned().chain(linked_axes).collect(),
             seeds: arguments.seeds.map(Ok).or(runs).unwrap_or(Ok(DEFAULT_SEEDS))?,
         })

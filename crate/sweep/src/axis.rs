@@ -4,7 +4,8 @@ use crate::grid::{CELL_LIMIT, CELLS_MAX};
 use bivouac_protocol::Registry;
 use bivouac_protocol::rewriting::is_constant;
 use bivouac_scenario::units::{millionths_text, parse_duration, parse_millionths, time_text};
-use bivouac_scenario::{Allowed, InputError};
+use bivouac_scenario::{Allowed, InputError, ParamType};
+use bivouac_sim::MILLION;
 
 /// One dimension of a sweep: one or more keys that vary together, and the list of values that they
 /// take.
@@ -36,8 +37,12 @@ impl Axis {
         {
             return Err(invalid());
         }
+        let mut params = registry.params.all().iter();
+        let counts_nodes =
+            params.any(|it| it.key == keys[0] && matches!(it.kind, ParamType::Count { .. }));
+        let decimals = if counts_nodes { SHARES_OF_NODES } else { DECIMALS };
         let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
-            Some((low, rest)) => expand_range(low, rest)
+            Some((low, rest)) => expand_range(low, rest, decimals)
                 .map_err(|allowed| InputError::bad_value("vary", text, allowed))?,
             None => split_outside_brackets(values, ',').ok_or_else(invalid)?,
         };
@@ -93,6 +98,11 @@ type Notation = (fn(&str) -> Option<u64>, fn(u64) -> String);
 
 const INTEGERS: Notation = (|text| text.parse().ok(), |number| number.to_string());
 const DECIMALS: Notation = (parse_millionths, millionths_text);
+/// Here `1.0` keeps its point, because `t=1.0` means all nodes and `t=1` one node.
+const SHARES_OF_NODES: Notation = (parse_millionths, |millionths| {
+    let is_whole = millionths > 0 && millionths.is_multiple_of(MILLION);
+    millionths_text(millionths) + if is_whole { ".0" } else { "" }
+});
 /// Percentages keep their sign, because `t=100%` and `t=1` differ.
 const PERCENTAGES: Notation = (
     |text| parse_millionths(text.strip_suffix('%').unwrap_or(text).trim_end()),
@@ -103,13 +113,13 @@ const TIMES: Notation =
 
 /// Lists the values from `low` up to the end in `rest`, which is `high` or `high:step`. The end is
 /// included if a step hits it. Only integers may omit the step.
-fn expand_range(low: &str, rest: &str) -> Result<Vec<String>, Allowed> {
+fn expand_range(low: &str, rest: &str, decimals: Notation) -> Result<Vec<String>, Allowed> {
     let (high, step) = rest.split_once(':').unwrap_or((rest, "1"));
     let parts = [low, high, step].map(str::trim);
     let notations: &[Notation] = match parts {
         _ if !rest.contains(':') => &[INTEGERS],
         _ if parts.iter().all(|part| *part == "0" || part.ends_with('%')) => &[PERCENTAGES],
-        _ => &[INTEGERS, DECIMALS, TIMES],
+        _ => &[INTEGERS, decimals, TIMES],
     };
     let read = |&(read, write): &Notation| {
         let [low, high, step] = parts.map(read);
@@ -137,6 +147,8 @@ mod tests {
             ("power=0.1..0.3:0.05", "0.1 0.15 0.2 0.25 0.3"),
             ("loss=0..1:0.3", "0 0.3 0.6 0.9"),
             ("t=0..100%:50%", "0% 50% 100%"),
+            ("t=0..1:0.5", "0 0.5 1.0"),
+            ("loss=0..1:0.5", "0 0.5 1"),
             ("loss=0.1..20%:5%", "0.1 0.15 0.2"),
             ("delay=500ms..1.5s:0.5s", "500ms 1s 1.5s"),
             ("until=0..2ms:1ms", "0ms 1ms 2ms"),

@@ -185,7 +185,9 @@ pub fn chart_table(
 ) -> Result<Vec<Vec<String>>, InputError> {
     let grid = Grid::new(registry, text, axes, 1)?;
     let sums: Vec<Sums> = totals.chunks(1).map(|text| Totals::from_texts(text).sums).collect();
-    let rows = build_rows(&grid, &sums);
+    let mut rows = build_rows(&grid, &sums);
+    // Like an interrupted sweep, a stopped chart has no rows for the points that it has not reached.
+    rows.retain(|row| row.runs + row.refused > 0);
     let columns = Columns::of(&grid, &rows);
     Ok(std::iter::once(columns.names()).chain(rows.iter().map(|row| columns.fields(row))).collect())
 }

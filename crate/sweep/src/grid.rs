@@ -66,9 +66,10 @@ pub struct SeedBlock {
 
 /// The number of runs in one unit of work (`SeedBlock`) of a sweep.
 const RUNS_PER_BLOCK: u64 = 64;
-/// The maximum number of combinations of settings in a sweep, and of seeds for each combination.
+/// The maximum number of combinations of settings in a sweep.
 pub(crate) const CELLS_MAX: usize = 1_000_000;
-const SEEDS_MAX: u64 = 1_000_000_000;
+/// The maximum number of runs for each combination of settings.
+pub const SEEDS_MAX: u64 = 1_000_000_000;
 pub(crate) const CELL_LIMIT: Allowed = Allowed::Entries { max: CELLS_MAX };
 
 impl Grid {

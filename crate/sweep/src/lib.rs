@@ -17,7 +17,7 @@ pub use axis::Axis;
 pub use bivouac_protocol::run_result::RunResult;
 pub use chart::{ChartError, ChartGrid, ChartPoint, Totals, chart_table};
 pub use columns::{Columns, DISTRIBUTION_SUFFIXES, SHARE_SUFFIXES};
-pub use grid::{Cell, Grid, SeedBlock};
+pub use grid::{Cell, Grid, SEEDS_MAX, SeedBlock};
 pub use sample::{
     ERROR_PLACEHOLDER, RunSet, look_up_result, missing_result, result_with, sample, sample_by,
 };

@@ -238,7 +238,9 @@ pub fn look_up_result(
         "rounds" => Some(result.rounds.to_string()),
         "messages" => Some(result.sent.to_string()),
         _ if name == DURATION_MEASURE.name => {
-            result.duration.map(|ticks| rounded_milliseconds(ticks).to_string())
+            // A sweep has moved the duration to the measures.
+            let swept = result.measures.get(name).copied();
+            result.duration.map(rounded_milliseconds).or(swept).map(|it| it.to_string())
         }
         _ => {
             let declared = registry.measures.iter().find(|it| it.name == name);
