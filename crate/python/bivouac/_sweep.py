@@ -1,8 +1,10 @@
 """`sweep`: many runs as a table, computed on this machine or with an executor."""
 
+import contextlib
 import io
 import json
 import os
+import re
 import tempfile
 from collections.abc import Mapping
 from concurrent.futures import Executor, as_completed
@@ -17,13 +19,16 @@ from ._settings import is_edge_map, is_graph, options, text, words
 from ._source import is_program_file
 from ._values import is_list
 
+# A range in the syntax of `--vary`, such as "4..16" or "10ms..1s:10ms".
+RANGE = re.compile(r"[\d.]+[a-z% ]*\.\.[\d.a-z%: ]+")
+
 
 def sweep(
     scenario=None,
     /,
     *,
     vary=None,
-    seeds=100,
+    seeds=None,
     duration=False,
     threads=None,
     executor: Executor | None = None,
@@ -35,6 +40,9 @@ def sweep(
 
     `vary` maps keys to their values, as in {"n": range(4, 17), "loss": [0, 0.05]}, and every
     combination is run. Keys that vary together form a tuple, as in {("n", "t"): [(4, 1), (7, 2)]}.
+    A text such as "10ms..1s:10ms" is a range with a step. The default of `seeds` is 100, or the
+    number in a link to a chart.
+
     The table has one row per run, with the varied keys, the seed, the verdicts and the measures.
 
     The algorithms om, majority and neighbours only have the column `duration_ms` with
@@ -67,7 +75,10 @@ def sweep(
         # Show shares and paths as the caller gave them, or as strings if their types differ.
         scalars = [it for it in values if not (is_list(it) or is_edge_map(key, it))]
         labels = {text(key, value): value for value in scalars}
-        if key in table and not all(label.isdecimal() for label in labels):
+        if _is_range(values):
+            with contextlib.suppress(ValueError):
+                table[key] = pandas.to_numeric(table[key].astype(object))
+        elif key in table and not all(label.isdecimal() for label in labels):
             column = table[key].astype(object).map(lambda it, by=labels: by.get(it, it))
             table[key] = column.astype(str) if column.dtype == object else column
     return table
@@ -102,8 +113,15 @@ def _with_graphs(axis):
     return axis
 
 
+def _is_range(values):
+    return len(values) == 1 and isinstance(values[0], str) and RANGE.fullmatch(values[0])
+
+
 def _vary_option(axis):
     """Formats an axis as a `--vary` option. Brackets let a value contain commas and hyphens."""
+    (key, values), *others = axis.items()
+    if _is_range(values) and not others:
+        return f"--vary={key}={values[0]}"
     texts = [[f"[{text(key, it)}]" for it in row] for key, row in axis.items()]
     cells = ",".join("-".join(cell) for cell in zip(*texts, strict=True))
     return f"--vary={'-'.join(axis)}={cells}"

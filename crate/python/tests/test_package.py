@@ -175,6 +175,25 @@ class Settings(unittest.TestCase):
             with self.assertRaisesRegex((TypeError, ValueError), message):
                 bivouac.sweep("om", **wrong)
 
+    def test_a_sweep_takes_a_range_with_a_step_or_the_chart_of_a_link(self):
+        vary = {"loss": "0.1..0.3:0.1", "delay": "10ms..1s:990ms", "n": "4..8:3"}
+        lists = {"loss": [0.1, 0.2, 0.3], "delay": ["10ms", "1s"], "n": [4, 7]}
+        ranged, listed = (bivouac.sweep("om", vary=it, seeds=2) for it in [vary, lists])
+        self.assertEqual(ranged.to_dict("list"), listed.to_dict("list"))
+        chart = bivouac.sweep("v=2&alg=om&n=4&against=t%3D0..1&runs=3")
+        self.assertEqual(chart.t.tolist(), [0, 0, 0, 1, 1, 1])
+
+    def test_counts_noise_and_the_settings_of_a_directed_lottery(self):
+        vote = {"n": 9, "graph": "torus", "noise": 0.05, "rounds": 3}
+        run = bivouac.run("neighbours", counts=[5, 4], **vote)
+        self.assertEqual((run.verdict["convergence"], run.rounds), ("open", 3))
+        table = bivouac.sweep("neighbours", vary={"counts": [0, 9]}, seeds=1, **vote)
+        self.assertEqual(table.winner.tolist(), ["b", "a"])
+        attack = {"t": 1, "strategy": "private", "confirmations": 2, "head_start": 2}
+        wins = ["win-0-at-1s", "win-1-at-2s", "win-3-at-3s"]
+        run = bivouac.run("lottery", draw="manual", schedule=wins, **attack)
+        self.assertEqual((run.measures["shipped_lost"], run.measures["faulty_pm"]), (1, 1000))
+
     def test_a_list_that_varies_keeps_its_commas_and_a_run_has_its_duration(self):
         table = bivouac.sweep("lottery", n=2, blocks=2, vary={"power": [[90, 10]]}, seeds=1)
         self.assertEqual(table.power.tolist(), ["90,10"])
@@ -285,6 +304,40 @@ class Settings(unittest.TestCase):
     def test_the_version_is_that_of_the_project(self):
         project = tomllib.loads((README.parents[2] / "Cargo.toml").read_text())
         self.assertEqual(bivouac.__version__, project["workspace"]["package"]["version"])
+
+
+class GraphsOfNeighbours(unittest.TestCase):
+    """Bivouac's graphs are those of networkx, or come from the same distribution."""
+
+    def graph(self, **settings):
+        trace = bivouac.run("neighbours", rounds=1, update="sync", **settings).trace
+        sent = trace[trace.kind == "send"]
+        return networkx.Graph(zip(sent.node, sent.peer, strict=True))
+
+    def test_a_torus_is_a_periodic_grid(self):
+        grid = networkx.grid_2d_graph(4, 5, periodic=True)
+        numbered = networkx.convert_node_labels_to_integers(grid, ordering="sorted")
+        self.assertTrue(networkx.utils.graphs_equal(self.graph(n=20, graph="torus"), numbered))
+
+    @slow
+    def test_random_graphs_have_the_same_degrees_and_clustering(self):
+        def features(graph):
+            degrees = [degree for _, degree in graph.degree]
+            low = degrees.count(3)
+            return sum(degrees), numpy.std(degrees), low, networkx.average_clustering(graph)
+
+        count = 300 if os.environ["TEST_LEVEL"] == "long" else 12
+        for settings, generate, arguments in [
+            ({"graph": "scale_free"}, networkx.barabasi_albert_graph, (120, 3)),
+            ({"graph": "small_world"}, networkx.watts_strogatz_graph, (120, 6, 0.1)),
+            ({"graph": "small_world", "p": 0.7}, networkx.watts_strogatz_graph, (120, 6, 0.7)),
+        ]:
+            graphs = [self.graph(n=120, degree=6, seed=it, **settings) for it in range(count)]
+            ours = numpy.array([features(graph) for graph in graphs])
+            theirs = numpy.array([features(generate(*arguments, it)) for it in range(4 * count)])
+            error = numpy.sqrt(ours.var(0, ddof=1) / count + theirs.var(0, ddof=1) / (4 * count))
+            means = ours.mean(0), theirs.mean(0)
+            self.assertTrue(all(abs(means[0] - means[1]) <= 4 * error), (settings, means))
 
 
 class LongWork(unittest.TestCase):
