@@ -67,7 +67,7 @@ fn no_crate_of_the_visualization_depends_on_a_crate_for_python_programs() {
 fn parameters_and_records_import_nothing_from_nodes_attacks_or_evaluations() {
     let basics = [
         ("generals", &["ties", "values", "params"][..]),
-        ("neighbours", &["ties", "params", "vote_counts", "records"]),
+        ("neighbours", &["ties", "noise", "params", "vote_counts", "records"]),
         ("lottery", &["params", "records"]),
     ];
     for (algorithm, order) in basics {

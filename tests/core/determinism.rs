@@ -141,6 +141,8 @@ fn an_estimate_is_near_what_is_sent() {
         "alg=gossip&n=50&gossip=flood",
         "alg=gossip&n=128",
         "alg=ben-or&n=60&t=5",
+        "alg=neighbours&n=25&noise=0.1",
+        "alg=lottery&n=9&draw=manual&client=honest&payments=300&schedule=win-0-at-1s",
     ];
     let texts = scenarios().into_values();
     for text in texts.chain(others.map(String::from)) {

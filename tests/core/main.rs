@@ -9,6 +9,7 @@ mod determinism;
 mod faults;
 mod generals;
 mod gossip;
+mod graphs;
 mod lottery;
 mod metamorphic;
 mod minimal_protocol;

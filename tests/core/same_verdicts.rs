@@ -27,7 +27,7 @@ const BUILT_IN: [&str; 8] = [
     "alg=om&n=4&t=2&m=1",
     "alg=sm&n=4&t=2&m=1",
     "alg=majority&n=5&t=2&stop=decided&rounds=20",
-    "alg=neighbours&n=8&graph=random&graph_seed=1&t=2&rounds=20",
+    "alg=neighbours&n=8&graph=small_world&counts=5&graph_seed=1&t=2&rounds=20",
     "alg=ben-or&n=5&f=1&rounds=10",
     "alg=gossip&n=5&t=1&client=conflicting&payments=2",
     "alg=lottery&n=4&t=1&client=honest&confirmations=2&payments=2&blocks=8",
@@ -166,4 +166,18 @@ fn random_runs_with_faults_have_the_same_verdicts_everywhere() {
         assert_eq!(runs.len(), count, "{text}");
         compare(text.split('&').next().unwrap(), &runs);
     });
+}
+
+/// The checker makes no such runs.
+#[test]
+#[ignore = "slow"]
+fn runs_with_noise_or_chosen_winners_have_the_same_verdicts_everywhere() {
+    let attack = "alg=lottery&n=3&t=1&strategy=private&confirmations=2&head_start=0&draw=manual";
+    let texts = [
+        "alg=neighbours&n=9&graph=torus&counts=9&noise=0.01&rounds=9".into(),
+        "alg=neighbours&n=300&graph=scale_free&t=9&noise=0.2&rounds=9".into(),
+        format!("{attack}&schedule=win-0-at-1s,win-1-at-2s"),
+        "alg=lottery&n=3&confirmations=2&draw=manual&schedule=win-0-at-1s,win-1-at-1s".into(),
+    ];
+    compare("experiments", &texts.map(|text| (text, None)));
 }

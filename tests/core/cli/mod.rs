@@ -1,5 +1,6 @@
 //! The tests of the CLI.
 
+mod charts;
 mod documented_commands;
 mod grade;
 mod input_files;

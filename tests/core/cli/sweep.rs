@@ -90,30 +90,6 @@ fn a_wrong_grid_is_refused_with_what_is_allowed() {
     }
 }
 
-/// The page counts a cell in parts. Its runs and its share are those of the command.
-#[test]
-fn a_cell_on_the_page_is_a_sweep_of_its_text() {
-    let (cell, fact) = ("v=2&alg=neighbours&n=15&graph=random&t=3", "convergence");
-    let runs =
-        [0..150, 150..200].map(|runs| bivouac::sweep::sample(&REGISTRY, cell, fact, runs)).concat();
-    let set = bivouac::sweep::RunSet::new(&REGISTRY, cell, fact, Some("held".into()), runs);
-    let swept = |more: &[&str]| {
-        let asked = ["sweep", cell, "--seeds", "200", "--format", "json"];
-        call(&[&asked, more].concat(), "").out
-    };
-    let table: serde_json::Value = serde_json::from_str(&swept(&[])).expect("a table");
-    // Numbers are compared as they are read from text, like those of the table.
-    let share = serde_json::to_string(&set.share).expect("a share");
-    let share: serde_json::Value = serde_json::from_str(&share).expect("JSON");
-    assert_eq!(share, table[0]["verdicts"]["convergence_held"]);
-    assert_eq!(set.seeds.len(), 200);
-    for (index, line) in swept(&["--each", "run"]).lines().enumerate() {
-        let row: serde_json::Value = serde_json::from_str(line).expect("a row");
-        assert_eq!(row["seed"].to_string(), set.seeds[index]);
-        assert_eq!(row[fact], set.values[index]);
-    }
-}
-
 /// Validity says something only about runs in which all loyal peers begin with the same value. Only
 /// three of these runs do.
 #[test]

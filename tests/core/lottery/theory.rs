@@ -1,11 +1,14 @@
 //! Compares the lottery with theory: how often chains fork, and how often an attacker spends money
 //! twice.
 //!
-//! Every test calls `bivouac sweep` with fixed seeds. The message of a failure contains the call.
+//! Most tests call `bivouac sweep` with fixed seeds. The message of a failure contains the call.
 
+use bivouac::Verdict;
+use bivouac::lottery::formulas::{Formula, formula};
 use serde_json::Value;
 
 use crate::support::level;
+use crate::support::scenarios::{finish, parse, refusal};
 use crate::support::sweeps::cell;
 
 fn mean(row: &Value, measure: &str) -> f64 {
@@ -98,6 +101,79 @@ fn attackers_spend_twice_as_often_as_theory_says() {
     }
 }
 
+/// The chance of a double spend, by following the race block by block. The attacker wins as soon as
+/// the public chain has `k` blocks and its own is longer.
+fn by_random_walk(q: f64, k: usize, head_start: usize) -> f64 {
+    // The chance that the race is still on, by the number of blocks that the attacker has found.
+    let mut racing = vec![1.0];
+    let mut won = 0.0;
+    for blocks in 1..300_usize {
+        racing.push(0.0);
+        for own in (0..=blocks).rev() {
+            let before = own.checked_sub(1).map_or(0.0, |fewer| racing[fewer]);
+            racing[own] = (1.0 - q) * racing[own] + q * before;
+            if blocks - own >= k && head_start + own > blocks - own {
+                won += std::mem::take(&mut racing[own]);
+            }
+        }
+    }
+    won
+}
+
+fn double_spend(q: f64, k: usize, head_start: usize) -> String {
+    let race = format!("power={q}&confirmations={k}&head_start={head_start}&blocks={}", k + 100);
+    format!("alg=lottery&n=2&t=1&strategy=private&{race}&delay=1us")
+}
+
+fn predicted(text: &str, measure: &str) -> Formula {
+    formula(&parse(text), measure).unwrap_or_else(|| panic!("{text} has no formula"))
+}
+
+#[test]
+fn runs_and_formula_agree_with_a_random_walk_for_each_head_start() {
+    let runs = level::choose(100, 400, 20_000);
+    for (q, k) in [(0.3, 3), (0.2, 1), (0.35, 5)] {
+        for head_start in 0..=k {
+            let (text, exact) = (double_spend(q, k, head_start), by_random_walk(q, k, head_start));
+            let formula = predicted(&text, "shipped_lost");
+            assert!((f64::from(formula.mean_pm) - 1e3 * exact).abs() < 0.501, "{text}: {exact}");
+            assert_eq!(formula.nakamoto_pm.is_some(), head_start == 1, "{text}");
+            let robbed = mean(&cell(&text, runs), "shipped_lost");
+            assert!(near(robbed, exact, runs.into()), "{text}: {robbed}, exactly {exact}");
+        }
+        assert_eq!(refusal(&double_spend(q, k, k + 1)).0, "head_start");
+    }
+}
+
+/// The tables in section 11 of his paper. In the last case, the first terms of his sum are too
+/// small for an `f64`.
+#[test]
+fn nakamotos_approximation_is_that_of_his_tables() {
+    let chances = |q, k| predicted(&double_spend(q, k, 1), "shipped_lost");
+    for (q, k, per_mille) in [
+        (0.1, 1, 205),
+        (0.1, 2, 51),
+        (0.1, 5, 1),
+        (0.3, 5, 177),
+        (0.3, 10, 42),
+        (0.3, 15, 10),
+        (0.45, 1_000, 0),
+    ] {
+        assert_eq!(chances(q, k).nakamoto_pm, Some(per_mille), "q = {q}, z = {k}");
+    }
+    assert_eq!(chances(0.3, 5).mean_pm, 198);
+}
+
+/// With 45 % of the power, two blocks are easily overtaken.
+#[test]
+fn a_double_spender_who_has_found_no_block_yet_is_still_in_the_race() {
+    let text =
+        "alg=lottery&n=2&t=1&strategy=private&power=0.45&confirmations=1&head_start=0&blocks=2";
+    let mut reports = (0..).map(|seed| finish(&format!("{text}&seed={seed}")).report());
+    let report = reports.find(|it| it.measures["blocks"] == 2 && it.measures["shipped"] == 1);
+    assert_eq!(report.unwrap().verdict["no_double_spend"], Verdict::Open);
+}
+
 /// Rosenfeld's formula knows no graph. The merchant is the first honest miner.
 #[test]
 #[ignore = "slow"]
@@ -135,16 +211,20 @@ fn selfish_share(a: f64, g: f64) -> f64 {
     gained / (1.0 - a * (1.0 + (2.0 - a) * a))
 }
 
-/// An honest miner gets its share of the power. That is outside the tolerance in three of these cases.
+/// An honest miner gets its share of the power. That is outside the tolerance in most of these cases.
 #[test]
 fn a_selfish_miner_gets_as_many_blocks_as_theory_says() {
-    for (percent, gamma) in [(25, 0.0), (30, 0.0), (40, 0.0), (25, 0.5), (30, 1.0)] {
+    for (percent, gamma) in [(25, 0.0), (30, 0.0), (40, 0.0), (25, 0.5), (35, 0.5), (30, 1.0)] {
         let scenario = format!(
             "alg=lottery&n=3&t=1&strategy=selfish&power={percent}%&gamma={gamma}&block_time=100s&blocks=400"
         );
         let runs = level::choose(10, 40, 400);
-        let share = mean(&cell(&scenario, runs), "faulty_blocks") / 400.0;
+        let row = cell(&scenario, runs);
+        let share = mean(&row, "faulty_pm") / 1e3;
+        assert!((share - mean(&row, "faulty_blocks") / 400.0).abs() < 0.002, "{scenario}");
         let theory = selfish_share(f64::from(percent) / 100.0, gamma);
+        let drawn = f64::from(predicted(&scenario, "faulty_pm").mean_pm);
+        assert!((drawn - 1e6 * theory).abs() < 0.501, "{scenario}: {drawn}");
         // The share of a single run has a standard deviation of 0.06.
         let tolerance = 0.005 + 3.0 * 0.06 / f64::from(runs).sqrt();
         assert!((share - theory).abs() < tolerance, "{scenario}: {share}, theory {theory}");

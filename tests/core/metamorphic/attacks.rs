@@ -131,7 +131,7 @@ fn the_merchant_ships_exactly_when_version_a_is_confirmed() {
     let mut unsold = 0;
     for seed in level::seeds(SCENARIOS) {
         let mut generator = Generator::new("lottery", seed);
-        let text = format!("{}&payments=3&{}", generator.scenario(), generator.schedule(30));
+        let text = with(&generator.scenario(), &format!("payments=3&{}", generator.schedule(30)));
         unsold += u32::from(check_merchant(&Lottery::new(text)));
     }
     assert!(unsold > level::choose(0, 10, 10), "{unsold} runs confirm version B");
@@ -214,7 +214,8 @@ impl DoubleSpender {
 fn check_double_spender(lottery: &Lottery) -> u32 {
     let text = &lottery.text;
     let pre_mined = lottery.of(lottery.attacker(), ledger::MINE).filter(|it| it.tick == 0);
-    assert_eq!(pre_mined.count(), 1, "{text}");
+    let head_start = lottery.run.scenario().settings.int("head_start");
+    assert_eq!(Some(pre_mined.count() as u64), head_start, "{text}");
     let mut model = DoubleSpender { secret_tip: Some(GENESIS_BLOCK), ..DoubleSpender::default() };
     for events in lottery.events.chunk_by(|one, two| one.tick == two.tick) {
         assert!(model.due(lottery).is_empty(), "it still waits at {}: {text}", events[0].tick);

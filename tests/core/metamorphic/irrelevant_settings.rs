@@ -49,7 +49,7 @@ fn in_unit(algorithm: &'static str, seed: u64, delay: Tick) -> String {
     let mut generator = Generator::new(algorithm, seed);
     generator.delay = delay;
     let faults = generator.pick.one_of(&["loss=0", "loss=0", "loss=0.2"]);
-    let text = format!("{}&{faults}&{}", generator.scenario(), generator.schedule(10));
+    let text = with(&generator.scenario(), &format!("{faults}&{}", generator.schedule(10)));
     match algorithm {
         // The distances between tents are rounded to ticks, which would break ties differently.
         "om" | "om-all" | "sm" => format!("{text}&latency={delay}us"),

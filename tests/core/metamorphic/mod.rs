@@ -8,6 +8,7 @@ mod attacks;
 mod early_endings;
 mod irrelevant_settings;
 mod lies;
+mod manual_draws;
 mod random_scenarios;
 mod sweeps;
 mod unused_keys;

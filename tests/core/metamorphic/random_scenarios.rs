@@ -11,6 +11,9 @@ pub(super) const SCENARIOS: u32 = 2_000;
 pub(super) const ALGORITHMS: [&str; 8] =
     ["om", "om-all", "sm", "majority", "neighbours", "ben-or", "gossip", "lottery"];
 
+/// The size of the smallest torus. All other scenarios have fewer nodes.
+const TORUS_NODES: u32 = 9;
+
 /// Draws the parts of one scenario. All times are fractions of the message delay, so the same seed
 /// gives the same scenario in any unit of time.
 pub(super) struct Generator {
@@ -22,15 +25,20 @@ pub(super) struct Generator {
     seed: u64,
     /// False after a scenario with random turns.
     has_timers: bool,
+    /// The schedule entries that choose the winners of a lottery with `draw=manual`.
+    wins: Vec<String>,
 }
 
 impl Generator {
     pub(super) fn new(algorithm: &'static str, seed: u64) -> Self {
         let mut pick = Pick::new(seed);
-        Self { n: pick.between(3, 7), pick, delay: 10_000, algorithm, seed, has_timers: true }
+        let has_graph = matches!(algorithm, "neighbours" | "gossip" | "lottery");
+        let n = if has_graph && seed % 11 == 3 { TORUS_NODES } else { pick.between(3, 7) };
+        Self { n, pick, delay: 10_000, algorithm, seed, has_timers: true, wins: Vec::new() }
     }
 
-    /// A scenario with perhaps some faulty nodes, and no other faults.
+    /// A scenario with perhaps some faulty nodes, and no other faults. Only a lottery with
+    /// `draw=manual` has a schedule.
     pub(super) fn scenario(&mut self) -> String {
         let Self { algorithm, n, delay, seed, .. } = *self;
         let count = self.pick.between(0, n / 2);
@@ -40,14 +48,17 @@ impl Generator {
             "om" => self.choose(&["order", "rule", "tie", "messengers"]),
             "om-all" => String::new(),
             "sm" => self.choose(&["order"]),
-            "majority" => self.choose(&["rule", "tie"]) + "&rounds=30",
+            "majority" => self.choose(&["rule", "tie"]) + self.counts() + "&rounds=30",
             "neighbours" => {
-                self.choose(&["rule", "tie", "update", "own_vote", "graph"])
+                self.choose(&["rule", "tie", "update", "own_vote"])
+                    + &self.graph()
+                    + self.counts()
+                    + self.pick.one_of(&["", "", "", "", "", "&noise=0.2"])
                     + self.pick.one_of(&["", "", "", "", "&sample=1", "&sample=3"])
                     + "&rounds=30"
             }
-            "ben-or" => self.choose(&["variant", "coin"]) + "&rounds=6",
-            "gossip" => self.choose(&["gossip", "client", "signatures", "graph"]) + "&ttl=2",
+            "ben-or" => self.choose(&["variant", "coin"]) + self.counts() + "&rounds=6",
+            "gossip" => self.choose(&["gossip", "client", "signatures"]) + &self.graph() + "&ttl=2",
             _ => self.lottery(strategy),
         };
         self.has_timers = !own.contains("update=random");
@@ -58,15 +69,39 @@ impl Generator {
 
     fn lottery(&mut self, strategy: &str) -> String {
         let client = if strategy == "private" { String::new() } else { self.choose(&["client"]) };
-        let variant = self.choose(&["draw", "graph"]);
+        let mut variant = self.choose(&["draw"]) + &self.graph();
+        if variant.contains("draw=manual") {
+            self.choose_winners();
+            variant += &format!("&schedule={}", self.wins.join(","));
+        }
+        let confirmations = self.pick.between(1, 3);
         let gossip = self.pick.one_of(&["flood", "flood", "push&ttl=1", "direct"]);
         let power: Vec<_> = (0..self.n).map(|_| self.pick.one_of(&["1", "2", "9"])).collect();
         format!(
-            "{client}{variant}&gossip={gossip}&power={}&confirmations={}&blocks=10&block_time={}us",
+            "{client}{variant}&gossip={gossip}&power={}&confirmations={confirmations}\
+             &head_start={}&blocks=10&block_time={}us",
             power.join(","),
-            self.pick.between(1, 3),
+            self.pick.between(0, confirmations),
             self.delay * Tick::from(self.pick.between(2, 10)),
         )
+    }
+
+    /// Chooses winners within 40 message delays. Each later [`Self::schedule`] includes them.
+    pub(super) fn choose_winners(&mut self) {
+        let count = self.pick.between(1, 12);
+        let win = |_| format!("win-{}-at-{}us", self.pick.between(0, self.n - 1), self.time(40));
+        self.wins = (0..count).map(win).collect();
+    }
+
+    fn graph(&mut self) -> String {
+        let kinds = choices(self.algorithm, "graph").iter().copied();
+        let fitting: Vec<_> =
+            kinds.filter(|&it| (it == "torus") == (self.n == TORUS_NODES)).collect();
+        format!("&graph={}", self.pick.one_of(&fitting))
+    }
+
+    fn counts(&mut self) -> &'static str {
+        self.pick.one_of(&["", "", "", "&counts=2", "&counts=3"])
     }
 
     /// A random value for each of `keys`, such as `&rule=flat&tie=first`.
@@ -81,7 +116,7 @@ impl Generator {
     pub(super) fn schedule(&mut self, delays: u32) -> String {
         let count = self.pick.between(1, 3);
         let entries: Vec<_> = (0..count).map(|_| self.fault(delays)).collect();
-        format!("schedule={}", entries.join(","))
+        format!("schedule={}", [entries, self.wins.clone()].concat().join(","))
     }
 
     fn fault(&mut self, delays: u32) -> String {

@@ -41,8 +41,11 @@ fn a_lottery_has_the_same_report_in_a_sweep_as_with_its_trace() {
     for seed in level::seeds(10 * SCENARIOS) {
         let mut generator = Generator::new("lottery", seed);
         let mut text = with(&generator.scenario(), generator.pick.one_of(&CONDITIONS));
+        if text.contains("churn") || text.contains("p2psimpy") {
+            text = text.replace("draw=manual", "draw=exponential");
+        }
         if seed.is_multiple_of(3) {
-            text = format!("{text}&{}", generator.schedule(40));
+            text = with(&text, &generator.schedule(40));
         }
         let mut scenario = parse(&text);
         if seed.is_multiple_of(7) {

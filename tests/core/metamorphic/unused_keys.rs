@@ -22,7 +22,11 @@ const OTHER_VALUES: &str = "n=7 m=1 t=1 faulty=1 delay=70ms jitter=0.7 regions=0
     loss=0.3 churn=0.5 schedule=crash-1-at-0ms seed=1000 until=3ms values=4 stable=2 rounds=1 \
     inputs=a,b,b,a,b,a shares=9,1,1 p=0.9 degree=2 edges=0-1,1-2,2-3,3-4,4-5 graph_seed=1000 \
     power=9,1,1,1,1,1 blocks=3 block_time=70ms winners=2 confirmations=9 gamma=1 payments=2 \
-    interval=70ms fanout=1 ttl=0 f=1 miss=1 sample=2";
+    interval=70ms fanout=1 ttl=0 f=1 miss=1 sample=2 counts=2 noise=0.3 head_start=0";
+
+/// Without chosen winners, a lottery with `draw=manual` has no blocks that a key could affect.
+const WINS: &str =
+    "schedule=win-0-at-1s,win-5-at-1s,win-1-at-2s,win-4-at-3s,win-2-at-4s,win-3-at-5s";
 
 /// The digest, the verdicts, the nodes that they are about, and what these have heard by name; `None` if the text is refused.
 fn result(text: &str) -> Option<Value> {
@@ -99,6 +103,7 @@ fn assert_all_keys_matter(algorithm: &str, base: &str) {
     let choices = keys.iter().filter(|settings| settings.len() > 1).flatten();
     let mut problems = Vec::new();
     for variant in choices.map(|choice| with(&base, choice)) {
+        let variant = variant.replace("draw=manual", &format!("draw=manual&{WINS}"));
         // This notice is about the whole scenario.
         if preview(&REGISTRY, &variant, Source::File).notices.contains(&Notice::NoPayment) {
             continue;

@@ -4,6 +4,7 @@
 //! A failure prints the text of its scenario, which can be pasted into the page.
 
 use bivouac::sweep::RunResult;
+use bivouac::topology::is_torus_size;
 use bivouac::trace::{EventKind, Record};
 use bivouac::{REGISTRY, Run, Scenario, Tick};
 
@@ -33,6 +34,16 @@ fn whom_to_ask(pick: &mut Pick) -> String {
     }
 }
 
+/// The vote `text` among `n` neighbours, now and then with exact counts or with noise.
+fn with_counts_or_noise(pick: &mut Pick, text: &str, n: u32) -> String {
+    let counts = format!("&counts={}", pick.between(0, n));
+    let text = format!("{text}{}", pick.one_of(&["", "", &counts]));
+    match pick.one_of(&["", "", "", "", "", "0.01", "0.2", "1"]) {
+        "" => text,
+        noise => with(&text, &format!("noise={noise}&stop=agreed&stable=0")),
+    }
+}
+
 /// Mostly nothing, or else a time limit within so many turns. It is often just beside a turn, which
 /// takes 20,002 ticks.
 fn any_until(pick: &mut Pick, turns: u32) -> String {
@@ -58,11 +69,21 @@ fn any_vote(seed: u64) -> String {
     if seed % 3 == 1 {
         return format!("alg=majority&{shared}{network}");
     }
-    let graph = pick.one_of(&["random", "random", "ring", "grid", "complete", "star"]);
+    let torus = if is_torus_size(n) { "torus" } else { "grid" };
+    let graph = pick.one_of(&[
+        "random",
+        "random",
+        "ring",
+        torus,
+        "complete",
+        "star",
+        "scale_free",
+        "small_world",
+    ]);
     let update = pick.one_of(choices("neighbours", "update"));
     let p = pick.between(0, 100);
     let settings = format!("graph={graph}&p={p}%&update={update}&{}", whom_to_ask(&mut pick));
-    format!("alg=neighbours&{shared}{network}&{settings}")
+    with_counts_or_noise(&mut pick, &format!("alg=neighbours&{shared}{network}&{settings}"), n)
 }
 
 /// Compares verdicts, rounds, messages and every measure.
@@ -95,18 +116,21 @@ fn a_vote_that_cannot_be_evaluated_is_not_accepted() {
 /// A random vote among so many neighbours that its run is evaluated.
 fn any_large_vote(seed: u64) -> String {
     let mut pick = Pick::new(seed);
-    let n = pick.between(257, 400);
+    let kinds =
+        ["grid", "torus", "ring", "random&p=0.015", "regular", "star", "scale_free", "small_world"];
+    let graph = pick.one_of(&kinds);
+    let n = if graph == "torus" { 18 * pick.between(17, 19) } else { pick.between(257, 400) };
     let liars = pick.between(0, 1) * pick.between(1, 40);
-    let graph = pick.one_of(&["grid", "grid", "ring", "random&p=0.015", "regular", "star"]);
     let update = pick.one_of(choices("neighbours", "update"));
     let values = pick.between(2, 4);
     let rules = rules_of_votes(&mut pick);
     let until = any_until(&mut pick, if update == "sync" { 5 } else { 3 * n });
     let asked = whom_to_ask(&mut pick);
-    format!(
+    let text = format!(
         "alg=neighbours&n={n}&t={liars}&faulty=random&graph={graph}&update={update}\
          &values={values}&{rules}&{asked}{until}&seed={seed}"
-    )
+    );
+    with_counts_or_noise(&mut pick, &text, n)
 }
 
 /// The events that are about no message: the tick, the kind, the node and the value of each.

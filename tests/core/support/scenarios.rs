@@ -1,12 +1,19 @@
 //! Scenarios for the property tests, drawn from a seed or written out exhaustively.
 
-use bivouac::scenario::ParamType;
+use bivouac::scenario::{Allowed, ParamType};
 use bivouac::trace::encode::encode;
 use bivouac::{Purpose, REGISTRY, Run, Scenario, below, draw};
 
 /// The scenario of a text that must be valid.
 pub(crate) fn parse(text: &str) -> Scenario {
     Scenario::parse(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+}
+
+/// The key and the allowed values in the only error of a text.
+pub(crate) fn refusal(text: &str) -> (String, Allowed) {
+    let errors = Scenario::parse(&REGISTRY, text).err().unwrap_or_default();
+    let [error] = &errors[..] else { panic!("{text}: {errors:?}") };
+    (error.key.clone(), error.allowed.clone())
 }
 
 /// The finished run of a text that must be valid.
