@@ -35,6 +35,7 @@ const STARTS = {
     'neighbours&n=6&values=3&faulty=4&rounds=4',
     'neighbours&n=8&graph=random&update=random&tie=random&rounds=12',
     'neighbours&n=5&graph=complete&stop=decided&rounds=12',
+    'neighbours&n=9&graph=torus&counts=5&noise=0.2&rounds=4',
   ],
   lottery: [
     'lottery&n=4&blocks=5',
@@ -89,6 +90,10 @@ const PROMISES = [
       happens(it, 'heal') && it.after.all('partition', 'cut_link', 'heal').at(-1).kind === 'heal',
   ],
   [/^Make it an? /, (it) => it.after.followsStrategy(Infinity, idIn(it))],
+  [
+    /^Make it stubborn/,
+    ({ after, id }) => after.faultyAtStart.includes(id) && after.settings.strategy === 'stubborn',
+  ],
   [/^Make it (loyal|honest)/, (it) => !it.after.followsStrategy(Infinity, idIn(it))],
   [/^Lose it/, (it) => sameMessage(it)?.faults.includes('drop')],
   [/^Delay/, (it) => sameMessage(it)?.faults.includes('delay')],

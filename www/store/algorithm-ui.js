@@ -101,6 +101,8 @@
  * @typedef {object} Editing
  * @property {(menu: ActionMenu, node: number) => unknown} [actions] renders additional buttons for a
  *   selected node. If the user cannot edit freely, they replace the standard ones, such as "Crash"
+ * @property {(menu: Menu, node: number, usual: unknown) => unknown} [roleButtons] renders the buttons
+ *   that change a node's role, given the usual one that makes it faulty or honest
  * @property {(menu: Menu, node: number) => unknown} [nodeMoveButtons] renders the buttons that a
  *   running node has in place of "Time out"; false if it has none
  * @property {(parsed: ParsedScenario, count: number) => Changes}
@@ -113,6 +115,8 @@
  *   faulty nodes has changed
  * @property {string[]} [continuingKinds] the kinds of schedule entry with which the user builds a
  *   run move by move. At the end of a run, they continue it instead of applying from the start
+ * @property {boolean} [staysAtStart] true if a run that is paused at its start stays there after an
+ *   edit on the stage, so that the user can prepare it with several edits
  * @property {boolean} [skipsReplay] true if a change at the end of a run shows the new end at once
  * @property {(run: Run, edit: import('./fault-schedule.js').FaultEdit) => number | null}
  *   [pauseAfter] the tick at which playback pauses after an edit; null to play on

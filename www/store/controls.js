@@ -2,7 +2,7 @@
 // A control is plain data: views/controls.js renders it, and commands/controls.js applies its
 // changes.
 
-import { range, sort } from 'd3-array';
+import { minIndex, range, sort } from 'd3-array';
 import { formatNumber, formatPercent, t } from '../i18n/index.js';
 import { parseAmount } from '../trace/scenario.js';
 import { MS, SECOND } from '../trace/time.js';
@@ -124,40 +124,55 @@ export const visibleControls = (ui, parsed) =>
   ui.controls(parsed).filter(({ name }) => name !== 'n' || !isImportedNetwork(parsed));
 
 /**
+ * Returns the size closest to `n` that a torus can have: k² or k(k − 1) nodes, in at least three rows.
+ * @param {number} n
+ */
+export function nearestTorusSize(n) {
+  const side = Math.max(3, Math.floor(Math.sqrt(n)));
+  const sizes = [(side + 1) ** 2, side * (side + 1), side ** 2];
+  return sizes[minIndex(sizes, (size) => Math.abs(size - n))];
+}
+
+/**
  * Returns the stepper controls for the number of nodes and the number of faulty nodes. They always
- * leave at least one node correct.
+ * leave at least one node correct, and keep a torus at a size that it can have.
  * @param {ParsedScenario} parsed
  * @param {{ nodesMax: number, faultyMax?: number, keepsRoles?: boolean }} options `nodesMax` and
  *   `faultyMax` are the upper limits of the two steppers. Set `keepsRoles` to keep the same nodes
  *   faulty when nodes are added
  * @returns {Control[]}
  */
-export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1, keepsRoles }) => [
-  {
-    name: 'n',
-    widget: 'stepper',
-    label: t('control-nodes'),
-    value: String(parsed.n),
-    choices: integerStrings(NODES_MIN, nodesMax),
-    changesFor: (nodes) => {
-      const count = Math.min(parsed.faulty.length, +nodes - 1);
-      return { n: nodes, ...changesForFaultyCount(parsed, +nodes, count, { keepsRoles }) };
+export function sizeControls(parsed, { nodesMax, faultyMax = nodesMax - 1, keepsRoles }) {
+  const isTorus = parsed.values.graph === 'torus' && !parsed.values.edges;
+  const validSize = (/** @type {number} */ n) => (isTorus ? nearestTorusSize(n) : n);
+  return [
+    {
+      name: 'n',
+      widget: 'stepper',
+      label: t('control-nodes'),
+      value: String(parsed.n),
+      choices: [...new Set(range(NODES_MIN, nodesMax + 1).map(validSize))].map(String),
+      changesFor: (nodes) => {
+        const n = validSize(+nodes);
+        const count = Math.min(parsed.faulty.length, n - 1);
+        return { n: String(n), ...changesForFaultyCount(parsed, n, count, { keepsRoles }) };
+      },
     },
-  },
-  {
-    name: 't',
-    otherKeys: ['faulty'],
-    editKinds: ROLE_EDITS,
-    widget: 'stepper',
-    label: t('control-faulty'),
-    value: String(parsed.faulty.length),
-    choices: integerStrings(0, isImportedNetwork(parsed) ? parsed.n - 1 : faultyMax),
-    changesFor: (count) => {
-      const n = Math.max(parsed.n, +count + 1);
-      return { n, ...changesForFaultyCount(parsed, n, +count) };
+    {
+      name: 't',
+      otherKeys: ['faulty'],
+      editKinds: ROLE_EDITS,
+      widget: 'stepper',
+      label: t('control-faulty'),
+      value: String(parsed.faulty.length),
+      choices: integerStrings(0, isTorus || isImportedNetwork(parsed) ? parsed.n - 1 : faultyMax),
+      changesFor: (count) => {
+        const n = Math.max(parsed.n, +count + 1);
+        return { n, ...changesForFaultyCount(parsed, n, +count) };
+      },
     },
-  },
-];
+  ];
+}
 
 /**
  * The slider for the probability that a message is lost.

@@ -395,7 +395,7 @@ export function setInputs({ trace: { header }, index }, scenario, nodes, value, 
   const inputs = header.inputs.map((input, node) => header.values[held(node) ?? input]);
   for (const node of nodes) inputs[node] = scheduleValueCode(header, value);
   return {
-    text: withParams(scenario, { inputs, shares: null }),
+    text: withParams(scenario, { inputs, shares: null, counts: null }),
     edit: { kind: 'input', node: nodes[0], count: nodes.length, value, tick: 0 },
   };
 }

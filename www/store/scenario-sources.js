@@ -33,12 +33,17 @@
 /**
  * After any edit, the run plays from the moment at which the edit takes effect. If the user prefers
  * reduced motion, the run pauses there instead, except where each move is played in full. The
- * rules may instead name one tick at which all edits are shown.
+ * rules may instead name one tick at which all edits are shown, and an algorithm may keep a run
+ * paused at its start.
  * @type {NonNullable<Source['start']>}
  */
-function startAtEdit({ edit, prefersReducedMotion }, { rules }) {
+function startAtEdit({ edit, prefersReducedMotion }, { rules, ui, now, playing }) {
   if (rules.editTick !== undefined) return { at: rules.editTick, play: false };
-  return { at: edit?.tick ?? 0, play: !rules.canEditFreely || !prefersReducedMotion };
+  const staysAtStart = ui?.editing?.staysAtStart && edit?.tick === 0 && now === 0 && !playing;
+  return {
+    at: edit?.tick ?? 0,
+    play: !rules.canEditFreely || !(prefersReducedMotion || staysAtStart),
+  };
 }
 
 /** @type {Source} */

@@ -204,6 +204,7 @@ export function faultEditText(
     peer: name(peer),
     nodes: nodesPhrase(run.trace.header, nodes),
     count,
+    strategy: run.trace.header.settings.strategy,
     value: ['alter', 'input', 'order'].includes(kind)
       ? plainText(sendableValueText(run.trace.header, String(value)))
       : value,

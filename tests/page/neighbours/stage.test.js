@@ -9,7 +9,7 @@ import { resolveStyle } from '../../../www/draw/styles.js';
 import { valueStyle } from '../../../www/draw/values.js';
 import { setInputs, toggleFaulty } from '../../../www/store/fault-schedule.js';
 import { drawFrame } from '../../../www/views/stage/frame.js';
-import { linkPath } from '../../../www/views/stage/links.js';
+import { linkPaths } from '../../../www/views/stage/links.js';
 import { bentRoute } from '../../../www/views/stage/route.js';
 import { hitTest } from '../../../www/views/stage/targets.js';
 import { marksOf } from '../claims/observe.js';
@@ -181,7 +181,7 @@ test('in a small graph, no edge runs through a third node', () => {
     const scene = sceneAt(load(`v=2&alg=neighbours&rounds=1&${graph}`));
     for (const { layout } of SIZES.map((size) => draw(scene, size))) {
       for (const ends of scene.trace.header.edges) {
-        const { from, to, bend = from } = linkPath(layout, ends);
+        const [{ from, to, bend = from }] = linkPaths(layout, ends);
         const { at } = bentRoute(from, bend, to);
         const points = Array.from({ length: 100 }, (_, i) => at(i / 100));
         for (const [id, node] of layout.nodes.entries()) {

@@ -1,13 +1,14 @@
-// Implements the user's actions on a node in a vote among neighbours: changing its initial value or
-// its edges. Each change produces a new scenario, so it can be undone and shared.
+// Implements the user's actions on a node in a vote among neighbours: changing its initial value, its
+// edges or its role. Each change produces a new scenario, so it can be undone and shared.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { setInputs, toggleFaulty } from '../../store/fault-schedule.js';
+import { changesRemovingLies, setInputs, toggleFaulty } from '../../store/fault-schedule.js';
 import { listEdges } from '../../trace/run.js';
 import { paramKeysWithRole, withoutParams, withParams } from '../../trace/scenario.js';
 import { valueNames } from '../../trace/votes.js';
 import { button } from '../../ui/buttons.js';
+import { editButton } from '../../ui/fault-menus.js';
 import { choiceButtons } from '../../ui/setting-fields.js';
 import { letterLabel } from '../../ui/values.js';
 import { computePositions } from '../../views/stage/dots/arrangements.js';
@@ -62,6 +63,48 @@ export const NODE_MOVES = {
     return { text: withParams(text, { strategy: moment.parsed.values.strategy }), edit };
   },
 };
+
+/**
+ * Returns the edit that makes an honest node stubborn for the whole run. All faulty nodes share one
+ * strategy, so any others become stubborn too, and lose the lies that the user chose for them.
+ * @param {RunAtPlayhead} moment
+ * @param {number} node
+ * @returns {EditedRun | null} null if the node is faulty already
+ */
+function makeStubborn(moment, node) {
+  const { run, parsed, now } = moment;
+  if (run.index.faults.isFaulty(now, node)) return null;
+  const { schedule: kept } = areLiarsStubborn(moment) ? {} : changesRemovingLies(parsed);
+  const schedule = parsed.schedule.filter(
+    ({ text }) => !Array.isArray(kept) || kept.includes(text),
+  );
+  const { text, edit } = toggleFaulty({ ...moment, parsed: { ...parsed, schedule } }, node);
+  return { text: withParams(text, { strategy: 'stubborn' }), edit };
+}
+
+/** @param {RunAtPlayhead} moment */
+const areLiarsStubborn = ({ parsed }) => parsed.values.strategy === 'stubborn';
+
+/**
+ * Offers to make an honest node stubborn. If the liars are stubborn already, that replaces the button
+ * "Make it a liar", which could only add another stubborn node.
+ * @type {NonNullable<import('../../store/algorithm-ui.js').Editing['roleButtons']>}
+ */
+export function roleButtons(menu, node, usual) {
+  const { run, parsed, now, editRun } = menu;
+  if (parsed.algorithm !== 'neighbours') return usual;
+  const isHonest = !run.index.faults.isFaulty(now, node);
+  const hasOtherLiars =
+    parsed.faulty.length > 0 || parsed.schedule.some(({ kind }) => kind === 'corrupt');
+  const stubborn = editButton(
+    'stubborn',
+    t('neighbours-stubborn'),
+    hasOtherLiars && !areLiarsStubborn(menu) ? 'all-liars' : 'start',
+    () => editRun((moment) => makeStubborn(moment, node)),
+    t('neighbours-stubborn.tooltip'),
+  );
+  return html`${isHonest && areLiarsStubborn(menu) ? nothing : usual}${isHonest ? stubborn : nothing}`;
+}
 
 /** @type {import('../../views/stage/actions.js').GroupAction} */
 const TOGGLE_EDGES_ACTION = { name: 'edges', edit: toggleEdges };

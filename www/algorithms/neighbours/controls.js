@@ -2,7 +2,13 @@
 // nodes communicate.
 
 import { t } from '../../i18n/index.js';
-import { sizeControls, integerStrings } from '../../store/controls.js';
+import {
+  changesForFaultyCount,
+  integerStrings,
+  nearestTorusSize,
+  percentText,
+  sizeControls,
+} from '../../store/controls.js';
 import { settingLabel } from '../../store/setting-labels.js';
 import { choiceControl, strategyDropDown } from '../../ui/setting-fields.js';
 
@@ -23,8 +29,11 @@ const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
 const NODES_MAX_BY_GRAPH = {
   ring: Infinity,
   grid: Infinity,
+  torus: Infinity,
   star: 1024,
   random: 256,
+  small_world: 1024,
+  scale_free: 1024,
   complete: 144,
 };
 /**
@@ -32,7 +41,10 @@ const NODES_MAX_BY_GRAPH = {
  * rounds, because a thousand rounds would be slow to compute.
  */
 const ROUNDS_MAX = 40;
+/** The same for a dense graph with noise and more than `NODES_MAX` nodes, which uses all its rounds. */
+const NOISY_ROUNDS_MAX = 10;
 const VALUES_MAX = 8;
+const NOISE_CHOICES = ['0', '0.01', '0.02', '0.05', '0.1', '0.15', '0.2', '0.3', '0.5'];
 /** The menu of liars omits the strategies that resemble one of these. "All settings" has them. */
 const LIAR_STRATEGIES = ['split', 'stubborn', 'flip', 'random', 'silent'];
 /**
@@ -68,27 +80,55 @@ const valuesControl = (parsed) => ({
 });
 
 /**
+ * Returns the changes that give a vote a number of nodes which suits another graph.
+ * @param {ParsedScenario} parsed
+ * @param {string} graph
+ */
+function sizeChangesFor(parsed, graph) {
+  const { n, faulty } = parsed;
+  const max = NODES_MAX_BY_GRAPH[graph];
+  if (n > max) return { n: max, t: Math.round((faulty.length * max) / n) || null, faulty: null };
+  const size = graph === 'torus' ? nearestTorusSize(n) : n;
+  if (size === n) return {};
+  return { n: size, ...changesForFaultyCount(parsed, size, Math.min(faulty.length, size - 1)) };
+}
+
+/**
+ * The control for the graph. Changing it clears `p`, which has another meaning in each graph.
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-const graphControl = ({ n, values, faulty }) => ({
+const graphControl = (parsed) => ({
   name: 'graph',
   editKinds: ['edges'],
   widget: 'select',
   label: t('control-graph'),
-  value: values.edges ? 'edges' : values.graph,
+  value: parsed.values.edges ? 'edges' : parsed.values.graph,
   choices: Object.keys(NODES_MAX_BY_GRAPH),
   formatValue: (graph) => t(`control-graph.${graph}`),
   changesFor: (graph) => ({
     graph,
+    p: null,
     edges: null,
     positions: null,
-    ...(n > NODES_MAX_BY_GRAPH[graph] && {
-      n: NODES_MAX_BY_GRAPH[graph],
-      t: Math.round((faulty.length * NODES_MAX_BY_GRAPH[graph]) / n) || null,
-      faulty: null,
-    }),
+    ...sizeChangesFor(parsed, graph),
   }),
+});
+
+/**
+ * The control for noise. A vote with noise never settles, so the settings that wait for that go.
+ * @param {ParsedScenario} parsed
+ * @returns {Control}
+ */
+const noiseControl = (parsed) => ({
+  name: 'noise',
+  widget: 'slider',
+  label: settingLabel(parsed, 'noise'),
+  isAdvanced: parsed.values.noise === '0',
+  value: parsed.values.noise,
+  choices: NOISE_CHOICES,
+  formatValue: percentText,
+  changesFor: (noise) => (noise === '0' ? { noise: null } : { noise, stop: null, stable: null }),
 });
 
 /**
@@ -155,6 +195,20 @@ export function changesWithFaulty({ algorithm, faulty, given }, count) {
 export const firstLiars = (parsed) => ({ ...changesWithFaulty(parsed, 1), faulty: 'random' });
 
 /**
+ * Adds a limit on the rounds to changes that would otherwise make a vote with noise too large to run.
+ * @param {ParsedScenario} parsed
+ * @param {import('../../trace/scenario.js').Changes} changes
+ */
+function withAffordableRounds({ values }, changes) {
+  const { noise, graph, n, rounds } = { ...values, ...changes };
+  const isDense = (graph === 'complete' || graph === 'random') && Number(n) > NODES_MAX;
+  const isTooLong = Number(noise) > 0 && isDense && Number(rounds) > NOISY_ROUNDS_MAX;
+  // The user may know better, so a change that adds no cost keeps the rounds.
+  const addsCost = ['noise', 'graph'].some((key) => key in changes) || Number(n) > Number(values.n);
+  return isTooLong && addsCost ? { ...changes, rounds: NOISY_ROUNDS_MAX } : changes;
+}
+
+/**
  * @param {ParsedScenario} parsed
  * @returns {Control[]}
  */
@@ -179,6 +233,7 @@ function controlsAmongNeighbours(parsed) {
         label: t('control-tie'),
       },
     choiceControl(parsed, 'update', ['in_place', 'sync', 'random']),
+    noiseControl(parsed),
     {
       ...liars,
       otherKeys: ['faulty', 'strategy'],
@@ -192,7 +247,12 @@ function controlsAmongNeighbours(parsed) {
     },
     faulty.length > 0 && { ...strategyControl(parsed), choices: LIAR_STRATEGIES, isMain: true },
   ];
-  return all.filter((control) => control !== false);
+  return all
+    .filter((control) => control !== false)
+    .map((control) => ({
+      ...control,
+      changesFor: (choice) => withAffordableRounds(parsed, control.changesFor(choice)),
+    }));
 }
 
 /**

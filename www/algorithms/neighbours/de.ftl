@@ -36,7 +36,8 @@ neighbours-graph-node =
        *[other] Seine Nachbarn sind { $neighbours }
     }.
 exam-chance = Diese Aufgabe lässt sich nicht von Hand lösen, weil der Lauf vom Zufall abhängt: Die
-    Knoten werfen Münzen, fragen zufällige Nachbarn oder kommen zufällig an die Reihe.
+    Knoten werfen Münzen, fragen zufällige Nachbarn, kommen zufällig an die Reihe oder unterliegen
+    Rauschen.
 exam-rounds =
     .early = In der Lösung würden Runden fehlen, weil sie den Lauf nur bis zu diesem Zeitpunkt zeigt. Gehe
         ans Ende des Laufs.
@@ -98,6 +99,9 @@ control-graph = Graph
     .ring = Ring
     .star = Stern
     .grid = Gitter
+    .torus = Torus
+    .scale_free = skalenfrei
+    .small_world = kleine Welt
     .random = zufällig
     .regular = zufällig, regulär
     .complete = alle verbunden
@@ -111,6 +115,7 @@ details-no-messages =
     kannst du Nachrichten und Lügen sehen, Fehler hinzufügen und nach Fehlern suchen.
 
 neighbours-asked = fragte { $who }
+neighbours-noise = Rauschen: Zufallswert
 neighbours-flaw =
     .lie =
         { CAPITALIZE($who) } { $count ->
@@ -185,6 +190,7 @@ field-neighbours =
 field-caption =
     .complete = alle Knoten sind Nachbarn
     .grid = angrenzende Felder sind Nachbarn
+    .torus = angrenzende Felder sind Nachbarn, auch über den Rand
     .ring = der Ring läuft zeilenweise hin und her
     .other = die Anordnung zeigt nicht, wer Nachbar ist
     .network = { $n } Knoten und { $edges } Kanten
@@ -226,6 +232,9 @@ story-rule =
         }
     .ben-or = In jeder Runde schlägt ein Knoten einen Wert vor, wenn er ihn oft genug gehört hat.
         Erhält er zu wenige solche Vorschläge, wirft er eine Münze.
+story-noise = Wegen des Rauschens ergibt jeder Zug mit einer Wahrscheinlichkeit von { $chance }
+    stattdessen einen zufälligen Wert.
+    .ending = Mit Rauschen gilt kein Ergebnis als endgültig, deshalb bleiben die Urteile offen.
 story-running =
     { $hasCrash ->
         [true] die noch laufenden ehrlichen Knoten
@@ -299,9 +308,16 @@ neighbours-event-corrupt =
     }.
 votes-event-restore = { CAPITALIZE($node) } wurde ehrlich, zählt aber weiterhin als fehlerhaft.
 neighbours-fault-edited =
-    .corrupt = { CAPITALIZE($node) } wird zum Lügner
+    .corrupt =
+        { CAPITALIZE($node) } wird { $strategy ->
+            [stubborn] stur
+           *[other] zum Lügner
+        }
 neighbours-fault-make =
     .faulty = Zum Lügner machen
+neighbours-stubborn = Stur machen
+    .tooltip = Ein sturer Knoten ist ein Lügner, der im ganzen Lauf seinen Anfangswert sendet.
+        Alle Lügner folgen derselben Strategie.
 votes-neutral =
     .not_most_common = Ein seltenerer Wert gewann
 votes-violation =
@@ -331,6 +347,10 @@ reason-vote =
         }
     .silent = Für { $who } liegt ihm keine Stimme vor.
     .own = Sein eigener Wert { $value } zählt auch als Stimme.
+    .noise = In Runde { $round } nimmt er wegen des Rauschens einen zufälligen Wert an, statt Stimmen
+        zu zählen.
+    .last-noise = Zuletzt hat er seinen Wert in Runde { $round } geändert, als ihm das Rauschen einen
+        zufälligen Wert gab.
     .keeps = Also behält er { $is }.
     .changes = Also wechselt er von { $was } zu { $is }.
     .unchanged = Sein Anfangswert { $input } hat sich in keiner Abstimmung geändert.
@@ -358,6 +378,7 @@ param-own_vote = Eigene Stimme
     .on = zählt
     .off = zählt nicht
 param-sample = Zufällig gefragte Nachbarn
+param-noise = Rauschen
 param-stable = Runden ohne Änderung
 
 ## How it works. A word in brackets links to the glossary.
@@ -384,17 +405,17 @@ about-neighbours = { core-algorithms.neighbours }
         unter ihnen an.
     .guarantee-1 = Im Allgemeinen ist nichts garantiert. Das Ergebnis hängt davon ab, wie die Knoten
         verbunden sind und in welcher Reihenfolge sie abstimmen.
-    .guarantee-2 = Angenommen, es gibt zwei Werte, keine Fehler und keine Münzwürfe. Wenn alle
-        Knoten gleichzeitig abstimmen und dabei die Stimmen aller Nachbarn zählen, ändern sich die
+    .guarantee-2 = Angenommen, es gibt zwei Werte, keine Fehler, kein Rauschen und keine Münzwürfe.
+        Wenn alle Knoten gleichzeitig abstimmen und dabei die Stimmen aller Nachbarn zählen, ändern sich die
         Werte irgendwann nicht mehr oder wechseln zwischen zwei Zuständen hin und her.
-    .guarantee-3 = Angenommen, der Graph ist zusammenhängend, es gibt keine Fehler, und alle Knoten
-        stimmen gleichzeitig ab. Im Voter-Modell entspricht die Gewinnwahrscheinlichkeit eines Werts
+    .guarantee-3 = Angenommen, der Graph ist zusammenhängend, es gibt weder Fehler noch Rauschen,
+        und alle Knoten stimmen gleichzeitig ab. Im Voter-Modell entspricht die Gewinnwahrscheinlichkeit eines Werts
         dann dem Anteil der Knoten, die mit ihm beginnen. Dabei wird jeder Knoten mit seinem Grad
         gewichtet (Hassin und Peleg). Die Ausnahme sind bipartite Graphen wie das Gitter, deren zwei
         Seiten ihre Werte endlos tauschen können. Das kann auch bei 2-Choices und 3-Majority
         passieren.
-    .guarantee-4 = Auf einem großen vollständigen Graphen mit zwei Werten und ohne Fehler gewinnt
-        eine klare Mehrheit fast immer in O(log n) Runden, sowohl mit 2-Choices (Cooper et al.) als
+    .guarantee-4 = Auf einem großen vollständigen Graphen mit zwei Werten und ohne Fehler oder
+        Rauschen gewinnt eine klare Mehrheit fast immer in O(log n) Runden, sowohl mit 2-Choices (Cooper et al.) als
         auch mit 3-Majority (Becchetti et al.).
     .assumption-1 = Jede Nachricht kommt innerhalb einer [round:Runde] an.
     .step-tell = Jeder Knoten sendet seinen Wert an seine Nachbarn. Stimmen die Knoten nacheinander
@@ -406,11 +427,12 @@ about-neighbours = { core-algorithms.neighbours }
         doppelt. Im Voter-Modell übernimmt der Knoten den Wert eines Nachbarn. Bei 2-Choices fragt
         er zwei und übernimmt ihren Wert, wenn sie übereinstimmen. Bei 3-Majority fragt er drei und
         übernimmt den häufigsten Wert oder, wenn alle drei verschieden sind, einen zufälligen davon.
+        Mit Rauschen nimmt ein Knoten stattdessen manchmal einen zufälligen Wert an.
     .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen
         Knoten denselben Wert haben. Die Knoten selbst können das nicht sehen, und Lügner
         (byzantinische Knoten) könnten die Einigkeit später wieder zerstören. Alternativ hört jeder
         Knoten auf, sobald sich sein Wert eine Weile nicht geändert hat. Das kann allerdings zu früh
-        sein.
+        sein. Mit Rauschen beendet eine Einigung die Abstimmung nicht.
 
 question-rounds = Wie viele Runden dauert es bis zur Einigung?
     .answer = Eine Abstimmung unter allen Knoten dauert eine Runde, sofern es keinen Gleichstand

@@ -37,7 +37,7 @@ neighbours-graph-node =
        *[other] Its neighbours are { $neighbours }
     }.
 exam-chance = This question cannot be solved by hand, because the run is randomised: the nodes toss
-    coins, ask random neighbours or take turns at random.
+    coins, ask random neighbours, take turns at random or are subject to noise.
 exam-rounds =
     .early = The solution would lack some rounds, because it shows the run only up to this moment. Go to
         the end of the run.
@@ -97,6 +97,9 @@ control-graph = Graph
     .ring = ring
     .star = star
     .grid = grid
+    .torus = torus
+    .scale_free = scale-free
+    .small_world = small world
     .random = random
     .regular = random, regular
     .complete = all connected
@@ -111,6 +114,7 @@ details-no-messages = A run this large records only the nodes’ values. To see 
 ## What a node hears, the table of nodes by rounds, and the buttons over the stage
 
 neighbours-asked = asked { $who }
+neighbours-noise = noise: a random value
 neighbours-flaw =
     .lie = { CAPITALIZE($who) } lied.
     .altered =
@@ -186,6 +190,7 @@ field-neighbours =
 field-caption =
     .complete = all nodes are neighbours
     .grid = adjacent squares are neighbours
+    .torus = adjacent squares are neighbours, also across borders
     .ring = the ring winds back and forth, row by row
     .other = the layout does not show who is a neighbour
     .network = { $n } nodes and { $edges } edges
@@ -227,6 +232,8 @@ story-rule =
         }
     .ben-or = In each round, a node proposes a value if it has heard that value often enough. If it
         receives too few such proposals, it tosses a coin.
+story-noise = Because of noise, each turn has a { $chance } chance of giving a random value instead.
+    .ending = With noise, no result counts as final, so the verdicts stay open.
 story-running =
     { $hasCrash ->
         [true] the honest nodes still running
@@ -295,9 +302,16 @@ neighbours-event-corrupt =
     }.
 votes-event-restore = { CAPITALIZE($node) } became honest, but still counts as faulty.
 neighbours-fault-edited =
-    .corrupt = { CAPITALIZE($node) } becomes a liar
+    .corrupt =
+        { CAPITALIZE($node) } becomes { $strategy ->
+            [stubborn] stubborn
+           *[other] a liar
+        }
 neighbours-fault-make =
     .faulty = Make it a liar
+neighbours-stubborn = Make it stubborn
+    .tooltip = A stubborn node is a liar that sends its initial value for the whole run. All liars
+        follow the same strategy.
 votes-neutral =
     .not_most_common = A less common value won
 votes-violation =
@@ -329,6 +343,8 @@ reason-vote =
         }
     .silent = It has received no vote from { $who }.
     .own = Its own value, { $value }, also counts as a vote.
+    .noise = In round { $round }, noise makes it take a random value instead of counting votes.
+    .last-noise = It last changed its value in round { $round }, when noise gave it a random value.
     .keeps = So it keeps { $is }.
     .changes = So it changes from { $was } to { $is }.
     .unchanged = It has kept its initial value, { $input }.
@@ -351,6 +367,7 @@ param-own_vote = Own vote
     .on = counts
     .off = does not count
 param-sample = Random neighbours to ask
+param-noise = Noise
 param-stable = Rounds without a change
 
 ## How it works. A word in brackets links to the glossary.
@@ -375,16 +392,16 @@ about-neighbours = { core-algorithms.neighbours }
     .summary = Every node hears only from its neighbours and follows their majority.
     .guarantee-1 = In general, nothing is guaranteed. The result depends on how the nodes are
         connected and on the order in which they vote.
-    .guarantee-2 = Suppose there are two values, no faults and no coin tosses. If all nodes vote at
-        the same time and count all their neighbours, the values eventually stop changing or
+    .guarantee-2 = Suppose there are two values, and no faults, noise or coin tosses. If all nodes
+        vote at the same time and count all their neighbours, the values eventually stop changing or
         alternate between two states.
-    .guarantee-3 = Suppose all nodes vote at the same time on a connected graph without faults. In
-        the voter model, the probability that a value wins is then its initial share of the nodes,
+    .guarantee-3 = Suppose all nodes vote at the same time on a connected graph without faults or
+        noise. In the voter model, the probability that a value wins is then its initial share of the nodes,
         with each node weighted by its degree (Hassin and Peleg). The exception is a bipartite
         graph, such as a grid, whose two sides can keep swapping values forever. This can also
         happen with 2-choices and 3-majority.
-    .guarantee-4 = On a large complete graph with two values and no faults, a clear majority almost
-        always wins within O(log n) rounds, both with 2-choices (Cooper et al.) and with 3-majority
+    .guarantee-4 = On a large complete graph with two values and no faults or noise, a clear
+        majority almost always wins within O(log n) rounds, both with 2-choices (Cooper et al.) and with 3-majority
         (Becchetti et al.).
     .assumption-1 = Every message arrives within one [round].
     .step-tell = Each node sends its value to its neighbours. If the nodes vote one by one, later
@@ -395,11 +412,11 @@ about-neighbours = { core-algorithms.neighbours }
         in each round. A neighbour that is chosen twice counts twice. In the voter model, the node
         copies one neighbour. In 2-choices, it asks two and adopts their value if they agree. In
         3-majority, it asks three and adopts the most common value, or picks one at random if all
-        three differ.
+        three differ. With noise, a node sometimes takes a random value instead.
     .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
         value. The nodes themselves cannot see this, and liars (Byzantine nodes) might still break
         the agreement later. Alternatively, each node stops once its value has not changed for a
-        while, but that may be too early.
+        while, but that may be too early. With noise, agreement does not end the vote.
 
 question-rounds = How many rounds does it take to agree?
     .answer = A majority vote among all nodes takes one round, provided there is no tie and each

@@ -4,7 +4,7 @@
 import { range, sort } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { FIGURE_ROWS_MAX } from './diagram.js';
-import { hasLocalRounds } from './stage-choice.js';
+import { hasLocalRounds, hasNoise } from './stage-choice.js';
 import { currentRound } from './table.js';
 
 /** @import { Scene } from '../../views/stage/scene.js' */
@@ -38,7 +38,8 @@ function unsuitabilityText(scene) {
   const { run, index } = scene;
   const { header } = scene.trace;
   const { tie, update, sample, strategy, loss, churn, until } = header.settings;
-  if (hasLocalRounds(run) || sample || [tie, update].includes('random')) return t('exam-chance');
+  if (hasLocalRounds(run) || hasNoise(run) || sample || [tie, update].includes('random'))
+    return t('exam-chance');
   if (header.n > NODES_MAX) return t('exam-obstacle.size');
   const hasHiddenLies = header.faulty.length > 0 && strategy !== 'stubborn';
   if (hasHiddenLies || index.faults.all.length > 0 || +loss || +churn || until)

@@ -6,7 +6,7 @@ import { joinSentences } from '../../ui/events.js';
 import { plainText } from '../../ui/values.js';
 import { note } from '../../views/details/parts.js';
 import { describeValues } from '../../views/stage/frame.js';
-import { actions } from './actions.js';
+import { actions, roleButtons } from './actions.js';
 import { changesWithFaulty, controls } from './controls.js';
 import * as diagram from './diagram.js';
 import { exam } from './exam.js';
@@ -63,7 +63,7 @@ export default {
   ],
   manyRuns,
   controls,
-  editing: { changesWithFaulty, changesWithSize, actions },
+  editing: { changesWithFaulty, changesWithSize, actions, roleButtons, staysAtStart: true },
   search: false,
   renderer(scene) {
     if (isDrawnAsField(scene)) return isDrawnAsNetwork(scene) ? networkRenderer : fieldRenderer;

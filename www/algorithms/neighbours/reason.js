@@ -79,8 +79,9 @@ export function explainValue(run, tick, node) {
   const { outcome, most: count, total: all, before, after } = turn;
   const [was, is] = [before, after].map((value) => valueText(header, value));
   return joinSentences(
-    countedText(run, node, turn),
-    ...turnNotes(run, turn),
+    ...(outcome === 'noise'
+      ? [t(`reason-vote.${header.has_messages ? 'noise' : 'last-noise'}`, { round: turn.round })]
+      : [countedText(run, node, turn), ...turnNotes(run, turn)]),
     outcome === 'winner' && t('reason-rule', { rule: header.settings.rule, value: is, count, all }),
     t(before === after ? 'reason-vote.keeps' : 'reason-vote.changes', { was, is }),
     decidedText,

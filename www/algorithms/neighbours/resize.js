@@ -1,7 +1,7 @@
 // Chooses the initial values for nodes that are added to a vote. If the user has drawn the network
 // by hand, it also chooses their positions.
 
-import { cross, maxIndex, min, range } from 'd3-array';
+import { cross, cumsum, maxIndex, min, range } from 'd3-array';
 import { distanceBetween } from '../../draw/points.js';
 import { fnv1a } from '../../store/share-link.js';
 import { splitList } from '../../trace/scenario.js';
@@ -33,12 +33,26 @@ function resizedPositions(positions, n) {
   return points.slice(0, n).flatMap(({ x, y }) => [x, y]);
 }
 
+/**
+ * Scales the numbers of initial values to another number of nodes. Rounding their running totals
+ * keeps the sum of a full list equal to that number.
+ * @param {string} counts
+ * @param {number} factor
+ */
+function scaledCounts(counts, factor) {
+  const totals = Array.from(cumsum(splitList(counts), Number), (total) =>
+    Math.round(total * factor),
+  );
+  return totals.map((total, i) => total - (totals[i - 1] ?? 0));
+}
+
 /** @type {NonNullable<import('../../store/algorithm-ui.js').Editing['changesWithSize']>} */
 export function changesWithSize(parsed, n) {
-  const { inputs, positions } = parsed.values;
+  const { inputs, counts, positions } = parsed.values;
   const oldInputs = splitList(inputs);
   return {
     inputs: inputs && range(n).map((id) => oldInputs[id] ?? randomInput(parsed, id)),
+    counts: counts && scaledCounts(counts, n / parsed.n),
     positions: positions && resizedPositions(positions, n),
   };
 }

@@ -12,6 +12,8 @@ export const SMALL_VOTE_MAX = 60;
 const DISCS_MAX = 256;
 /** The largest network that gets a force layout. */
 const NETWORK_MAX = { nodes: 2000, edges: 20_000 };
+/** The graphs whose edges follow from the arrangement of a field's squares. */
+export const FIELD_GRAPHS = ['grid', 'torus', 'ring', 'complete'];
 
 /**
  * Whether each node counts its own rounds, as in Ben-Or. In a majority vote, an outside observer
@@ -28,12 +30,23 @@ export const hasLocalRounds = ({ trace }) => trace.header.algorithm === 'ben-or'
 export const isSmallVote = ({ trace: { header } }) => header.n <= SMALL_VOTE_MAX;
 
 /**
+ * Whether the graph is a grid, with or without joined borders.
+ * @param {Run['trace']['header']} header
+ */
+export const isLattice = ({ settings }) => ['grid', 'torus'].includes(settings.graph);
+
+/**
+ * Whether nodes sometimes take a random value instead of voting.
+ * @param {Pick<Run, 'trace'>} run
+ */
+export const hasNoise = ({ trace }) => Number(trace.header.settings.noise) > 0;
+
+/**
  * Returns true if the vote has so many nodes that the stage draws each as a small square or dot.
  * @param {Pick<Run, 'trace'>} run
  */
 export const isDrawnAsField = ({ trace: { header } }) =>
-  header.algorithm === 'neighbours' &&
-  header.n > (header.settings.graph === 'grid' ? SMALL_VOTE_MAX : DISCS_MAX);
+  header.algorithm === 'neighbours' && header.n > (isLattice(header) ? SMALL_VOTE_MAX : DISCS_MAX);
 
 /**
  * Whether a large vote is drawn as a network with edges, instead of as squares ordered by id.
@@ -41,10 +54,9 @@ export const isDrawnAsField = ({ trace: { header } }) =>
  */
 export function isDrawnAsNetwork(run) {
   const { n, edges, settings } = run.trace.header;
-  const hasOwnShape = ['grid', 'ring', 'complete'].includes(settings.graph);
   return (
     isDrawnAsField(run) &&
-    !hasOwnShape &&
+    !FIELD_GRAPHS.includes(settings.graph) &&
     n <= NETWORK_MAX.nodes &&
     edges.length <= NETWORK_MAX.edges
   );

@@ -1,6 +1,7 @@
 // Builds the Story, the status line and the event descriptions for a vote.
 
 import { t, tFor } from '../../i18n/index.js';
+import { percentText } from '../../store/controls.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { runningHonestNodes, valueChanges } from '../../trace/votes.js';
 import { joinSentences } from '../../ui/events.js';
@@ -15,7 +16,7 @@ import {
 } from '../../views/story/decisions.js';
 import { firstEventEntries, defineStory } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
-import { hasLocalRounds } from './stage-choice.js';
+import { hasLocalRounds, hasNoise } from './stage-choice.js';
 import { lastVoteText, observerText, rarerWinnerText, ringText } from './story-ending.js';
 import { countFinishedRounds } from './turns.js';
 
@@ -47,6 +48,7 @@ export const story = defineStory((run) => {
         ...settings,
         sample: Number(settings.sample),
       }),
+      hasNoise(run) && t('story-noise', { chance: percentText(settings.noise) }),
       inputsText(run),
     ),
     entries: [
@@ -64,10 +66,15 @@ export const story = defineStory((run) => {
       ...decisionEntries(run, honestDecisions(run)),
     ],
     endText: joinSentences(
+      hasNoise(run) && status(run, header.ticks),
       agreement && joinSentences(rarerWinnerText(run), agreement, ringText(run)),
       ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
     ),
-    notes: joinSentences(agreement && observerText(run), lastVoteText(run)),
+    notes: joinSentences(
+      agreement && observerText(run),
+      hasNoise(run) && t('story-noise.ending'),
+      lastVoteText(run),
+    ),
   };
 });
 

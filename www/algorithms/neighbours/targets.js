@@ -9,7 +9,7 @@ import { boxAround } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
 import { setInputs } from '../../store/fault-schedule.js';
 import { valueNames } from '../../trace/votes.js';
-import { linkPath } from '../../views/stage/links.js';
+import { linkPaths } from '../../views/stage/links.js';
 import { nearestInRange, TARGET_SIZE_MIN } from '../../views/stage/targets.js';
 import { NODE_MOVES, nextInput, toggleEdges } from './actions.js';
 
@@ -152,7 +152,9 @@ export function edgeTargets({ trace: { header }, layout }) {
   function previewAt(at) {
     const clickedEdge = nearestInRange(
       header.edges,
-      (ends) => distanceToPath(linkPath(layout, ends), [at]) / HIT_DISTANCE,
+      (ends) =>
+        Math.min(...linkPaths(layout, ends).map((path) => distanceToPath(path, [at]))) /
+        HIT_DISTANCE,
     );
     return clickedEdge && { clickedEdge };
   }

@@ -21,7 +21,7 @@ import { valueText } from '../../ui/values.js';
  * @property {number} tick
  * @property {number} round the round, as counted by the outside observer
  * @property {number[]} asked in a sampled vote, the neighbour of each draw, in ascending order. A
- *   neighbour can occur several times. Empty in other votes
+ *   neighbour can occur several times. Empty in other votes, and if noise replaced the count
  * @property {number[]} heard the messages whose votes were counted, ordered by sender
  * @property {number} before the node's value before the turn
  * @property {number} after
@@ -33,7 +33,7 @@ import { valueText } from '../../ui/values.js';
 /** The symbol shown for a liar that has sent different values to different neighbours. */
 export const MIXED_VALUES_SYMBOL = '≠';
 
-const OUTCOMES = /** @type {const} */ (['no-votes', 'winner', 'tie', 'too-few']);
+const OUTCOMES = /** @type {const} */ (['no-votes', 'winner', 'tie', 'too-few', 'noise']);
 
 const turnsByNode = memoizeWeak((/** @type {Trace} */ { turns, header }) =>
   rowsByNode(turns, header.n),
@@ -79,7 +79,9 @@ export function lastTurn({ trace, index }, tick, node) {
   if (row === undefined) return null;
   const messageIds = ballots.message.subarray(turns.ballots[row], turns.ballots[row + 1]);
   const first = turns.asked[row];
-  const drawnNodes = [...asked.node.subarray(first, turns.asked[row + 1])];
+  const outcome = OUTCOMES[turns.outcome[row]];
+  const drawnNodes =
+    outcome === 'noise' ? [] : [...asked.node.subarray(first, turns.asked[row + 1])];
   return {
     tick: turns.tick[row],
     round: index.votes.roundContaining(turns.tick[row]) || 1,
@@ -87,7 +89,7 @@ export function lastTurn({ trace, index }, tick, node) {
     heard: [...messageIds].filter((id) => id !== emptyCellValue(messageIds)),
     before: turns.before[row],
     after: turns.after[row],
-    outcome: OUTCOMES[turns.outcome[row]],
+    outcome,
     most: turns.most[row],
     total: turns.total[row],
   };

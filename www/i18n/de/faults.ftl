@@ -47,6 +47,7 @@ fault-add =
 fault-note =
     .rival = beim letzten Block
     .start = ab Start
+    .all-liars = alle Lügner
     .now = jetzt
     .sent = beim Senden
     .over = Lauf zu Ende

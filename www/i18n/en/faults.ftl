@@ -49,6 +49,7 @@ fault-add =
 fault-note =
     .rival = at the latest block
     .start = from the start
+    .all-liars = affects all liars
     .now = now
     .sent = when sent
     .over = run is over

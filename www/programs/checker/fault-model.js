@@ -49,7 +49,7 @@ export function scenarioToCheck(state) {
   // strings the program works with.
   const hasList = !/^\d*$/.test(values);
   const isElection = model.problem === 'election';
-  const checkerChosenKeys = ['c', 'order', 'shares', 'messengers'];
+  const checkerChosenKeys = ['c', 'order', 'shares', 'counts', 'messengers'];
   if (!isProgram || isElection || hasList || /^[a-h,]*$/.test(inputs))
     checkerChosenKeys.push('inputs');
   if (isElection && hasList) checkerChosenKeys.push('values');

@@ -63,15 +63,16 @@ const VALUE_BUTTONS_MAX = 8;
 const PARTITION_ACTION = { name: 'split', edit: splitOff };
 
 /**
- * Renders the button that makes a node faulty or honest.
+ * Renders the button that makes a node faulty or honest, or the algorithm's own buttons for that.
  * @param {Menu} menu
  * @param {number} node
  */
-function roleButton(menu, node) {
+function roleButtons(menu, node) {
   const isFaulty = menu.run.index.faults.isFaulty(menu.now, node);
   const label = tFor(menu.parsed, `fault-make.${isFaulty ? 'honest' : 'faulty'}`);
   const toggle = () => menu.editRun((moment) => toggleRole(moment, node));
-  return editButton('turn', label, roleChangesNow(menu, node) ? 'now' : 'start', toggle);
+  const usual = editButton('turn', label, roleChangesNow(menu, node) ? 'now' : 'start', toggle);
+  return menu.run.ui.editing?.roleButtons?.(menu, node, usual) ?? usual;
 }
 
 /**
@@ -108,7 +109,7 @@ function nodeButtons(menu, node, canEditFreely) {
     isUp &&
       acceptsFreeTextRequests(run) &&
       actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
-    canEditFreely && !isClient(header, node) && roleButton(menu, node),
+    canEditFreely && !isClient(header, node) && roleButtons(menu, node),
     // These buttons appear and disappear during playback, so they come last to keep the others in
     // place.
     isUp && canEditFreely && run.ui.editing?.nodeMoveButtons?.(menu, node),

@@ -68,6 +68,7 @@ export const links = (draw = drawLinks) => ({
       faultEntry(frame, falseMessageKey(frame.index), RANK.route, lineSymbol('lie')),
     frame.index.hasWithheld &&
       faultEntry(frame, 'stage-missing', RANK.route, lineSymbol('silence')),
+    frame.layout.exitOf && t('stage-torus'),
   ],
 });
 
@@ -110,6 +111,7 @@ export const messageDots = (draw = drawDots) => ({
   draw,
   legend: (frame) => [
     caption(omissionText(frame), RANK.omission),
+    caption(selectionText(frame), RANK.omission),
     caption(simplificationText(frame), RANK.simplification),
   ],
 });
@@ -129,6 +131,14 @@ function omissionText({ form, inFlight, trace }) {
     return t(hidesLinks ? 'stage-hidden.both' : 'stage-hidden.messages', args);
   return hidesLinks && t(form === 'hidden' ? 'stage-hidden.links' : 'stage-many-links', args);
 }
+
+/**
+ * The caption for a stage that draws only the selected node's messages.
+ * @param {Frame} frame
+ */
+const selectionText = ({ needsSelection = false, selection }) =>
+  needsSelection &&
+  t(selection?.kind === 'node' ? 'stage-selected-only' : 'stage-selected-only.hint');
 
 /**
  * The caption for nodes that are drawn as squares, or messages that are drawn as dots.

@@ -41,12 +41,23 @@ export function drawLinks(pen, frame, styleOf = linkStyle) {
 }
 
 /**
- * The line or curve from the centre of one node to that of another.
+ * The line or curve from the centre of one node to that of another. It has two parts if it joins the
+ * borders of a torus.
  * @param {import('./scene.js').NodeLayout} layout
  * @param {number[]} ends
+ * @returns {import('../../draw/arrow.js').Path[]}
  */
-export function linkPath({ nodes, bendOf }, [a, b]) {
-  return { from: nodes[a], bend: bendOf?.(nodes[a], nodes[b]), to: nodes[b] };
+export function linkPaths({ nodes, bendOf, exitOf }, [a, b]) {
+  const from = nodes[a];
+  const to = nodes[b];
+  const exit = exitOf?.(from, to);
+  const entry = exitOf?.(to, from);
+  if (exit && entry)
+    return [
+      { from, to: exit },
+      { from: entry, to },
+    ];
+  return [{ from, bend: bendOf?.(from, to), to }];
 }
 
 /**
@@ -134,11 +145,11 @@ function drawRoutes(pen, frame) {
 /**
  * Paints some links as one path.
  * @param {Pen} pen
- * @param {Parameters<typeof linkPath>[0]} layout
- * @param {Parameters<typeof linkPath>[1][]} links
+ * @param {Parameters<typeof linkPaths>[0]} layout
+ * @param {Parameters<typeof linkPaths>[1][]} links
  * @param {string} style
  */
 export function paintLinks(pen, layout, links, style) {
-  for (const ends of links) addPath(pen, linkPath(layout, ends));
+  for (const ends of links) for (const path of linkPaths(layout, ends)) addPath(pen, path);
   pen.paint(style);
 }

@@ -2,11 +2,12 @@
 // renderer draws each in full, for example as a flag. Larger numbers are drawn as dots. If there
 // are too many even for that, the stage shows only a count.
 
-import { group, sort } from 'd3-array';
+import { group, range, sort } from 'd3-array';
 import { addShape } from '../../draw/glyphs.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { recordedOutcome } from '../../trace/decode.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { sentValue } from '../../trace/votes.js';
 import { showsOnlyFollowedNode } from '../../store/followed-node.js';
 import { highlightStyle, isMessageShown } from './scene.js';
@@ -42,6 +43,7 @@ import { highlightStyle, isMessageShown } from './scene.js';
  * @property {boolean} [isDetailed] true if each message has a full picture, a route and, if it is a
  *   lie, a label
  * @property {boolean} [isFiltered] true if the renderer has chosen only some of the messages
+ * @property {boolean} [needsSelection] true if only the selected node's messages are drawn
  */
 /**
  * How a renderer's messages take up room on the stage.
@@ -54,6 +56,8 @@ import { highlightStyle, isMessageShown } from './scene.js';
  * @property {boolean} [mayOverlap] true to draw all pictures, whatever they cover
  * @property {(scene: Scene) => ((id: number) => boolean) | null} [filter] decides which messages are
  *   drawn; null leaves that to `isMessageShown`
+ * @property {(run: Scene['run']) => boolean} [isCrowded] true to draw only the selected node's
+ *   messages, unless `filter` decides
  * @property {(scene: Scene, layout: L, id: number) => number} [routeFraction] how far along its
  *   route a message is (0 to 1), if that is not proportional to time
  * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a
@@ -97,7 +101,11 @@ export function chooseMessageForm(count, { nodesOnly, figuresMax = Infinity }) {
  */
 export function messageLocator(placement) {
   return (scene, layout, all = scene.index.inFlight(scene.now)) => {
-    const filter = placement.filter?.(scene);
+    const ownFilter = placement.filter?.(scene);
+    const needsSelection = !ownFilter && !layout.nodesOnly && placement.isCrowded?.(scene.run);
+    const filter = needsSelection
+      ? (/** @type {number} */ id) => isOfSelection(scene, id)
+      : ownFilter;
     const isShown = (/** @type {number} */ id) => filter?.(id) ?? isMessageShown(scene, id);
     const inFlight = filter || showsOnlyFollowedNode(scene) ? all.filter(isShown) : all;
     if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
@@ -121,9 +129,40 @@ export function messageLocator(placement) {
     const isDetailed = placement.mayOverlap && form === 'figures';
     if (isDetailed)
       for (const message of withheld) message.box = placement.boxOf(scene, layout, message);
-    return { inFlight, form, messages, withheld, isDetailed, isFiltered: Boolean(filter) };
+    return {
+      inFlight,
+      form,
+      messages,
+      withheld,
+      isDetailed,
+      isFiltered: Boolean(filter),
+      needsSelection,
+    };
   };
 }
+
+/**
+ * Whether a message is selected, or is from or to the selected node.
+ * @param {Scene} scene
+ * @param {number} id
+ */
+function isOfSelection({ selection, trace: { messages } }, id) {
+  if (selection?.kind !== 'node') return selection?.kind === 'message' && selection.id === id;
+  return messages.from[id] === selection.id || messages.to[id] === selection.id;
+}
+
+/**
+ * Whether a run has moments with so many messages in flight that their dots cannot be told apart.
+ * The answer holds for the whole run, so that the messages do not come and go during playback.
+ */
+export const hasTooManyDots = memoizeWeak((/** @type {Scene['run']} */ { trace, index }) =>
+  // It is enough to look at the departures of a few evenly spaced messages.
+  range(
+    0,
+    trace.messages.length,
+    Math.max(UNCROWDED_MESSAGES_MAX, Math.ceil(trace.messages.length / 50)),
+  ).some((id) => index.inFlight(trace.messages.departed[id]).length > UNCROWDED_MESSAGES_MAX),
+);
 
 /**
  * Returns the fraction of a message's transit time that has elapsed at the playhead.

@@ -58,6 +58,8 @@ import { shownEntry } from '../story/displayed.js';
  *   if it does not cover the whole node
  * @property {(from: Point, to: Point) => Point | undefined} [bendOf] the control point of the link
  *   between two of `nodes`, if that link is not straight
+ * @property {(from: Point, to: Point) => Point | undefined} [exitOf] only for a torus: where the link
+ *   between two of `nodes` leaves the grid beside `from`, if it joins opposite borders
  * @property {number} [numeralSide] 1 puts the numeral of a partition's group to the right of a node,
  *   and the default of -1 to the left
  * @property {Point} [numeralOffset] from a node to its partition's numeral, if the usual corner is taken

@@ -270,7 +270,7 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-neighbours',
-      'Suppose there are two values, no faults and no coin tosses',
+      'Suppose there are two values, and no faults, noise or coin tosses',
       'If all nodes vote at the same time and count all their neighbours, the values eventually stop changing or alternate between two states',
       'Every message arrives within one round',
     ),
@@ -284,7 +284,7 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-neighbours',
-      'Suppose all nodes vote at the same time on a connected graph without faults',
+      'Suppose all nodes vote at the same time on a connected graph without faults or noise',
       'In the voter model, the probability that a value wins is then its initial share of the nodes, with each node weighted by its degree (Hassin and Peleg)',
     ),
     source: 'Hassin and Peleg (2001)',
@@ -306,7 +306,7 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-neighbours',
-      'On a large complete graph with two values and no faults, a clear majority almost always wins within O(log n) rounds, both with 2-choices (Cooper et al.) and with 3-majority (Becchetti et al.)',
+      'On a large complete graph with two values and no faults or noise, a clear majority almost always wins within O(log n) rounds, both with 2-choices (Cooper et al.) and with 3-majority (Becchetti et al.)',
     ),
     source: 'Cooper, Elsässer and Radzik (2014); Becchetti and others (2014)',
     always: clearMajorityWinsFast('complete'),

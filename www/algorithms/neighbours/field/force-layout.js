@@ -1,11 +1,11 @@
 // Positions the nodes of a large network with a force layout. This takes seconds, so the work is
 // split into short time slices before the run is shown. The result is cached until the graph
-// changes.
+// changes. A small world keeps the shape of its ring instead.
 
 import { range } from 'd3-array';
 import { forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { normalizePositions } from '../../../views/stage/dots/arrangements.js';
+import { arrangeAsBand, normalizePositions } from '../../../views/stage/dots/arrangements.js';
 
 /** @import { Point } from '../../../draw/pen.js' */
 /** @import { Header } from '../../../pkg/types.js' */
@@ -24,9 +24,10 @@ let recentLayouts = [];
  * There is no force against collisions, which would spread the nodes evenly and hide communities.
  * @param {Header} header
  */
-function startLayout({ n, edges }) {
-  // The simulation chooses the initial positions.
-  const nodes = range(n).map(() => ({ x: NaN, y: NaN }));
+function startLayout({ n, edges, settings }) {
+  const isRing = settings.graph === 'small_world';
+  // The simulation replaces NaN with its own initial positions.
+  const nodes = isRing ? arrangeAsBand(n) : range(n).map(() => ({ x: NaN, y: NaN }));
   const simulation = forceSimulation(nodes).stop();
   simulation
     .alphaDecay(1 - simulation.alphaMin() ** (1 / STEPS))
@@ -35,7 +36,7 @@ function startLayout({ n, edges }) {
     .force('charge', forceManyBody())
     .force('x', forceX().strength(0.06))
     .force('y', forceY().strength(0.06));
-  return { id: layoutCount++, nodes, edges, simulation, steps: 0 };
+  return { id: layoutCount++, nodes, edges, simulation, steps: isRing ? STEPS : 0 };
 }
 
 const layoutOf = memoizeWeak((/** @type {Header} */ header) => {

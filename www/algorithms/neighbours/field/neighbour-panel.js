@@ -4,7 +4,7 @@
 import { groups } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
 import { drawCross } from '../../../draw/glyphs.js';
-import { angleBetween, pointAround } from '../../../draw/points.js';
+import { angleBetween, distanceBetween, pointAround } from '../../../draw/points.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, t } from '../../../i18n/index.js';
@@ -13,6 +13,7 @@ import { nodePhrase } from '../../../ui/names.js';
 import { drawMaskedDisc } from '../../../views/stage/dots/nodes.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawVote } from '../stage/glyphs.js';
+import { isLattice } from '../stage-choice.js';
 import { lastTurn, countDraws } from '../turns.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -45,7 +46,8 @@ export function squareState({ trace, index: { faults, votes } }, tick, node) {
 
 /**
  * The neighbours that the panel shows, and the tick of their states: all neighbours as they are now,
- * or, in a sampled vote, the draws of the node's last recorded turn as they were then.
+ * or, in a sampled vote, the draws of the node's last recorded turn as they were then, unless noise
+ * replaced that turn.
  * @param {Run} run
  * @param {number} now
  * @param {number} node
@@ -53,7 +55,7 @@ export function squareState({ trace, index: { faults, votes } }, tick, node) {
 function shownNeighbours(run, now, node) {
   const { header } = run.trace;
   const turn = header.settings.sample && lastTurn(run, now, node);
-  if (!turn) return { ids: listNeighbours(header, node), tick: now };
+  if (!turn || turn.outcome === 'noise') return { ids: listNeighbours(header, node), tick: now };
   // Neighbours that vote at the same time already have their new values at the turn's tick.
   const tick = header.settings.update === 'sync' ? Math.max(0, turn.tick - 1) : turn.tick;
   return { ids: turn.asked, tick, round: turn.round };
@@ -112,10 +114,11 @@ export function drawNeighbourPanel(pen, { run, trace: { header }, now, layout },
     });
   }
   neighbours.forEach(([from, times], i) => {
-    const angle =
-      header.settings.graph === 'grid'
-        ? angleBetween(nodes[node], nodes[from])
-        : (2 * Math.PI * i) / neighbours.length;
+    // On a torus, a neighbour at the opposite border lies in the opposite direction.
+    const isAcrossBorder = distanceBetween(nodes[node], nodes[from]) > 3 * layout.r;
+    const angle = isLattice(header)
+      ? angleBetween(nodes[node], nodes[from]) + (isAcrossBorder ? Math.PI : 0)
+      : (2 * Math.PI * i) / neighbours.length;
     const at = pointAround(center, angle, NEIGHBOUR_DISTANCE * r);
     if (!run.index.faults.isCut(tick, from, node))
       drawArrow(pen, straightRoute(at, center, r - 3, center, 0), 'link-dark');

@@ -10,7 +10,7 @@ import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { listNeighbours } from '../../../trace/run.js';
 import { ABOVE_NODES, HALOS, partitionTints } from '../../../views/stage/layers.js';
-import { linkPath, paintLinks } from '../../../views/stage/links.js';
+import { paintLinks } from '../../../views/stage/links.js';
 import { forceLayout } from './force-layout.js';
 import { squareState } from './neighbour-panel.js';
 import {
@@ -29,21 +29,23 @@ import {
 
 /** The space around the network, in px. */
 const PADDING = 10;
+/** The radius of the largest hubs of a scale-free graph, in px. */
+const HUB_RADIUS_MAX = 7;
 /** The edges of the node in the panel are emphasized if they are at most so many. */
 const EMPHASIZED_EDGES_MAX = 100;
 
 /** @type {Layer<NetworkFrame>} */
 const dots = {
   draw(pen, frame) {
-    const { nodes, r } = frame.layout;
+    const { nodes, radii } = frame.layout;
     const neighbours = listNeighbours(frame.trace.header, focusNode(frame));
     for (const other of neighbours.length > EMPHASIZED_EDGES_MAX ? [] : neighbours)
-      addPath(pen, linkPath(frame.layout, [focusNode(frame), other])).paint('link-related', {
+      addPath(pen, { from: nodes[focusNode(frame)], to: nodes[other] }).paint('link-related', {
         width: 1,
       });
     for (const [state, ids] of group(nodes.keys(), (id) => squareState(frame.run, frame.now, id))) {
       const shape = state in FAULTY_STYLES ? 'square' : valueStyle(state).shape;
-      for (const id of ids) addShape(pen, shape, nodes[id].x, nodes[id].y, r);
+      for (const id of ids) addShape(pen, shape, nodes[id].x, nodes[id].y, radii[id]);
       pen.paint(FAULTY_STYLES[state] ?? `cell.${state}`);
     }
   },
@@ -57,7 +59,7 @@ const dots = {
 const focusRing = {
   draw(pen, frame) {
     const { x, y } = frame.layout.nodes[focusNode(frame)];
-    pen.ellipse(x, y, frame.layout.r + 4).paint('selected');
+    pen.ellipse(x, y, frame.layout.radii[focusNode(frame)] + 4).paint('selected');
   },
 };
 
@@ -90,8 +92,16 @@ function layOut(scene, size) {
   const r = clamp(0.5 * field.r, 1.8, 6);
   const degrees = new Uint32Array(header.n);
   for (const end of header.edges.flat()) degrees[end] += 1;
+  // In a scale-free graph, the area of a hub's dot grows with its degree.
+  const meanDegree = (2 * header.edges.length) / header.n || 1;
+  const radii = Array.from(degrees, (degree) =>
+    header.settings.graph === 'scale_free'
+      ? clamp(r * Math.sqrt(degree / meanDegree), r, HUB_RADIUS_MAX)
+      : r,
+  );
   return {
     ...field,
+    radii,
     graphId: id,
     nodes,
     r,

@@ -9,6 +9,7 @@ import { drawSquares } from '../../../views/stage/dots/nodes.js';
 import { ABOVE_NODES, HALOS, partitionTints } from '../../../views/stage/layers.js';
 import { legendEntry, MARGIN } from '../../../views/stage/legend.js';
 import { hasByzantine } from '../../../views/stage/scene.js';
+import { FIELD_GRAPHS } from '../stage-choice.js';
 import { brushTargets, inputTargets } from '../targets.js';
 import { drawNeighbourPanel, squareState } from './neighbour-panel.js';
 import { drawShares } from './shares.js';
@@ -45,7 +46,7 @@ const squares = {
   draw: (pen, frame) => (hasLetters(frame) ? drawSquares : drawPlainSquares)(pen, frame),
   legend(frame) {
     const { n, settings } = frame.trace.header;
-    const graph = ['grid', 'ring', 'complete'].includes(settings.graph) ? settings.graph : 'other';
+    const graph = FIELD_GRAPHS.includes(settings.graph) ? settings.graph : 'other';
     return [liarEntry(frame), t('stage-squares', { count: n }), t(`field-caption.${graph}`)];
   },
 };
@@ -132,15 +133,15 @@ function divideStage({ width, height }) {
 }
 
 /**
- * Lays out the field. A grid keeps its own rows. A ring snakes back and forth, so that neighbours
+ * Lays out the field. A grid or torus keeps its own rows. A ring snakes back and forth, so that neighbours
  * touch.
  * @param {Scene} scene
  * @param {Size} size
  */
 export function layOut({ trace: { header } }, size) {
-  const { n, edges, settings } = header;
+  const { n, settings } = header;
   const { square, shares, neighbourPanel } = divideStage(size);
-  const columns = settings.graph === 'grid' ? gridWidth(n, edges) : Math.ceil(Math.sqrt(n));
+  const columns = gridWidth(header);
   const side = square.width / columns;
   const nodes = Array.from({ length: n }, (_, id) => {
     const row = Math.floor(id / columns);

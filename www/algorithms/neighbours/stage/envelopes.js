@@ -14,6 +14,7 @@ import {
 } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
+import { routeAcrossBorder } from '../../../views/stage/dots/torus.js';
 import { bentRoute, cacheRoutes, pointTowards } from '../../../views/stage/route.js';
 import { isSparse } from './resting-votes.js';
 
@@ -34,7 +35,7 @@ const FREE_EDGE_MIN = { alone: 32, passing: 70 };
  * @param {DotLayout} network
  * @param {ReturnType<typeof import('./resting-votes.js').layOutVotes>} votes
  */
-export function layOutEnvelopes(scene, { nodes, r, bendOf }, votes) {
+export function layOutEnvelopes(scene, { nodes, r, bendOf, exitOf }, votes) {
   const { header, messages } = scene.trace;
   /**
    * @param {boolean} hasRoom for letters
@@ -47,8 +48,11 @@ export function layOutEnvelopes(scene, { nodes, r, bendOf }, votes) {
       const right = angleBetween(from, to) + Math.PI / 2;
       const bend = bendOf(from, to);
       const place = votes.showsAll && votes.placesAt(nodes.indexOf(to)).get(nodes.indexOf(from));
-      const start = pointTowards(from, bend ?? to, rim + half);
-      const end = place || pointTowards(to, bend ?? from, r + half);
+      const exit = exitOf?.(from, to);
+      const entry = exitOf?.(to, from);
+      const start = pointTowards(from, exit ?? bend ?? to, rim + half);
+      const end = place || pointTowards(to, entry ?? bend ?? from, r + half);
+      if (exit && entry) return routeAcrossBorder(start, exit, entry, end);
       const middle = pointAround(bend ?? pointBetween(start, end, 0.5), right, 1.8 * lane * half);
       return bentRoute(pointAround(start, right, lane * half), middle, end);
     });

@@ -1,5 +1,5 @@
 // Chooses the node whose turn the stage explains, and marks it. In a sampled vote, a speech bubble
-// shows that node's sample and its result.
+// shows that node's sample and its result. The bubble also points out a turn with noise.
 
 import { greatest } from 'd3-array';
 import { addPath } from '../../../draw/arrow.js';
@@ -12,7 +12,7 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { runningHonestNodes, valueName } from '../../../trace/votes.js';
 import { nodeLabel } from '../../../ui/names.js';
 import { legendEntry, lineSymbol } from '../../../views/stage/legend.js';
-import { linkPath } from '../../../views/stage/links.js';
+import { paintLinks } from '../../../views/stage/links.js';
 import { isSmallVote } from '../stage-choice.js';
 import { findFlaw, lastTurn } from '../turns.js';
 import { drawVote } from './glyphs.js';
@@ -41,7 +41,7 @@ export const focusMarks = {
     const box = layOutBubble(frame)?.box;
     if (box) addPath(pen, { from: center, to: boxCenter(box) }).paint('link-related');
     for (const asked of new Set(focus.turn?.asked))
-      addPath(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
+      paintLinks(pen, frame.layout, [[asked, focus.node]], 'link-asked');
     pen.ellipse(center.x, center.y, r + 4).paint('selected');
   },
   legend: ({ trace, hasAnswers }) => [
@@ -102,13 +102,15 @@ const layOutBubble = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
   const focus = chooseFocus(frame);
   // There is no bubble at tick 0, because no vote has arrived, and it would cover the node's first
   // messages.
-  if (!focus?.turn?.asked.length || frame.now === 0 || !isSmallVote(frame)) return;
+  if (!focus?.turn || frame.now === 0 || !isSmallVote(frame)) return;
   const { node, turn } = focus;
+  const isNoise = turn.outcome === 'noise';
+  if (turn.asked.length === 0 && !isNoise) return;
   const { nodes, r, networkArea, route } = frame.layout;
   const { asked, heard, before, after, outcome } = turn;
   const votes = asked.map((sender) => heard.find((id) => frame.trace.messages.from[id] === sender));
   const who = asked.map((id) => nodeLabel(frame.names, id)).join(', ');
-  const heading = t('neighbours-asked', { who });
+  const heading = t(isNoise ? 'neighbours-noise' : 'neighbours-asked', { who });
   const resultLetter = valueStyle(valueNameOf(frame, after)).letter;
   const result = t(before === after ? 'neighbours-keeps' : 'neighbours-takes', {
     is: resultLetter,
@@ -119,7 +121,7 @@ const layOutBubble = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
     estimateTextWidth(result, 14),
     BUBBLE_PITCH * votes.length,
   ];
-  const size = { width: 14 + Math.max(...widths), height: 64 };
+  const size = { width: 14 + Math.max(...widths), height: isNoise ? 40 : 64 };
   const onEdges = asked.flatMap((sender) => [0.3, 0.5, 0.7].map(route(sender, node).at));
   const occupiedBoxes = [
     ...nodeBoxes(frame.layout),
@@ -152,6 +154,6 @@ function drawBubble(pen, frame) {
       const isFlawed = findFlaw(frame.run, turn, id) !== null;
       drawVote(pen, valueNameOf(frame, value[id]), x, box.y + 31, 9, isFlawed);
     });
-    pen.text(result, center.x, box.y + 57, 'node-text');
+    pen.text(result, center.x, box.y + box.height - 7, 'node-text');
   });
 }

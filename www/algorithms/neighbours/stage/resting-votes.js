@@ -102,7 +102,7 @@ export function layOutVotes(scene, network) {
  * @param {number} radius
  * @returns {Map<number, Place>}
  */
-function placeAround({ nodes, names, r, bendOf }, node, senders, radius) {
+function placeAround({ nodes, names, r, bendOf, exitOf }, node, senders, radius) {
   const center = nodes[node];
   const orbit = r + radius + 1;
   const { x, y } = boxCenter(names[node]);
@@ -121,7 +121,8 @@ function placeAround({ nodes, names, r, bendOf }, node, senders, radius) {
 
   /** @param {number} sender */
   function edgeAngle(sender) {
-    const angle = angleBetween(center, bendOf(center, nodes[sender]) ?? nodes[sender]);
+    const other = nodes[sender];
+    const angle = angleBetween(center, exitOf?.(center, other) ?? bendOf(center, other) ?? other);
     return sender === node ? Math.PI : (angle - zero + FULL_TURN) % FULL_TURN;
   }
   const ordered = sort(senders, edgeAngle);

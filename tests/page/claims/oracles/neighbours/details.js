@@ -8,6 +8,7 @@ import {
   decisionAt,
   ENOUGH,
   flawOf,
+  hasNoise,
   isTieBroken,
   isWithoutMessages,
   justBefore,
@@ -81,8 +82,19 @@ const reasons = [
   }),
   aboutTurn('In round {number},', isInRound),
   aboutTurn(
+    '[noise makes it take a random value instead of counting votes.|when noise gave it a random value.|noise: a random value]',
+    ({ isNoise }) => isNoise,
+  ),
+  fact('Details say if noise replaced the turn that they explain', (moment, run, expect) => {
+    const explained = isWithoutMessages(run) ? lastChange : lastTurn;
+    for (const { view, node, text } of hasNoise(run) ? moment.passages : []) {
+      const turn = view === 'details' && node !== undefined && explained(run, moment.tick, node);
+      if (turn) expect(/ noise /.test(text), turn.isNoise, text);
+    }
+  }),
+  aboutTurn(
     'it receives no votes.',
-    ({ votes }, { run }) => !run.settings.sample && votes.length === 0,
+    ({ votes, isNoise }, { run }) => !run.settings.sample && !isNoise && votes.length === 0,
   ),
   aboutTurn('{nodes} say[s|] {value}{[;.]}', ({ votes }, context, nodes, value, end) => {
     const senders = votes.filter((vote) => vote.value === value).map(({ from }) => from);
@@ -132,7 +144,7 @@ const reasons = [
       if (isWithoutMessages(run)) return;
       for (const { view, node, text } of moment.passages) {
         const turn = view === 'details' && node !== undefined && lastTurn(run, moment.tick, node);
-        if (!turn) continue;
+        if (!turn || turn.isNoise) continue;
         const flaws = turn.votes.map((vote) => flawOf(run, turn, vote));
         expect(/ also counts as a vote/.test(text), countsOwnVote(run), text);
         expect(/ down, so/.test(text), downSenders(run, turn).length > 0, text);

@@ -16,12 +16,23 @@ import {
   votesAt,
 } from './vote.js';
 
-/** @import { Moment } from '../../observe.js' */
+/** @import { Mark, Moment } from '../../observe.js' */
+/** @import { RunRecord } from '../../record.js' */
 
 const SAID = String.raw`(?:\d+ nodes|nodes? \d+(?:(?:,| and) \d+)*) says? [a-h]`;
 
 /** @param {Moment} moment */
 const hasBorders = ({ passages }) => passages.some(({ text }) => text === 'values differ');
+
+/**
+ * The nodes at the ends of some drawn links. A link of a torus may be interrupted at the borders.
+ * @type {(marks: Mark[], moment: Moment, run: RunRecord) => number[]}
+ */
+export const linkEnds = (marks, { nodes }, run) =>
+  marks
+    .flatMap(({ points }) => points)
+    .map((end) => nodes.findIndex(({ x, y }) => x === end.x && y === end.y))
+    .filter((node) => node >= 0 || run.settings.graph !== 'torus');
 
 const resting = fact(
   'the votes around a node are those that it would count',
@@ -58,10 +69,8 @@ const resting = fact(
 );
 
 const borders = fact('dark edges join honest neighbours that disagree', (moment, run, expect) => {
-  const { pictures, tick, selection, nodes } = moment;
-  const ends = take(pictures.stage, /^link-border/)
-    .flatMap(({ points }) => points)
-    .map((end) => nodes.findIndex(({ x, y }) => x === end.x && y === end.y));
+  const { pictures, tick, selection } = moment;
+  const ends = linkEnds(take(pictures.stage, /^link-border/), moment, run);
   if (ends.length === 0 && !hasBorders(moment)) return;
   const values = run.nodes.map(
     (node) => !run.isByzantine(tick, node) && !run.isDown(tick, node) && valueAt(run, tick, node),
@@ -89,7 +98,29 @@ const sampled = fact(
   },
 );
 
+const ofSelection = fact(
+  'among more than 60 discs, only the messages of the selection travel, and the legend says so',
+  (moment, run, expect) => {
+    const { travelling, selection, tick, passages } = moment;
+    const isCrowded = run.nodes.length > 60 && !run.settings.sample && !isField(moment);
+    expect(
+      passages.some(({ text }) => /node.s messages are|see its messages/.test(text)),
+      isCrowded,
+    );
+    if (!isCrowded) return;
+    const expected = run
+      .inFlight(tick)
+      .filter(({ id, from, to }) =>
+        (selection?.kind === 'node' ? [from, to] : [id]).includes(selection?.id ?? -1),
+      );
+    expect(new Set(travelling), new Set(expected.map(({ id }) => id)));
+  },
+);
+
 export const oracles = [
+  ofSelection,
+  ...labels('only the selected node’s messages are drawn', 'select a node to see its messages'),
+  sentence('opposite borders are joined', ({ run }) => run.settings.graph === 'torus'),
   resting,
   sentence('Neighbours: {nodes}[.|,|]', ({ run, node = -1 }, nodes) =>
     areNodes(nodes, neighboursOf(run, node)),

@@ -53,10 +53,16 @@ const covers = ({ points }, { x, y }) =>
   );
 
 /** @type {(run: RunRecord, moment: Moment) => boolean} */
-const doNeighboursTouch = ({ edges }, { nodes }) =>
+const doNeighboursTouch = ({ edges, settings }, { nodes }) =>
   !!edges &&
   edges.filter(([one, other]) => {
-    const distance = Math.hypot(nodes[one].x - nodes[other].x, nodes[one].y - nodes[other].y);
+    const last = nodes[nodes.length - 1];
+    const [dx, dy] = /** @type {const} */ (['x', 'y']).map((axis) => {
+      const direct = Math.abs(nodes[one][axis] - nodes[other][axis]);
+      const isAcross = settings.graph === 'torus' && direct === last[axis] - nodes[0][axis];
+      return isAcross ? nodes[1].x - nodes[0].x : direct;
+    });
+    const distance = Math.hypot(dx, dy);
     return distance > 1.01 * Math.abs(nodes[1].x - nodes[0].x);
   }).length <= 1;
 
@@ -203,10 +209,14 @@ export const oracles = [
     ({ run }, n, edges) => n === run.nodes.length && edges === run.edges?.length,
   ),
   sentence('adjacent squares are neighbours', ({ run }) => run.settings.graph === 'grid'),
+  sentence(
+    'adjacent squares are neighbours, also across borders',
+    ({ run }) => run.settings.graph === 'torus',
+  ),
   sentence('the ring winds back and forth, row by row', ({ run }) => run.settings.graph === 'ring'),
   sentence(
     'the layout does not show who is a neighbour',
-    ({ run }) => !['grid', 'ring'].includes(run.settings.graph),
+    ({ run }) => !['grid', 'torus', 'ring'].includes(run.settings.graph),
   ),
   ...labels('Share of each value', 'Shares', '0'),
 ];

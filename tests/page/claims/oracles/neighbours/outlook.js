@@ -1,7 +1,15 @@
 // What the end of a vote's Story says about the choices of the model.
 
 import { fact, sentence } from '../oracle.js';
-import { countsOwnVote, followsRule, isSync, neighboursOf, turnsOf, valuesAt } from './vote.js';
+import {
+  countsOwnVote,
+  followsRule,
+  hasNoise,
+  isSync,
+  neighboursOf,
+  turnsOf,
+  valuesAt,
+} from './vote.js';
 
 /** @import { RunRecord } from '../../record.js' */
 
@@ -9,6 +17,25 @@ import { countsOwnVote, followsRule, isSync, neighboursOf, turnsOf, valuesAt } f
 const haveAgreed = (run) => new Set(valuesAt(run, run.end, run.correct)).size === 1;
 
 export const oracles = [
+  sentence(
+    'Because of noise, each turn has a {percent} chance of giving a random value instead.',
+    ({ run }, chance) => chance === Number(run.settings.noise),
+  ),
+  sentence(
+    'A vote with noise never settles, so its verdicts stay open.',
+    ({ run }) => hasNoise(run) && Object.values(run.report.verdict).every((one) => one === 'open'),
+  ),
+  fact('a vote with noise says so, and has no result', ({ story, pictures }, run, expect) => {
+    const ending = story[story.length - 1].text;
+    expect(/noise/.test(story[0].text), hasNoise(run), story[0].text);
+    if (!hasNoise(run)) return;
+    expect(/agree|stuck| won|violated/.test(ending), false, ending);
+    expect(
+      pictures.stage.some(({ data }) => 'ending' in data),
+      false,
+      'the table',
+    );
+  }),
   sentence(
     'Each node’s two neighbours either agree or tie, so it always copies the lower-numbered one.',
     ({ run }) => {

@@ -1,5 +1,5 @@
-// Random majority votes: every rule, graph, strategy and kind of fault, with and without `sample`,
-// in each form of the stage.
+// Random majority votes: every rule, graph, strategy and kind of fault, with and without `sample`
+// and `noise`, in each form of the stage.
 
 import { randomFaults } from '../../faults.js';
 import { strategiesOf } from '../../strategies.js';
@@ -22,16 +22,25 @@ function networkOf(pick) {
       graph: `&graph=${graph}`,
     };
   };
-  const large = () =>
+  const fromPaper = () =>
     pick(
-      { n: 62, graph: '&graph=regular&degree=3' },
-      { n: pick(64, 66), graph: '&graph=grid' },
+      { n: pick(9, 9, 12, 16, 25), graph: '&graph=torus' },
       {
-        n: pick(289, 289, 260, 900),
-        graph: `&graph=${pick('grid', 'grid', 'ring', 'random&p=0.008', 'star')}`,
+        n: pick(5, 8, 15, 24),
+        graph: `&graph=${pick('scale_free', 'small_world')}${pick('', '&degree=2')}`,
       },
     );
-  return pick(small, small, small, small, small, small, large)();
+  const large = () =>
+    pick(
+      { n: 62, graph: `&graph=${pick('regular&degree=3', 'scale_free', 'small_world')}` },
+      { n: pick(64, 66), graph: '&graph=grid' },
+      { n: pick(64, 72, 272), graph: '&graph=torus' },
+      {
+        n: pick(289, 289, 260, 900),
+        graph: `&graph=${pick('grid', 'grid', 'ring', 'random&p=0.008', 'star', 'scale_free', 'small_world')}`,
+      },
+    );
+  return pick(small, small, small, small, small, fromPaper, large)();
 }
 
 /**
@@ -70,6 +79,7 @@ export function randomScenario(pick) {
   const faults =
     randomFaults(pick, { n, ms, values, injection }) ||
     (n > 1 ? pick('', `&schedule=${onLink}`) : '');
+  const noise = isAmongAll ? '' : pick('', '', '', `&noise=${pick(0.05, 0.3, 0.5, 1)}`);
   return [
     `v=2&alg=${isAmongAll ? 'majority' : 'neighbours'}&n=${n}${graph}`,
     `&values=${values.length}&rounds=${rounds}`,
@@ -78,7 +88,8 @@ export function randomScenario(pick) {
       : `&update=${isSync ? 'sync' : pick('in_place', 'random')}${pick('', '', '&own_vote=on')}`,
     isAmongAll ? '' : pick('', '', `&sample=${pick(1, 1, 2, 3, 3, 7, 40)}`),
     pick('&rule=strict', '&rule=two_thirds', '', '&tie=own', '&tie=random', '&tie=lowest'),
-    pick('', '', '', '&stable=3', '&stable=3', `&stop=decided&stable=${pick(0, 1, 2)}`),
+    pick('', '', '', `&counts=${pick(n, Math.ceil(n / 2))}`),
+    noise || pick('', '', '', '&stable=3', '&stable=3', `&stop=decided&stable=${pick(0, 1, 2)}`),
     t > 0 ? `&t=${t}${pick('', '&faulty=random')}` : '',
     t > 0 || faults.includes('corrupt') ? `&strategy=${pick(...STRATEGIES)}` : '',
     // A vote of more than 256 nodes has messages only if it has faults.

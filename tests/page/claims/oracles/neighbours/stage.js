@@ -3,6 +3,7 @@
 
 import { areCounts, colourOf, fact, labels, sentence, take } from '../oracle.js';
 import { isFalse } from '../shared/stage.js';
+import { linkEnds } from './edges.js';
 import { isField } from './field.js';
 import {
   decisionAt,
@@ -129,11 +130,7 @@ const edges = fact(
     const marks = take(stage, /^link-asked/);
     if (marks.length === 0 && !stage.some(({ data }) => 'explains' in data)) return;
     const node = explainedNode(moment);
-    const ends = marks.map(({ points }) =>
-      [points[0], points[points.length - 1]].map((end) =>
-        moment.nodes.findIndex(({ x, y }) => x === end.x && y === end.y),
-      ),
-    );
+    const ends = marks.map((mark) => linkEnds([mark], moment, run));
     const drawn = [...new Set(lastDraw(run, moment.tick, node)?.asked)].map((from) => [from, node]);
     expect(ends, drawn, `the draws of node ${node}`);
   },
@@ -144,16 +141,13 @@ const lies = fact(
   (moment, run, expect) => {
     const {
       pictures: { stage },
-      nodes,
       tick,
       travelling = [],
     } = moment;
     if (run.nodes.length > TABLE_NODES_MAX) return;
     /** @type {(edges: number[][]) => string[]} */
     const unique = (edges) => [...new Set(edges.map((ends) => ends.toSorted().join('-')))].sort();
-    const ends = take(stage, /^lie-/)
-      .flatMap(({ points }) => points)
-      .map((end) => nodes.findIndex(({ x, y }) => x === end.x && y === end.y));
+    const ends = linkEnds(take(stage, /^lie-/), moment, run);
     const receivers = new Set(stage.flatMap(({ data }) => data.vote?.split('-')[1] ?? []));
     const isAsking = stage.some(({ style }) => style === 'link-asked');
     const shown = [

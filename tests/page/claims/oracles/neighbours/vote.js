@@ -16,6 +16,7 @@ import { isFalse } from '../shared/stage.js';
  * @property {Message[]} votes the latest of each neighbour that was asked, by sender
  * @property {string[]} values of these votes, as often as they were asked for, and its own if that counts
  * @property {number} arrived how many messages have reached the node before the turn
+ * @property {boolean} isNoise whether it took a random value instead, without asking or counting
  * @property {string} before
  * @property {string} after
  */
@@ -179,6 +180,19 @@ const drawsOf = cached(({ column, nodes }) => {
   return draws;
 });
 
+/** For each node and each of its turns, whether noise replaced it. The core's tests verify the draws. */
+const noiseOf = cached(({ column, nodes }) => {
+  const outcomes = column('turns', 'outcome');
+  /** @type {boolean[][]} */
+  const turns = nodes.map(() => []);
+  for (const [turn, node] of column('turns', 'node').entries())
+    turns[node].push(outcomes[turn] === 4);
+  return turns;
+});
+
+/** @param {RunRecord} run */
+export const hasNoise = ({ settings }) => Number(settings.noise) > 0;
+
 /**
  * Whether a vote arrives before the turn at `tick`. Within a tick, events happen in the order in
  * which they were scheduled, and entries of the schedule come last. A turn is scheduled at the
@@ -218,12 +232,14 @@ export function turnsOf(record, node) {
     const known = arrivals.filter((event) => arrivesBefore(run, event, tick, turns.at(-1)?.tick));
     const recent = known.slice(forgotten);
     if (isSync(run)) forgotten = known.length;
-    const asked = run.settings.sample ? drawsOf(run)[node][turns.length] : neighbours;
+    const isNoise = hasNoise(run) && noiseOf(run)[node][turns.length];
+    const drawn = run.settings.sample ? drawsOf(run)[node][turns.length] : neighbours;
+    const asked = isNoise ? [] : drawn;
     const votes = asked
       .flatMap((from) => recent.findLast(({ peer }) => peer === from) ?? [])
       .map(({ message }) => run.messages[message]);
     const before = turns.at(-1)?.after ?? run.inputs[node];
-    const own = countsOwnVote(run) ? [before] : [];
+    const own = countsOwnVote(run) && !isNoise ? [before] : [];
     turns.push({
       tick,
       node,
@@ -231,6 +247,7 @@ export function turnsOf(record, node) {
       votes: [...new Set(votes)],
       values: [...votes.map((one) => one.value), ...own],
       arrived: known.length,
+      isNoise,
       before,
       after,
     });
@@ -266,11 +283,14 @@ export function votesAt(run, tick, node) {
 export const justBefore = ({ tick }) => Math.max(0, tick - 1);
 
 /**
- * The last turn that the trace of a sampled vote has. Without messages, it has only the changes.
+ * The last turn that the trace of a sampled vote has. Without messages, it has only the changes. A turn
+ * with noise has no draws.
  * @type {(run: RunRecord, tick: number, node: number) => Turn | undefined}
  */
 export function lastDraw(run, tick, node) {
-  if (run.settings.sample) return (isWithoutMessages(run) ? lastChange : lastTurn)(run, tick, node);
+  if (!run.settings.sample) return;
+  const turn = (isWithoutMessages(run) ? lastChange : lastTurn)(run, tick, node);
+  return turn?.isNoise ? undefined : turn;
 }
 
 /**
@@ -310,6 +330,7 @@ export function isTieBroken({ settings }, { values, before, after }, tie) {
 
 /** @type {(run: RunRecord, turn: Turn) => boolean} */
 export function followsRule(run, turn) {
+  if (turn.isNoise) return true;
   const { rule, tie } = run.settings;
   const isTie = rule === 'plurality' && leadersOf(turn.values).length > 1;
   if (isTie) return isTieBroken(run, turn, tie);
