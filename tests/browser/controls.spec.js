@@ -54,9 +54,9 @@ for (const algorithm of BUILT_IN) {
   }) => {
     await open(page, 'v=2&alg=leader&n=3');
     await openAlgorithm(page, algorithm);
-    // Neighbours also have controls for the tie, whom to ask and how liars lie, and generals have
-    // them for signatures and values. The lottery has them for the winners and the head start.
-    const most = { neighbours: 9, om: 8, lottery: 8 }[algorithm] ?? 6;
+    // Neighbours also have controls for the tie, noise, whom to ask and how liars lie, and generals
+    // for signatures and values. The lottery has them for the winners and the head start.
+    const most = { neighbours: 10, om: 8, lottery: 8 }[algorithm] ?? 6;
     if (['neighbours', 'om'].includes(algorithm)) await page.locator('.more-controls').click();
     const fields = page.locator('[data-control]:not([hidden]) :is(input, select)');
     for (const end of /** @type {const} */ (['last', 'first'])) {

@@ -123,10 +123,10 @@ test('thousands of nodes are a field of squares, and the picture says so', () =>
   assert.match(text, /not drawn: 3,001 connections, [\d,]+ messages/);
 });
 
-test('tens of thousands of votes are only counted', () => {
+test('tens of thousands of votes are not drawn, and the picture says how to see some', () => {
   const scene = sceneOf('v=2&alg=majority&n=160&t=9&values=3&strategy=equivocate');
   const { text } = draw({ ...scene, now: 5000 });
-  assert.match(text, /not drawn: 25,440 messages/);
+  assert.match(text, /select a node to see its messages/);
   assert.doesNotMatch(text, /NaN|undefined/);
   assert.ok(text.split('<path').length < 2000, String(text.length));
 });

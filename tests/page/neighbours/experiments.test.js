@@ -80,6 +80,13 @@ test('a change removes the settings that conflict with it, and says so', async (
   }
 });
 
+test('noise shortens a vote on a large dense graph, and says so', async () => {
+  const page = await vote('n=37&graph=complete');
+  await choose(page, 'noise', '0.1');
+  assert.equal(settingsOf(page).rounds, '10');
+  assert.match(noticesOf(page), /Round limit/);
+});
+
 test('editing one initial value keeps the others that `counts` has placed', async () => {
   const page = await vote('n=9&counts=9&rounds=2');
   await page.editRun((moment) => nextInput(moment, 2));
@@ -106,7 +113,7 @@ test('the button warns that other liars become stubborn too, and their chosen li
   const page = await vote(
     'n=9&rounds=4&faulty=1&strategy=honest&schedule=alter-1-to-0-round-1-says-b',
   );
-  assert.match(roleButtons(page, 4)[1].label, /stubborn all liars/);
+  assert.match(roleButtons(page, 4)[1].label, /stubborn affects all liars/);
   await makeStubborn(page, 4);
   assert.match(noticesOf(page), /always send their initial value/);
   assert.deepEqual(page.store.state().preview.parsed.schedule, []);

@@ -22,7 +22,7 @@ export const oracles = [
     ({ run }, chance) => chance === Number(run.settings.noise),
   ),
   sentence(
-    'A vote with noise never settles, so its verdicts stay open.',
+    'With noise, no result counts as final, so the verdicts stay open.',
     ({ run }) => hasNoise(run) && Object.values(run.report.verdict).every((one) => one === 'open'),
   ),
   fact('a vote with noise says so, and has no result', ({ story, pictures }, run, expect) => {

@@ -75,14 +75,16 @@ export const correctSoFar = (run, tick) =>
     .filter((node) => !run.upTo(tick, 'corrupt').some((one) => one.node === node));
 
 /**
- * Whether the colour of a badge fits its definition. Only a limit may leave it open at the end.
+ * Whether the colour of a badge fits its definition. Only a limit or noise may leave it open at the
+ * end.
  * @param {Context} context
  * @param {object} definition
  * @param {boolean} definition.holds whether it is true of the run so far
  * @param {boolean} definition.applies whether it demands anything of the run so far
  */
 export function fitsVerdict({ run, tick, verdict }, { holds, applies }) {
-  if (verdict === 'open') return tick < run.end || Boolean(run.report.limit);
+  if (verdict === 'open')
+    return tick < run.end || Boolean(run.report.limit) || Number(run.settings.noise) > 0;
   if (verdict === 'vacuous') return holds && !applies;
   return holds === (verdict === 'held');
 }
