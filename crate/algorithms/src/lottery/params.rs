@@ -150,7 +150,7 @@ const BY_CHANCE: Needs = &[("draw", &["exponential", "normal", "slots"])];
 pub(super) const PARAMS: &[Param] = &[
     strategy_param(&choice_names(&STRATEGIES), "withhold"),
     param("power", Algorithm, ParamType::Weights, Nothing).with_misnomers(&["hashrate", "alpha"])
-        .needs(&[("draw", &["exponential", "slots"])]),
+        .needs(&[("draw", &["exponential", "slots"])]).prominent(),
     param("blocks", Size, ParamType::Int { min: 1, max: BLOCKS_MAX }, Derived("confirmations + 14"))
         .unit("blocks").needs(BY_CHANCE),
     param("block_time", Algorithm, DURATION, Value("1s")).prominent().needs(BY_CHANCE),

@@ -67,10 +67,11 @@ pub(super) const SHARED_PARAMS: &[Param] = &[
     param("v", Text, choice(&["2"]), Value("2")),
     param("c", Text, ParamType::Checksum, Nothing),
     param("t", Faulty, ParamType::Count { max: NODES_MAX as u32 }, Nothing).unit("faulty")
+        .prominent()
         .with_misnomers(&["traitors", "byzantine"]),
     param("faulty", Faulty, ParamType::IdsOrRandom, Nothing),
     param("delay", Network, ParamType::Time { min: 1, max: 1_000_000_000 }, Value("10ms"))
-        .needs(&[("network", &["ideal"])]).overridden_by("latency"),
+        .needs(&[("network", &["ideal"])]).overridden_by("latency").prominent(),
     param("jitter", Network, ParamType::Share { max: 900_000, step: 1_000 }, Value("0.2")),
     param("network", Network, choice(&["ideal", P2PSIMPY]), Value("ideal")),
     param("regions", Network, ParamType::Numbers { max: 15 }, Nothing),
