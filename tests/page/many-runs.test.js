@@ -380,3 +380,15 @@ test('a heat map shows a property against two counts, and other charts have curv
   assert.ok(!isHeatMap('all=held', 'loss', 'n'));
   assert.ok(!isHeatMap('all=held', 'n', 'strategy'));
 });
+
+test('the curves for γ have their formula, even if the run has a slow network', async () => {
+  const text = 'v=2&alg=lottery&n=4&t=1&strategy=selfish&delay=250ms';
+  const plan = planOf(text, { keys: ['power=0.25', 'gamma'] });
+  const cells = await cellsOf(plan.sweep, 1);
+  // By Eyal and Sirer's equation 8, a quarter of the power just pays with γ = ½.
+  assert.deepEqual(
+    cells.map((runs) => expectedText(runs)),
+    ['19.5', '25', '30.5'],
+  );
+  assert.match(settingsText(plan), /delay: 10ms/i);
+});

@@ -176,6 +176,8 @@
  *   in `m-n-t`, vary together
  * @property {Changes} [settings] changes to the scenario for all charts
  * @property {Baseline[]} [baselines]
+ * @property {Record<string, string>} [formulaNotes] for a quantity that has a formula, when that
+ *   applies. The chart says so if some point lacks it
  */
 /**
  * @typedef {object} Axis

@@ -7,7 +7,7 @@
  * it names the values of choices.
  */
 const KEYS_ABOUT_FAULTY = ['strategy', 'leader', 'gamma', 'head_start'];
-const RANDOM_GRAPHS = ['random', 'regular', 'scale_free', 'small_world'];
+export const RANDOM_GRAPHS = ['random', 'regular', 'scale_free', 'small_world'];
 
 /**
  * Returns true if a setting can be edited as a field. The algorithm, the Python program and most of

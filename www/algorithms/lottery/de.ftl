@@ -19,6 +19,13 @@ runs-confirmations =
         Bestätigungen nicht: Ab 50 % holt ein Angreifer, der weiterschürft, früher oder später auf.
 runs-without-chance = In diesem Lauf bestimmst du die Gewinner, also gibt es über viele Läufe nichts
     zu messen. Überlass die Wahl dem Zufall, um ein Diagramm zu erhalten.
+runs-no-formula =
+    .private = Die Formel wird nur gezeichnet, wo sie gilt. Dazu braucht es ein vollständiges Netz ohne
+        Fehler, eine Verzögerung von höchstens 1 % der Blockzeit und Läufe, die lang genug sind, um das
+        Rennen zu entscheiden.
+    .selfish = Die Formel von Eyal und Sirer wird nur gezeichnet, wo sie gilt. Dazu braucht es ein
+        vollständiges Netz ohne Fehler und eine Verzögerung von höchstens 1 % der Blockzeit. Über 40 %
+        der Rechenleistung verfälscht das Ende eines Laufs das Ergebnis.
 runs-power-share = sein Anteil an der Rechenleistung
 runs-setting-power = Rechenleistung des Angreifers
 runs-setting-gamma = Zulauf bei Gleichstand (γ)

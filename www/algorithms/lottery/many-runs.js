@@ -3,7 +3,8 @@
 
 import { bisectLeft, group } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
-import { splitList } from '../../trace/scenario.js';
+import { parseAmount, splitList } from '../../trace/scenario.js';
+import { formatScenarioTime } from '../../trace/time.js';
 import { attackerPower } from './controls.js';
 import { MINER_ACTIONS } from './moves.js';
 
@@ -20,6 +21,8 @@ const EXTRA_BLOCKS = { attacked: 94, honest: 14 };
 /** The numbers of confirmations that a sweep can try. Beyond six, each is twice the previous. */
 const CONFIRMATION_CHOICES = [1, 2, 3, 4, 5, 6, 12, 24, 48, 96];
 const USUAL_CONFIRMATIONS = 6;
+/** The core gives a formula only if the block time is at least this many delays. */
+const IDEAL_DELAYS_PER_BLOCK = 100;
 
 /**
  * The sweep axis for the number of confirmations. It extends until Rosenfeld's formula puts the
@@ -47,6 +50,27 @@ function hasEvenPowers({ faulty, values }) {
   const powers = splitList(values.power);
   const sides = group(powers, (_, miner) => faulty.includes(miner));
   return [...sides.values()].every((side) => new Set(side).size === 1);
+}
+
+/**
+ * The changes that make the network as fast as the formulas assume. On a slower one, the race of the
+ * blocks would decide a tie, and not γ.
+ * @param {ParsedScenario} parsed
+ */
+function fastNetwork({ values }) {
+  const most = Math.floor(parseAmount(values.block_time) / IDEAL_DELAYS_PER_BLOCK);
+  return parseAmount(values.delay ?? '0') > most ? { delay: formatScenarioTime(most || 1) } : {};
+}
+
+/**
+ * Says when the formula of an attack applies.
+ * @param {string} strategy
+ * @returns {Record<string, string>} by the quantity that it predicts
+ */
+function formulaNotes(strategy) {
+  if (strategy === 'private') return { 'shipped_lost=1': t('runs-no-formula.private') };
+  const note = t('runs-no-formula.selfish');
+  return strategy === 'selfish' ? { faulty_blocks: note, faulty_pm: note } : {};
 }
 
 /**
@@ -115,9 +139,12 @@ export function manyRuns(parsed) {
         changes: values.draw === 'normal' ? { draw: null } : {},
       },
       ...(spendsTwice && { confirmations }),
-      ...(values.strategy === 'selfish' && { gamma: { values: [0, 0.5, 1] } }),
+      ...(values.strategy === 'selfish' && {
+        gamma: { values: [0, 0.5, 1], changes: fastNetwork(parsed) },
+      }),
       delay,
     },
+    formulaNotes: hasTheory ? formulaNotes(values.strategy) : {},
     baselines: hasTheory ? [fairShare('faulty_blocks', blocks), fairShare('faulty_pm', 1000)] : [],
   };
 }

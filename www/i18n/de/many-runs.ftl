@@ -31,6 +31,8 @@ runs-adjusted =
        *[other] fehlerhaften Knoten
     } angepasst.
 runs-left-out = Diese Läufe ignorieren die folgenden Einstellungen: { $settings }.
+runs-varying = { $values }, je nach Punkt
+runs-own-graphs = Jeder Lauf erzeugt seinen eigenen Zufallsgraphen.
 runs-schedule = Jeder Lauf enthält die von Hand gesetzten Fehler und Züge.
 runs-settings = Diese Läufe verwenden die folgenden Einstellungen: { $settings }.
 runs-stage = Das aktuelle Szenario kommt im Diagramm nicht vor und wird deshalb gesondert gemessen
@@ -44,7 +46,7 @@ runs-logarithmic = { $label } (logarithmische Skala)
 runs-legend =
     .held = ✓ in allen Läufen erfüllt. Die anderen Zellen zeigen, wie oft das zutraf.
     .unproven = ? in diesen Läufen erfüllt, aber der Korrektheitsbeweis gilt nicht für diese Einstellungen
-    .interval = Die Striche zeigen das 95-%-Konfidenzintervall.
+    .interval = Senkrechte Striche zeigen das 95-%-Konfidenzintervall.
     .partial = ○ Läufe ohne Ergebnis fehlen im Mittelwert.
     .endless = ∞ kein Lauf endet
     .vacuous = – entfällt

@@ -31,6 +31,8 @@ runs-adjusted =
        *[other] faulty nodes
     }.
 runs-left-out = These runs ignore the following settings: { $settings }.
+runs-varying = { $values }, depending on the point
+runs-own-graphs = Each run draws its own random graph.
 runs-schedule = Every run includes the faults and moves that were set by hand.
 runs-settings = These runs use the following settings: { $settings }.
 runs-stage = The current scenario is not in the chart, so it is measured separately
@@ -44,7 +46,7 @@ runs-logarithmic = { $label } (logarithmic scale)
 runs-legend =
     .held = ✓ held in all runs. Other cells show how often it held.
     .unproven = ? held in these runs, but the correctness proof does not cover these settings
-    .interval = The lines show the 95 % confidence interval.
+    .interval = Vertical lines show the 95 % confidence interval.
     .partial = ○ The average excludes runs without a result.
     .endless = ∞ no run ends
     .vacuous = – does not apply

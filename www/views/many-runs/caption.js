@@ -3,6 +3,7 @@
 
 import { t } from '../../i18n/index.js';
 import { variedKeys } from '../../store/chart.js';
+import { RANDOM_GRAPHS } from '../../store/relevant-settings.js';
 import { optionLabel, settingLabel } from '../../store/setting-labels.js';
 import { decodeValue, parseParams, TOLERANCE_KEYS } from '../../trace/scenario.js';
 import { joinSentences } from '../../ui/events.js';
@@ -30,7 +31,8 @@ export function settingsText({ parsed, chart, sweep, points }) {
   /** @param {string} key */
   function valuesText(key) {
     const all = valuesOf(key).map((value) => optionLabel(parsed, key, decodeValue(value)));
-    return all.length > LISTED_VALUES_MAX ? `${all[0]} … ${all.at(-1)}` : all.join(' / ');
+    const values = all.length > LISTED_VALUES_MAX ? `${all[0]} … ${all.at(-1)}` : all.join(' / ');
+    return all.length > 1 ? t('runs-varying', { values }) : values;
   }
 
   const variesFaulty = varied.includes('t');
@@ -60,6 +62,9 @@ export function settingsText({ parsed, chart, sweep, points }) {
       t('runs-strategy', { who: label('strategy'), does: valuesText('strategy') }),
     variesFaulty && t(`runs-placement.${swept.faulty === 'random' ? 'random' : 'last'}`),
     listText('runs-settings', settings.map(settingText)),
+    !swept.graph_seed &&
+      valuesOf('graph').some((graph) => RANDOM_GRAPHS.includes(graph)) &&
+      t('runs-own-graphs'),
     Boolean(swept.schedule) && t('runs-schedule'),
     listText('runs-left-out', leftOut.filter((key) => !settings.includes(key)).map(label)),
   );

@@ -431,7 +431,7 @@ export function chart(plan, results, selectedIndex, choose) {
     ({ kind, text }) => html`<li data-line=${kind}>${text}</li>`,
   );
   const [name, shownRows] = isHeatMap ? ['cells', rows] : ['points', [rows[selectedY]]];
-  return html`${selectableChart(plotOptions(plan, cells), name, t('runs-chart'), shownRows)}
-    ${curves.length > 0 ? html`<div class="runs-curves" role="radiogroup" aria-label=${axes[1].label}>${axes[1].label} ${curves}</div>` : nothing}
+  return html`${curves.length > 0 ? html`<div class="runs-curves" role="radiogroup" aria-label=${axes[1].label}>${axes[1].label} ${curves}</div>` : nothing}
+    ${selectableChart(plotOptions(plan, cells), name, t('runs-chart'), shownRows)}
     <ul class="runs-legend">${items}</ul>`;
 }

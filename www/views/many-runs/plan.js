@@ -170,7 +170,7 @@ export function planChart(subject, sweep, { axes: axisValues, points }) {
   };
   const isCount = (/** @type {ShownAxis} */ { key, amounts }) =>
     amounts && ['int', 'count'].includes(String(paramType(key)));
-  const isOpening = chart.show === offer.show && `${names}` === `${offer.keys}`;
+  const isOpening = chart.show === offer.show && offer.keys.every((key, i) => key === names[i]);
   return {
     ...subject,
     sweep,

@@ -66,11 +66,13 @@ export const mount = defineView(({ store, update, persistentState }, { commands 
     };
     const open = (/** @type {string} */ text) =>
       commands.openRun(text, { chart: { ...plan.chart, text: plan.sweep.text } });
+    const formulaNote = plan.offer.formulaNotes?.[plan.chart.show];
+    const lacksFormula = job.cells.some((cell) => cell && !cell.formula);
     const runs = job.cells[selectedIndex];
     const name = runs ? cellName(plan.axes, plan.positions[selectedIndex]) : '';
     return html`${stageJob ? html`<p data-figure="stage">${cellText(t('runs-stage'), stageJob.cells[0])}</p>` : nothing}
       ${chart(plan, job.cells, selectedIndex, pick)}
-      <p class="quiet small">${settingsText(plan)}</p>
+      <p class="quiet small">${settingsText(plan)} ${lacksFormula ? formulaNote : nothing}</p>
       ${runs ? runsPart(name, runs, { openedScenario: opened?.text ?? '', open }) : nothing}`;
   }
 
