@@ -94,6 +94,18 @@ test('the sweep can be stopped, started again, and changed', async ({ page }) =>
   await expect(radio(page, 'Generals: 4. 9: messages, on average')).toBeChecked();
 });
 
+test('an axis brings the quantity that suits it, unless the user has chosen one', async ({
+  page,
+}) => {
+  await page.goto('./?view=many-runs#v=2&alg=neighbours&n=9');
+  const [show, against] = ['show', 'against'].map((name) => page.locator(`select[name=${name}]`));
+  await against.selectOption('noise');
+  await expect(show).toHaveValue('winner_pm');
+  await show.selectOption('rounds');
+  await against.selectOption('counts');
+  await expect(page).toHaveURL(/show=rounds&against=counts/);
+});
+
 test('at 320 px the chart has room, and its cells can be touched', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 664 });
   await page.goto(`./${GENERALS}`);

@@ -113,6 +113,7 @@ test('a link says how the run is shown, and invalid values are ignored', () => {
       ...look,
       headline: null,
       isCounterexample: false,
+      chart: {},
     });
   }
   assert.deepEqual(

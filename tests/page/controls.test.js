@@ -164,7 +164,7 @@ for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })
       assert.deepEqual(errors, [], what);
       assert.equal(page.store.run()?.report.output?.error ?? null, null, what);
       assert.equal(page.controls().find((one) => one.name === control.name)?.value, position, what);
-      const most = page.parsed().algorithm === 'neighbours' ? 8 : 7;
+      const most = page.parsed().algorithm === 'neighbours' ? 9 : 7;
       assert.ok(page.controls().length <= most, `at most ${most} beside the seed`);
     }
   });

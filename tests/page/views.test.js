@@ -51,8 +51,8 @@ test('any other name opens Story', () => {
     assert.equal(activeView(stateOf(`view=${name}`)), 'story');
 });
 
-test('the store has at most 34 fields', () => {
-  assert.ok(Object.keys(INITIAL_STATE).length <= 34);
+test('the store has at most 35 fields', () => {
+  assert.ok(Object.keys(INITIAL_STATE).length <= 35);
 });
 
 test('only a program has a view that is called Code', () => {

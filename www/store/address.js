@@ -8,7 +8,7 @@
 import { readLink, writeLink } from '../platform/link.js';
 import { parseParams, withoutParams, withParams } from '../trace/scenario.js';
 import { formatScenarioTime } from '../trace/time.js';
-import { chartOptions } from './chart.js';
+import { CHART_KEYS, chartOptions } from './chart.js';
 import { shownCounterexample } from './counterexample.js';
 import { INITIAL_STATE } from './state.js';
 
@@ -30,7 +30,7 @@ export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? I
 /**
  * How the user looks at a run, apart from the playhead.
  * @typedef {Pick<State, 'view' | 'stage' | 'selection' | 'entry' | 'headline'> & { isCounterexample: boolean,
- *   options: Record<string, string> }} Look `options` are all parameters of the link. Those of a chart
+ *   chart: Record<string, string> }} Look `chart` has the link's parameters for "Many runs", which
  *   can be read only once the scenario is parsed
  */
 
@@ -76,7 +76,7 @@ export function readLook(options) {
     entry: number('entry'),
     headline: word('entry') === 'event' ? 'event' : null,
     isCounterexample: word('counterexample') === 'on',
-    options: Object.fromEntries([...options].reverse()),
+    chart: Object.fromEntries([...options].filter(([key]) => CHART_KEYS.includes(key)).reverse()),
   };
 }
 

@@ -185,6 +185,7 @@
  * @property {string} [current] the displayed scenario's value, if the setting does not give it; empty
  *   if no value of the axis has the same runs
  * @property {Changes} [changes] changes to the scenario without which the axis would have no effect
+ * @property {string} [show] the quantity that suits this axis. It replaces that of the opening chart
  * @property {string} [note] what theory predicts along this axis
  */
 /**

@@ -31,6 +31,9 @@ import { changesRemovingLies } from './fault-schedule.js';
  *   it follows from the displayed scenario
  */
 
+/** The parameters of a link that hold a chart. */
+export const CHART_KEYS = ['show', 'against', 'and', 'runs', 'with'];
+
 /** The settings that apply only to the displayed run, such as its seed and its title. */
 export const SINGLE_RUN_KEYS = ['c', 'seed', ...paramKeysWithRole('label')];
 

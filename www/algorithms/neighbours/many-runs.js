@@ -55,6 +55,7 @@ function shareAxis({ values, shares = '1,'.repeat(Number(values)).slice(0, -1), 
     values: range(1, 10).map(weights),
     current: isEven && !inputs && !counts ? shares : '',
     changes: { inputs: null, counts: null },
+    show: 'winner=a',
   };
 }
 
@@ -70,6 +71,7 @@ function countAxis({ n, values }) {
     values: range(Math.max(0, even - 3), Math.min(n, even + 3) + 1),
     current: new Set(counts.slice(1)).size <= 1 ? (counts[0] ?? '') : '',
     changes: { inputs: null, shares: null },
+    show: 'winner=a',
   };
 }
 
@@ -144,6 +146,7 @@ export function manyRuns(parsed) {
         noise: {
           values: [0, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3],
           changes: { stop: null, stable: null },
+          show: 'winner_pm',
         },
       }),
     },

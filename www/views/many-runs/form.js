@@ -72,7 +72,8 @@ export function chartSelectors({ state, subject: { parsed, offer, chart } }, cha
   function chooseFirst(key) {
     const isSwap = key === axisKey(chart.and);
     const against = isSwap ? chart.and : (axes.get(key) ?? chart.against);
-    change({ against, and: overlap(against, chart.and) ? '' : chart.and });
+    const show = (chart.show === offer.show && offer.axes[key]?.show) || chart.show;
+    change({ show, against, and: overlap(against, chart.and) ? '' : chart.and });
   }
   const facts = selectOptions(chartableFacts(parsed, offer), chart.show, factLabel);
   const secondKeys = ['', ...[...axes.keys()].filter((key) => !overlap(chart.against, key))];

@@ -1,7 +1,7 @@
 // The general statements about majorities among neighbours and among all nodes.
 
 import { cross, range, sum } from 'd3-array';
-import { run, sample } from '../../support/core.js';
+import { run, resultsOf, sample } from '../../support/core.js';
 import { about, answer, FEW_TRIES, mean, seeded, SOME_TRIES, someOf } from './trials.js';
 
 /** @import { Pick } from '../../support/random.js' */
@@ -57,7 +57,8 @@ const winsWithShare =
 
 /** @type {(scenario: string, runs: number) => number} */
 const percentWonByA = (scenario, runs) =>
-  (100 * sum(sample(scenario, 'winner', runs).values, (winner) => Number(winner === 'a'))) / runs;
+  (100 * sum(resultsOf(sample(scenario, 'winner', runs)), (winner) => Number(winner === 'a'))) /
+  runs;
 
 /** @type {(graph: string) => Trial} */
 const amplifiesLead = (graph) => (pick) => {
