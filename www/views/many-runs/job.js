@@ -71,20 +71,22 @@ function startJob(sweep, secondsMax, commands) {
     controller,
     confirm() {},
   };
-  let hasNews = false;
-  const timer = setInterval(() => {
-    if (hasNews) viewer.update();
-    hasNews = false;
-  }, REDRAW_MS);
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let redrawTimer;
+  function redraw() {
+    clearTimeout(redrawTimer);
+    redrawTimer = undefined;
+    viewer.update();
+  }
   /** @param {Partial<Job>} change */
   function changeJob(change) {
     Object.assign(job, change);
-    viewer.update();
+    redraw();
   }
   /** @param {SweepResults} results */
   function onProgress(results) {
     Object.assign(job, results);
-    hasNews = true;
+    redrawTimer ??= setTimeout(redraw, REDRAW_MS);
     if (job.secondsLeft > secondsMax)
       confirmation ??= new Promise((resolve) => {
         controller.signal.addEventListener('abort', () => resolve());
@@ -101,7 +103,7 @@ function startJob(sweep, secondsMax, commands) {
           code === 'STOPPED' ? { phase: 'stopped' } : { phase: 'failed', failure: message },
         ),
     )
-    .finally(() => (clearInterval(timer), controller.abort()));
+    .finally(() => controller.abort());
   return job;
 }
 
