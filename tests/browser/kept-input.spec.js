@@ -11,7 +11,8 @@ const CHOICES = 'button[aria-pressed=false], input[type=radio]:enabled:not(:chec
 /** @param {import('@playwright/test').Locator} view */
 const inputIn = (view) =>
   view
-    .locator('input, select, [aria-pressed]')
+    // The points and runs of a chart are results, which arrive at a time of their own.
+    .locator('input:not(.many-runs [type=radio]), select, [aria-pressed]')
     .evaluateAll((all) =>
       all.map((/** @type {any} */ el) => [el.value, el.checked, el.ariaPressed]),
     );

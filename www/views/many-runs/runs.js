@@ -64,7 +64,8 @@ const scenarioWithSeed = ({ scenario }, seed) => withParams(scenario, { seed });
  */
 function openedSeed(runs, openedScenario) {
   const { seed } = parseParams(openedScenario);
-  return seed && scenarioWithSeed(runs, seed) === openedScenario ? seed : '';
+  const isOffered = runs.seeds.includes(seed) || runs.outcomes.some((one) => one.seed === seed);
+  return isOffered && scenarioWithSeed(runs, seed) === openedScenario ? seed : '';
 }
 
 /**
