@@ -91,7 +91,7 @@ const PROMISES = [
   ],
   [/^Make it an? /, (it) => it.after.followsStrategy(Infinity, idIn(it))],
   [
-    /^Make it stubborn/,
+    /^Stubborn/,
     ({ after, id }) => after.faultyAtStart.includes(id) && after.settings.strategy === 'stubborn',
   ],
   [/^Make it (loyal|honest)/, (it) => !it.after.followsStrategy(Infinity, idIn(it))],

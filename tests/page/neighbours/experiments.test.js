@@ -101,7 +101,7 @@ test('several nodes can be made stubborn while the vote stays paused at its star
   assert.deepEqual([now, playing, faulty, strategy], [0, false, '0,4', 'stubborn']);
   assert.deepEqual(
     roleButtons(page, 1).map(({ label }) => label),
-    ['Make it stubborn from the start'],
+    ['Stubborn from the start'],
   );
 
   page.store.dispatch({ type: 'seek', now: 1 });

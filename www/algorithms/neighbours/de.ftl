@@ -315,7 +315,7 @@ neighbours-fault-edited =
         }
 neighbours-fault-make =
     .faulty = Zum Lügner machen
-neighbours-stubborn = Stur machen
+neighbours-stubborn = Stur
     .tooltip = Ein sturer Knoten ist ein Lügner, der im ganzen Lauf seinen Anfangswert sendet.
         Alle Lügner folgen derselben Strategie.
 votes-neutral =

@@ -309,7 +309,7 @@ neighbours-fault-edited =
         }
 neighbours-fault-make =
     .faulty = Make it a liar
-neighbours-stubborn = Make it stubborn
+neighbours-stubborn = Stubborn
     .tooltip = A stubborn node is a liar that sends its initial value for the whole run. All liars
         follow the same strategy.
 votes-neutral =
