@@ -1,4 +1,5 @@
-//! Lotteries against an event loop that only floods as many blocks over the same graphs.
+//! Lotteries against an event loop that only floods as many blocks over the same graphs. It keeps no
+//! chains and judges nothing, so its time is a lower bound.
 
 use super::{Random, compare, sweep};
 use bivouac::{REGISTRY, Scenario};
@@ -26,6 +27,7 @@ fn plain_run(neighbours: &[Vec<u32>], blocks: u32, random: &mut Random) -> u64 {
         queue.push(Reverse((tick, miner, miner, block)));
     }
     let mut seen = vec![false; nodes * blocks as usize];
+    let mut earliest = vec![u64::MAX; seen.len()];
     let mut sent = 0;
     while let Some(Reverse((now, node, sender, block))) = queue.pop() {
         if std::mem::replace(&mut seen[block as usize * nodes + node as usize], true) {
@@ -33,7 +35,12 @@ fn plain_run(neighbours: &[Vec<u32>], blocks: u32, random: &mut Random) -> u64 {
         }
         for &to in neighbours[node as usize].iter().filter(|&&to| to != sender) {
             sent += 1;
-            queue.push(Reverse((now + 18_000 + random.next() % 4_001, to, node, block)));
+            let arrival = now + 18_000 + random.next() % 4_001;
+            let first = &mut earliest[block as usize * nodes + to as usize];
+            if arrival < *first {
+                *first = arrival;
+                queue.push(Reverse((arrival, to, node, block)));
+            }
         }
     }
     sent

@@ -18,6 +18,7 @@ const all = readFileSync(from, 'utf8')
   .map((line) => JSON.parse(line));
 const peers = all.filter((row) => row.table === 'peers');
 const growth = all.filter((row) => row.table === 'growth');
+const tenfold = all.filter((row) => row.table === 'tenfold');
 const waits = all.filter((row) => row.table === 'page');
 const checks = all.filter((row) => row.table === 'checks');
 const ratios = all.filter((row) => row.table === 'ratios');
@@ -99,7 +100,8 @@ The other tools usually do less work than Bivouac, so keep these differences in 
 
 * **OM(4)** is run with 12 generals and 4 traitors. The other tools and Bivouac's [sweeps](sweeps.md) only compute the decisions, whereas
   a run with a trace also simulates and records every message.
-* **Blocks and lotteries** in the other tools only pass messages on. Bivouac also maintains each node's chain and checks the properties.
+* **Blocks and lotteries** in the other tools only pass messages on. Bivouac also maintains each node's chain and checks the properties,
+  so the plain loop is a lower bound.
 * **Handlers** are the same Python programs in both tools. Bivouac also counts their steps and memory, and simulates the network.
 * **Votes** in the other tools are written for one rule, while Bivouac supports all its rules and graphs.
 
@@ -128,6 +130,12 @@ ${lines(
 )}`,
   )
   .join('\n')}
+
+This table shows by what factor a run grows if one size is multiplied by ten. Its work is the number of messages, or of turns in 3-majority.
+
+| size | from | work | time of \`run\` | time in \`sweep\` | memory |
+|---|--:|--:|--:|--:|--:|
+${lines(tenfold.map(({ what, size, work, run, sweep, memory }) => [what, short(size), ...[work, run, sweep, memory].map((it) => short(it, 2))]))}
 
 ## The checker
 

@@ -13,6 +13,8 @@ export const [FRAME, CLICK, WAIT] = [17, 100, 1000];
  *   | { table: 'ratios', what: string, ratio: number }
  *   | { table: 'checks', program: string, rate: number }
  *   | { table: 'peers', work: string, peer: string, ours: number, theirs: number }
+ *   | { table: 'tenfold', what: string, size: number, work: number, run: number, sweep: number,
+ *       memory: number }
  *   | { table: 'growth', algorithm: string, base: string, size: string, messages: number,
  *       run: Cost, sweep: Cost }
  * } Row
