@@ -212,7 +212,7 @@ fn every_trace_is_consistent() {
         assert!(causes.clone().all(earlier), "{text}");
         let counts = run.report().messages;
         let ended = counts.delivered.zip(counts.dropped).map(|(one, other)| one + other);
-        assert_eq!(Some(counts.sent), ended, "{text}");
+        assert_eq!(u32::try_from(counts.sent).ok(), ended, "{text}");
         for index in 0..messages.from.len() {
             assert!(messages.queued.at(index) <= messages.departed.at(index), "{text}");
             assert!(messages.departed.at(index) <= messages.arrived.at(index), "{text}");

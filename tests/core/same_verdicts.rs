@@ -68,7 +68,7 @@ fn badges(name: &str, texts: &[String]) -> Vec<Value> {
 fn compare_sweep(text: &str) {
     let grid = Grid::new(&REGISTRY, text, &[], 1).unwrap();
     let swept = run_block(&grid, &grid.block(0)).next().flatten().unwrap();
-    let seed = grid.seed(&grid.cells()[0], 0);
+    let seed = grid.seed(&grid.cell(0), 0);
     let scenario = Scenario::parse(&REGISTRY, text).unwrap().with_seed(seed).unwrap();
     let report = Run::start(scenario, Record::Everything).unwrap().finish().report();
     assert_eq!(swept.verdict, report.verdict, "{text}, seed {seed}");

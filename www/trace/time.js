@@ -7,7 +7,14 @@ export const MS = 1000;
 export const SECOND = 1000 * MS;
 
 /** @type {Record<string, number>} */
-const TICKS_PER_UNIT = { us: 1, ms: MS, s: SECOND, min: 60 * SECOND };
+const TICKS_PER_UNIT = {
+  us: 1,
+  ms: MS,
+  s: SECOND,
+  min: 60 * SECOND,
+  h: 3600 * SECOND,
+  d: 86_400 * SECOND,
+};
 
 /**
  * Converts the time of an item in a report from milliseconds to ticks.
@@ -23,7 +30,7 @@ export const tickOf = ({ ms }) => Math.round(ms * MS);
  *   of ticks
  */
 export function parseTime(text = '') {
-  const match = /^(?=\.?\d)(\d{0,20})(?:\.(\d{0,20}))? *(us|ms|s|min)$/.exec(text);
+  const match = /^(?=\.?\d)(\d{0,20})(?:\.(\d{0,20}))? *(us|ms|s|min|h|d)$/.exec(text);
   if (!match) return null;
   const [, whole, fraction = '', unit] = match;
   const product = BigInt(whole + fraction) * BigInt(TICKS_PER_UNIT[unit]);

@@ -60,6 +60,10 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
+/// The latest tick at which the checker places a fault, after about eleven days. Its other bounds
+/// derive from this, so a change would alter grades.
+const TICKS_MAX: bivouac_sim::Tick = 1_000_000_000_000;
+
 /// For measuring work, one message counts as this many interpreter steps, which take about as long.
 const MESSAGE_STEPS: u64 = 20;
 

@@ -5,12 +5,12 @@
 //! A lie keeps the field names and types of an honest message of its kind. A program therefore need
 //! not validate types, but it must validate everything else.
 
+use crate::TICKS_MAX;
 use crate::random::Random;
 use crate::{Case, Checker};
 use bivouac_interpreter::Data;
 use bivouac_programs::{MessageContent, ProgramConfig, write_fields};
 use bivouac_protocol::Family;
-use bivouac_scenario::params::TICKS_MAX;
 use bivouac_scenario::schedule::PAYLOAD_MAX;
 use bivouac_sim::engine::{Outgoing, Twin};
 use bivouac_sim::message_key::{MessageKey, StepKey};

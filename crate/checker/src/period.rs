@@ -7,6 +7,7 @@
 //! fault that is always enabled would keep runs away from the states in which another fault
 //! matters.
 
+use crate::TICKS_MAX;
 use crate::lies::{self, Liars};
 use crate::random::{Random, Stream};
 use crate::setup::{DEADLINE_SLOWEST, DEADLINE_USUAL};
@@ -14,7 +15,6 @@ use crate::{Case, Checker, Fork};
 use bivouac_interpreter::Data;
 use bivouac_programs::MessageContent;
 use bivouac_scenario::model::{FaultKind, Model};
-use bivouac_scenario::params::TICKS_MAX;
 use bivouac_sim::engine::Outgoing;
 use bivouac_sim::rng::DrawState;
 use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};

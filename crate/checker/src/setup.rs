@@ -1,6 +1,7 @@
 //! Sets up a check: reads the scenario and its fault model, and measures how long the algorithm
 //! takes, so that delays and the deadline can be scaled to it.
 
+use crate::TICKS_MAX;
 use crate::unjudged::{EVENTS_MAX, is_out_of_budget};
 use crate::vocabulary::Vocabulary;
 use crate::{Case, Checker, lies, random_faults};
@@ -9,10 +10,10 @@ use bivouac_programs::SHUFFLED_KEYWORD;
 use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocol::Registry;
 use bivouac_protocol::rewriting::plain_text;
-use bivouac_protocol::run::too_many_messages_error;
+use bivouac_protocol::run::too_large_for_engine;
 use bivouac_protocol::{Scenario, SimulatedRun};
 use bivouac_scenario::model::Model;
-use bivouac_scenario::params::{Role, TICKS_MAX};
+use bivouac_scenario::params::Role;
 use bivouac_scenario::{
     Allowed, InputError, Pairs, ParamValue, Settings, Source, escape, unescape,
 };
@@ -227,7 +228,7 @@ impl Checker {
         let scenario = Scenario::parse(registry, &complete_scenario_text(registry, text))?;
         let base = base_scenario(&scenario)?;
         let strategies = strategies(&scenario)?;
-        if let Some(error) = too_many_messages_error(&base, Record::Everything) {
+        if let Some(error) = too_large_for_engine(&base, Record::Everything) {
             return Err(vec![error]);
         }
         let Some(model) = Model::of(&base.settings).map(Arc::new) else {

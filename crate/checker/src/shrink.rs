@@ -1,9 +1,9 @@
 //! Shrinks a counterexample until no schedule entry can be removed (delta debugging; Zeller,
 //! Hildebrandt 2002).
 
+use crate::TICKS_MAX;
 use crate::{Case, Checker};
 use bivouac_protocol::violation::Violation;
-use bivouac_scenario::params::TICKS_MAX;
 use bivouac_sim::schedule::{MessageFault, MessageFilter, ScheduleEntry, Selector};
 use std::ops::Range;
 

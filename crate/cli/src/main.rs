@@ -2,6 +2,7 @@
 //!
 //! The doc comments on `clap` types and fields in this crate are the text of `--help`.
 
+mod cell_totals;
 mod cells;
 mod check;
 mod csv_writer;

@@ -129,7 +129,7 @@ fn format_totals(report: &RunReport, run: &Run) -> String {
     format!(
         "{}{} sent, {}{} ms, digest {}",
         if has_rounds { &rounds } else { "" },
-        pluralize(report.messages.sent.into(), "message", "messages"),
+        pluralize(report.messages.sent, "message", "messages"),
         delivered.unwrap_or_default(),
         to_milliseconds(report.duration),
         report.digest,

@@ -166,9 +166,9 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
         }
     }
     // A shard without valid runs is no error if another shard has some.
-    let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
-    if !(table.run_count() > 0 || (shard.count > 1 && grid.cells().iter().any(is_valid))) {
-        let first = preview(&REGISTRY, grid.cells()[0].text(), Source::File);
+    let is_valid = |cell: Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
+    if !(table.run_count() > 0 || (shard.count > 1 && grid.cells().any(is_valid))) {
+        let first = preview(&REGISTRY, grid.cell(0).text(), Source::File);
         for error in &first.errors {
             eprintln!("bivouac: {}", texts::error_message(error));
             if error.code == "E_VALUE" && (error.got.contains("..") || error.got.contains(',')) {
@@ -226,7 +226,7 @@ fn until_interrupted<T>(mut runs: impl Iterator<Item = T>) -> Vec<T> {
 
 /// Prints the notices about a sweep. Returns whether none of them is an error.
 fn check(text: &str, grid: &Grid) -> bool {
-    let previews = || grid.cells().iter().map(|cell| preview(&REGISTRY, cell.text(), Source::File));
+    let previews = || grid.cells().map(|cell| preview(&REGISTRY, cell.text(), Source::File));
     let Some(mut first) = previews().find(|it| it.parsed.is_some()) else { return true };
     let has_random_faulty = || {
         let is_random = |value: Option<&String>| value.is_some_and(|value| value == "random");

@@ -201,7 +201,7 @@ impl<'a> Schema<'a> {
         as_json: bool,
         out: &mut impl Write,
     ) -> io::Result<()> {
-        let cell = &self.grid.cells()[block.cell];
+        let cell = &self.grid.cell(block.cell);
         let keys = cell.values.iter().zip(&self.numeric).map(|((_, text), &numeric)| {
             if numeric { json!(text.parse::<i64>().ok()) } else { json!(text) }
         });

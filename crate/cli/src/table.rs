@@ -1,13 +1,14 @@
 //! Writes the result table of a sweep, with a row for each combination of settings or for each run.
 //! Results are added as they are computed.
 
+use crate::cell_totals::CellTotals;
 use crate::cells;
 use crate::csv_writer::CsvWriter;
 use crate::error::{EXIT_PROGRAM, Error, Result};
 use crate::output::Output;
 use crate::sweep_run_table::Schema;
 use crate::texts::{self, static_text};
-use bivouac::sweep::{Columns, Grid, RunResult, SeedBlock, Sums, build_rows};
+use bivouac::sweep::{Columns, Grid, Row, RunResult, SeedBlock, Sums};
 use bivouac::{REGISTRY, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, IsTerminal, Write};
@@ -59,7 +60,7 @@ pub(crate) struct TableWriter<'a> {
     each: Each,
     format: TableFormat,
     /// The accumulated results so far for each combination of settings.
-    cells: Vec<Sums>,
+    cells: CellTotals,
     out: Output,
 }
 
@@ -99,7 +100,7 @@ impl<'a> TableWriter<'a> {
             }
             _ => {}
         }
-        let cells = vec![Sums::default(); grid.cells().len()];
+        let cells = CellTotals::new();
         Ok(Self { grid, each, format, cells, out })
     }
 
@@ -122,7 +123,10 @@ impl<'a> TableWriter<'a> {
     /// Adds the results of the next unit of work: merges its `sums` into the totals, and writes its
     /// formatted `lines`.
     pub(crate) fn push(&mut self, block: &SeedBlock, sums: &Sums, lines: &[u8]) -> io::Result<()> {
-        self.cells[block.cell].merge(sums);
+        self.cells.count(block.cell, sums);
+        if self.each == Each::Cell {
+            self.cells.keep(block.cell, sums)?;
+        }
         self.out.write_all(lines)
     }
 
@@ -132,30 +136,39 @@ impl<'a> TableWriter<'a> {
         if self.each == Each::Run {
             return Ok(());
         }
-        let mut rows = build_rows(self.grid, &self.cells);
-        // An interrupted sweep has not reached every cell.
-        rows.retain(|row| row.runs + row.refused > 0);
-        let mut columns = Columns::of(self.grid, &rows);
+        let grid = self.grid;
+        let whole_sweep = [Row::new(grid, 0, &self.cells.all)];
+        let mut columns = Columns::of(grid, &whole_sweep);
+        let mut rows =
+            self.cells.read()?.map(|cell| cell.map(|(at, sums)| Row::new(grid, at, &sums)));
         if !measures.is_empty() {
             columns = columns.retain_columns(measures);
         }
         match self.format {
             TableFormat::Table => {
+                let rows = rows.collect::<io::Result<Vec<_>>>()?;
                 self.out.write_styled(|out| cells::write(&columns, &rows, measures, out))
             }
             TableFormat::Csv => {
                 let mut csv = CsvWriter::new(&mut self.out);
                 csv.write_row(columns.names())?;
-                rows.iter().try_for_each(|row| csv.write_row(columns.fields(row)))?;
+                rows.try_for_each(|row| csv.write_row(columns.fields(&row?)))?;
                 csv.finish()
             }
-            TableFormat::Json => writeln!(self.out, "{}", serde_json::to_string(&rows)?),
+            TableFormat::Json => {
+                write!(self.out, "[")?;
+                for (index, row) in rows.enumerate() {
+                    let comma = if index > 0 { "," } else { "" };
+                    write!(self.out, "{comma}{}", serde_json::to_string(&row?)?)?;
+                }
+                writeln!(self.out, "]")
+            }
         }
     }
 
     /// The number of runs so far that were valid and small enough to execute.
     pub(crate) fn run_count(&self) -> u64 {
-        self.cells.iter().map(|cell| cell.runs).sum()
+        self.cells.all.runs
     }
 
     /// Ends the table and returns the exit code.
@@ -165,15 +178,15 @@ impl<'a> TableWriter<'a> {
         out.finish()?;
         print_refused(grid, &cells, runs);
         print_errors(grid, &cells, runs);
-        Ok(if cells.iter().any(|cell| cell.errors > 0) { EXIT_PROGRAM } else { 0 })
+        Ok(if cells.all.errors > 0 { EXIT_PROGRAM } else { 0 })
     }
 }
 
 /// If some runs were refused, prints how many, and the reason for the first one.
-fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
-    let refused: u64 = cells.iter().map(|cell| cell.refused).sum();
-    let Some(index) = cells.iter().position(|cell| cell.refused > 0) else { return };
-    let cell = &grid.cells()[index];
+fn print_refused(grid: &Grid, cells: &CellTotals, runs: u64) {
+    let refused = cells.all.refused;
+    let Some(index) = cells.first_refused else { return };
+    let cell = &grid.cell(index);
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let reason = preview(&REGISTRY, &grid.run_text(cell, 0), Source::File)
         .errors
@@ -191,11 +204,10 @@ fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
 }
 
 /// If some runs had an error, prints how many, and the error of the first one.
-fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
-    let errors: u64 = cells.iter().map(|cell| cell.errors).sum();
-    let first =
-        grid.cells().iter().zip(cells).find_map(|(cell, sums)| Some((cell, sums.first_error?)));
-    let Some((cell, run)) = first else { return };
+fn print_errors(grid: &Grid, cells: &CellTotals, runs: u64) {
+    let errors = cells.all.errors;
+    let Some((index, run)) = cells.first_error else { return };
+    let cell = &grid.cell(index);
     let rerun = Run::start_from_text(&REGISTRY, &grid.run_text(cell, run)).ok().map(Run::finish);
     let reason = rerun.and_then(|run| run.judgement().error.as_ref().map(texts::violation_message));
     let reason = reason.unwrap_or_default();

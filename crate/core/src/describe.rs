@@ -7,6 +7,7 @@ use bivouac_algorithms::lottery::proof_of_work::HEIGHT_MAX;
 use bivouac_protocol::report::Measure;
 use bivouac_protocol::{Algorithm, Registry};
 use bivouac_scenario::params::Param;
+use bivouac_sim::sorting::collect_map;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -49,9 +50,9 @@ impl Description {
         Self {
             engine: crate::MAJOR_VERSION,
             algorithms: protocols().map(|protocol| protocol.algorithm()).collect(),
-            library: protocols()
-                .filter_map(|it| Some((it.name(), it.algorithm().title?)))
-                .collect(),
+            library: collect_map(
+                protocols().filter_map(|it| Some((it.name(), it.algorithm().title?))),
+            ),
             params: registry.params.all(),
             measures: &registry.measures,
             limits: DeclaredLimits {

@@ -192,13 +192,15 @@ core-allowed =
     .int_up_to = eine ganze Zahl von { $min } bis { $max } (das Maximum ist { $formula })
     .signed_depth = eine ganze Zahl von 0 bis { $max }. Ohne Angabe richtet sich m nach der Zahl der
         Verräter
-    .time = eine Zeit von { $min } bis { $max } in Schritten von 1us, mit der Einheit us, ms, s oder min
+    .time = eine Zeit von { $min } bis { $max } in Schritten von 1us, mit der Einheit us, ms, s, min, h oder d
     .share = einen Anteil von 0 bis { $max } in Schritten von { $step }, etwa 0.05 oder 5%
     .count = eine ganze Zahl von 0 bis { $max }, einen Anteil wie 0.2 oder 20% (in Schritten von
         0.000001) oder „random“
     .torus = einen Torus nur, wenn die Knoten ein fast quadratisches Gitter mit mindestens drei
         Zeilen füllen (die nächsten Größen: { $nearest })
     .counts = eine Zahl von 0 bis { $total } oder { $count } Zahlen mit der Summe { $total }
+    .page_nodes = auf dieser Seite höchstens { $max } Knoten. Die Kommandozeile und Python können eine Abstimmung unter mehr Knoten berechnen
+    .huge_vote = diese Einstellung nur mit höchstens { $max } Knoten
     .even_up_to = eine gerade Zahl von 0 bis { $max }
     .choice = einen dieser Werte: { $values }
     .one_of = einen dieser Werte: { $values }

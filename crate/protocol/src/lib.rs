@@ -71,6 +71,7 @@ use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Value};
 use std::any::Any;
+use std::cell::Cell;
 use std::fmt;
 use std::sync::Arc;
 
@@ -173,6 +174,12 @@ pub trait Protocol: Sync {
         None
     }
 
+    /// Whether the run is refused if it sends too many messages. That need not be so if both
+    /// shortcuts compute it, and their work does not grow with the messages.
+    fn has_message_limit(&self, _scenario: &Scenario) -> bool {
+        true
+    }
+
     /// Computes the result of a run without the engine, as a shortcut for sweeps. It must equal the
     /// engine's result, except that it has no duration. Return `None` if the scenario needs the
     /// engine.
@@ -190,14 +197,27 @@ impl dyn Protocol {
 
 /// The facts about a scenario's nodes that [`Protocol::configure`] needs to validate its
 /// parameters.
-#[derive(Clone, Copy, Debug)]
+#[derive(Debug)]
 pub struct Members<'a> {
     /// The number of nodes, not counting clients.
     pub n: u32,
     /// The ids of the faulty nodes, in ascending order.
     pub faulty: &'a [NodeId],
-    /// The scenario's seed.
-    pub seed: u64,
+    seed: u64,
+    is_seed_used: Cell<bool>,
+}
+
+impl<'a> Members<'a> {
+    fn new(n: u32, faulty: &'a [NodeId], seed: u64) -> Self {
+        Self { n, faulty, seed, is_seed_used: Cell::new(false) }
+    }
+
+    /// The scenario's seed. Ask for it only when it matters, because a sweep must then configure
+    /// the protocol again for every run.
+    pub fn seed(&self) -> u64 {
+        self.is_seed_used.set(true);
+        self.seed
+    }
 }
 
 impl fmt::Debug for dyn Protocol {
@@ -220,6 +240,8 @@ pub struct Config {
     parameters: Arc<dyn AnyConfig>,
     /// The clients that the parameters call for.
     pub clients: Clients,
+    /// Whether the parameters were derived from the seed.
+    depends_on_seed: bool,
 }
 
 trait AnyConfig: Any + Send + Sync {
@@ -240,7 +262,7 @@ impl Config {
 
     /// Like [`Self::new`], for a run that has `clients`.
     pub fn with_clients<T: Any + Send + Sync + PartialEq>(clients: Clients, parameters: T) -> Self {
-        Self { parameters: Arc::new(parameters), clients }
+        Self { parameters: Arc::new(parameters), clients, depends_on_seed: false }
     }
 
     /// The parameters, if they are of this type.

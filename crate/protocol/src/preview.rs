@@ -180,12 +180,14 @@ fn preview_cost(scenario: &Scenario) -> CostPreview {
     let cost = Cost::of(scenario);
     let suggestion =
         |(key, value, messages)| Nearest { key, value, messages: count_text(messages) };
+    let has_limit = scenario.protocol.has_message_limit(scenario);
+    let cheaper = if has_limit { cost.cheaper_settings(scenario) } else { Vec::new() };
     CostPreview {
         messages: count_text(cost.messages),
         exact: cost.exact,
-        band: cost.band(),
+        band: if has_limit { cost.band() } else { Band::Run },
         limit: cost.limit().to_string(),
-        nearest: cost.cheaper_settings(scenario).into_iter().map(suggestion).collect(),
+        nearest: cheaper.into_iter().map(suggestion).collect(),
     }
 }
 

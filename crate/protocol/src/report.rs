@@ -6,6 +6,7 @@ use crate::violation::{Violation, ViolationReason};
 use crate::{RunBackend, Scenario};
 use bivouac_scenario::{Alphabet, Extension, InputError, Lie, ValueName, format_entry};
 use bivouac_sim::engine::Faults;
+use bivouac_sim::sorting::collect_map;
 use bivouac_sim::trace::{NotAppliedReason, Tally, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value, to_milliseconds};
 use serde::ser::SerializeMap;
@@ -96,7 +97,8 @@ pub struct RunError {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct MessageCounts {
     /// The number of messages sent, not counting withheld ones.
-    pub sent: u32,
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub sent: u64,
     /// The number of messages delivered, or `None` if the trace does not record messages.
     pub delivered: Option<u32>,
     /// The number of messages not delivered for any reason, or `None` if the trace does not record
@@ -214,9 +216,13 @@ pub fn value_labels(scenario: &Scenario, values: &[Option<Value>]) -> Vec<ValueL
 }
 
 fn message_counts(trace: &Trace) -> MessageCounts {
-    let Tally { sent, delivered, dropped, .. } = *trace.tally();
+    let Tally { delivered, dropped, .. } = *trace.tally();
     let if_recorded = |count| trace.has_messages().then_some(count);
-    MessageCounts { sent, delivered: if_recorded(delivered), dropped: if_recorded(dropped) }
+    MessageCounts {
+        sent: trace.sent_count(),
+        delivered: if_recorded(delivered),
+        dropped: if_recorded(dropped),
+    }
 }
 
 fn node_reports(
@@ -229,7 +235,7 @@ fn node_reports(
         |(value, count): (Value, u32)| Some((names.get(usize::from(value.0))?.clone(), count));
     let heard = |id: usize| {
         let counts = trace.tally().heard_by(id as NodeId).filter(|_| trace.has_messages());
-        counts.filter_map(entry).collect()
+        collect_map(counts.filter_map(entry))
     };
     let node = |id: usize| NodeReport {
         id: id as NodeId,

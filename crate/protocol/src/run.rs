@@ -145,6 +145,11 @@ impl Run {
 /// Returns an error if the scenario would send too many messages to run, with suggestions for
 /// smaller settings.
 pub fn too_many_messages_error(scenario: &Scenario, record: Record) -> Option<InputError> {
+    scenario.protocol.has_message_limit(scenario).then(|| too_large_for_engine(scenario, record))?
+}
+
+/// Like [`too_many_messages_error`], for a run that must not take a shortcut.
+pub fn too_large_for_engine(scenario: &Scenario, record: Record) -> Option<InputError> {
     let cost = Cost::of(scenario);
     let fits_without_trace = record != Record::Everything
         && cost.messages.is_some_and(|all| all <= scenario.message_limit);

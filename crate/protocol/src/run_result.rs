@@ -6,7 +6,7 @@ use crate::Scenario;
 use crate::limit::Limit;
 use crate::monitor::{Judgement, Verdicts};
 use crate::report::{Measures, RunError, RunReport};
-use crate::run::{Run, too_many_messages_error};
+use crate::run::{Run, too_large_for_engine, too_many_messages_error};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{Round, Tick};
 
@@ -60,7 +60,7 @@ impl RunResult {
     /// Computes the result with the engine, even if there is a faster way. Returns `None` if the
     /// run would send too many messages.
     pub fn by_engine(scenario: Scenario) -> Option<Self> {
-        if too_many_messages_error(&scenario, Record::TotalsWithoutDigest).is_some() {
+        if too_large_for_engine(&scenario, Record::TotalsWithoutDigest).is_some() {
             return None;
         }
         Some(Self::from_report(
@@ -87,7 +87,7 @@ impl RunResult {
             limit: report.limit,
             error,
             rounds: report.rounds,
-            sent: report.messages.sent.into(),
+            sent: report.messages.sent,
             duration: Some(report.duration),
             measures: report.measures,
         }

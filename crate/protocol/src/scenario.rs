@@ -18,9 +18,10 @@ use bivouac_sim::byzantine_strategies::{Adversary, Strategy};
 use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::network::topology::{self, Graph};
-use bivouac_sim::network::{Network, NetworkConfig};
+use bivouac_sim::network::{Neighbourhood, Network, NetworkConfig};
 use bivouac_sim::omissions::Omissions;
 use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::sorting::collect_map;
 use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
 use std::collections::BTreeMap;
@@ -203,11 +204,11 @@ impl Scenario {
 
     /// The scenario of the same text with another seed; `None` if that is not valid.
     pub fn with_seed(&self, seed: u64) -> Option<Self> {
+        if is_valid_for_every_seed(self) {
+            return Some(reseeded(self.clone(), seed));
+        }
         let mut settings = self.settings.clone();
         settings.set("seed", ParamValue::Int(seed));
-        if is_valid_for_every_seed(self, &settings) {
-            return Some(reseeded(self, settings, seed));
-        }
         Self::of(self.registry, settings).ok()
     }
 
@@ -233,7 +234,7 @@ impl Scenario {
             let stated = || self.settings.get(key).map(|setting| setting.to_escaped_text());
             Some((key, derived.or_else(stated)?))
         };
-        self.settings.params().filter_map(|param| value(param.key)).collect()
+        collect_map(self.settings.params().filter_map(|param| value(param.key)))
     }
 
     /// The default of `key` as text, if that default is computed from other settings. The fault
@@ -384,7 +385,7 @@ pub fn build_scenario(
     let n = reader.node_count();
     let seed = reader.int("seed");
     let faulty = reader.read_faulty(n, seed);
-    let config = protocol.configure(&mut reader, &Members { n, faulty: &faulty, seed });
+    let config = configure(protocol, &mut reader, &Members::new(n, &faulty, seed));
     let Algorithm { proposals, strategies, .. } = *protocol.algorithm();
     let (named_values, inputs) = protocol.named_values_and_inputs(&config).unzip();
     let letters = reader.settings.int("values").unwrap_or(2) as u8;
@@ -441,27 +442,40 @@ pub fn build_scenario(
     scenario
 }
 
-/// Whether changing the seed affects only which nodes are faulty and the protocol's own random
-/// choices. If true, the scenario is valid with every seed, so `reseeded` can skip validation.
-fn is_valid_for_every_seed(original: &Scenario, settings: &Settings) -> bool {
-    let has_fixed_count = !matches!(settings.get("t"), Some(ParamValue::Word(_)));
-    has_fixed_count && original.inputs.is_empty() && original.network.regions.is_none()
+/// Whether changing the seed affects only which nodes are faulty, their letters as inputs, and the
+/// protocol's own random choices. If true, the scenario is valid with every seed, so `reseeded` can
+/// skip validation.
+fn is_valid_for_every_seed(scenario: &Scenario) -> bool {
+    let has_fixed_count = scenario.settings.choice("t").is_none();
+    let has_own_inputs = !scenario.inputs.is_empty() && scenario.named_values.is_some();
+    has_fixed_count && !has_own_inputs && scenario.network.regions.is_none()
 }
 
-/// Returns a copy of the scenario `original` with another `seed`. It avoids validating all settings
-/// again, which would be slow, because a sweep changes the seed for every run.
-fn reseeded(original: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
-    let mut copy = original.clone();
-    if settings.choice("faulty").is_some() {
-        copy.faulty = random_ids(original.n, original.faulty.len(), seed);
+/// Lets `protocol` read its own parameters, and notes whether it used the seed.
+fn configure(protocol: &dyn Protocol, reader: &mut ParamReader, members: &Members) -> Config {
+    let config = protocol.configure(reader, members);
+    Config { depends_on_seed: members.is_seed_used.get(), ..config }
+}
+
+/// Gives `scenario` another `seed`. It avoids validating all settings again, which would be slow,
+/// because a sweep changes the seed for every run.
+fn reseeded(mut scenario: Scenario, seed: u64) -> Scenario {
+    let Scenario { n, settings, faulty, inputs, graph_seed, config, protocol, values, .. } =
+        &mut scenario;
+    settings.set("seed", ParamValue::Int(seed));
+    let has_random_faulty = !faulty.is_empty() && settings.choice("faulty").is_some();
+    if has_random_faulty {
+        *faulty = random_ids(*n, faulty.len(), seed);
     }
-    let members = Members { n: original.n, faulty: &copy.faulty, seed };
-    let mut reader = ParamReader { settings: &mut settings, errors: &mut Vec::new() };
-    copy.config = original.protocol.configure(&mut reader, &members);
-    copy.seed = seed;
-    copy.graph_seed = settings.int("graph_seed").unwrap_or(seed);
-    copy.settings = settings;
-    copy
+    *graph_seed = settings.int("graph_seed").unwrap_or(seed);
+    let mut reader = ParamReader { settings, errors: &mut Vec::new() };
+    if has_random_faulty || config.depends_on_seed {
+        *config = configure(*protocol, &mut reader, &Members::new(*n, faulty, seed));
+    }
+    if !inputs.is_empty() {
+        *inputs = reader.read_inputs(*n, *values, seed);
+    }
+    Scenario { seed, ..scenario }
 }
 
 /// Builds the parts of the engine from a scenario.
@@ -514,6 +528,11 @@ impl Scenario {
     /// The neighbours of each node and client.
     pub fn neighbours(&self) -> topology::Neighbours {
         topology::adjacency_lists(&self.graph, self.n, self.client_links, self.graph_seed)
+    }
+
+    /// The same as [`Self::neighbours`], in a form that does not store a complete graph.
+    pub fn neighbourhoods(&self) -> Vec<Neighbourhood> {
+        topology::neighbourhoods(&self.graph, self.n, self.client_links, self.graph_seed)
     }
 
     /// The connected components of the graph. Returns `None` if the graph is complete, or too large

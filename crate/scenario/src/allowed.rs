@@ -30,6 +30,16 @@ pub enum Allowed {
         /// The largest allowed value.
         max: u32,
     },
+    /// No more nodes than the page can show. Other programs allow more.
+    PageNodes {
+        /// The largest number of nodes on the page.
+        max: u32,
+    },
+    /// The setting is possible only in a vote among at most `max` nodes.
+    HugeVote {
+        /// The largest such number of nodes.
+        max: u32,
+    },
     /// A torus only if the nodes fill a grid of at least three rows.
     Torus {
         /// The closest sizes that do, such as `n=12`.

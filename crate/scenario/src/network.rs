@@ -200,7 +200,7 @@ impl ParamReader<'_> {
     fn regular(&mut self, n: u32) -> Graph {
         let default_degree = DEFAULT_DEGREE.min(n - 1);
         let degree = self.settings.int("degree").map_or(default_degree, |degree| degree as u32);
-        if degree < n && (degree * n).is_multiple_of(2) {
+        if degree < n && (degree.is_multiple_of(2) || n.is_multiple_of(2)) {
             return Graph::Regular { degree };
         }
         let up_to_max = Allowed::IntUpTo { min: 0, max: n - 1, formula: "n - 1" };

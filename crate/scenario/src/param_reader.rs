@@ -5,6 +5,7 @@ use crate::Alphabet;
 use crate::allowed::Allowed;
 use crate::error::InputError;
 use crate::param_types::{ParamType, ParamValue};
+use crate::params::NODES_MAX;
 use crate::settings::Settings;
 use bivouac_sim::rng::{Purpose, Stream, below, draw};
 use bivouac_sim::{MILLION, NodeId, Value};
@@ -121,6 +122,9 @@ impl ParamReader<'_> {
     /// returns 4, the fewest nodes that tolerate a Byzantine one, so that the other keys can still
     /// be checked.
     pub fn node_count(&mut self) -> u32 {
+        if cfg!(target_family = "wasm") && self.settings.int("n").is_some_and(|n| n > NODES_MAX) {
+            self.reject_value("n", Allowed::PageNodes { max: NODES_MAX as u32 });
+        }
         if let Some(n) = self.settings.int("n") {
             return n as u32;
         }

@@ -8,6 +8,7 @@ pub mod groups;
 use crate::param_types::{ParamType, ParamValue};
 use crate::python::Python;
 use bivouac_sim::{MILLION, Tick};
+use rustc_hash::FxHashMap;
 use serde::Serialize;
 use std::fmt;
 
@@ -97,11 +98,14 @@ pub enum Role {
     Code,
 }
 
-/// The maximum number of nodes. At this size, one round of a vote among neighbours may have a
-/// million messages.
+/// The maximum number of nodes in the page, and in a run whose changes are recorded. At this size,
+/// one round of a vote among neighbours may have a million messages.
 pub const NODES_MAX: u64 = 10_000;
-/// The largest time that a setting may have, in ticks: about eleven days.
-pub const TICKS_MAX: Tick = 1_000_000_000_000;
+/// The maximum number of nodes in a vote among neighbours.
+pub const VOTERS_MAX: u64 = 1_000_000;
+/// The largest time that a setting may have, in ticks: about 31 years. JavaScript's numbers hold
+/// it exactly.
+pub const TICKS_MAX: Tick = 1_000_000_000_000_000;
 
 /// The parameter type for a number of rounds.
 pub const ROUNDS: ParamType = ParamType::Int { min: 1, max: 10_000 };
@@ -210,19 +214,13 @@ impl Param {
     }
 }
 
-/// The order used for the binary search of keys. Comparing lengths first is faster than comparing
-/// text.
-fn sort_key(key: &str) -> (usize, &str) {
-    (key.len(), key)
-}
-
 /// The parameters of all algorithms.
 pub struct ParamTable {
     /// All parameters, in the order in which their keys appear when a scenario is written out.
     params: Vec<Param>,
-    /// The same parameters ordered by [`sort_key`] for lookup, each with its parsed default.
-    /// Defaults are parsed once, because a sweep looks them up millions of times.
-    sorted: Vec<(Param, Option<ParamValue>)>,
+    /// The declarations of each key, each with its parsed default. Defaults are parsed once,
+    /// because a sweep looks them up millions of times.
+    by_key: FxHashMap<&'static str, Vec<(Param, Option<ParamValue>)>>,
     /// The algorithms that error messages may suggest.
     suggested: Vec<&'static str>,
     /// The parser for values that are written in Python, if there is one.
@@ -251,9 +249,11 @@ impl ParamTable {
             Fallback::Value(text) => Some(param.parse_default(text, python)),
             _ => None,
         };
-        let mut sorted: Vec<_> = params.iter().map(|param| (*param, default(param))).collect();
-        sorted.sort_by_key(|(param, _)| sort_key(param.key));
-        Self { params, sorted, suggested, python }
+        let mut by_key = FxHashMap::<_, Vec<_>>::default();
+        for param in &params {
+            by_key.entry(param.key).or_default().push((*param, default(param)));
+        }
+        Self { params, by_key, suggested, python }
     }
 
     /// Every parameter, in the order in which their keys appear when a scenario is written out.
@@ -273,10 +273,7 @@ impl ParamTable {
         key: &str,
         algorithm: &str,
     ) -> Option<&(Param, Option<ParamValue>)> {
-        let start = self.sorted.partition_point(|(param, _)| sort_key(param.key) < sort_key(key));
-        let mut declarations =
-            self.sorted[start..].iter().take_while(|(param, _)| param.key == key);
-        declarations.find(|(param, _)| param.belongs_to(algorithm))
+        self.by_key.get(key)?.iter().find(|(param, _)| param.belongs_to(algorithm))
     }
 
     /// The category of the parameter `key`, or `None` if no algorithm has it. If several algorithms

@@ -4,8 +4,14 @@ use bivouac_sim::{MILLION, MILLISECOND, Tick};
 
 const SECOND: Tick = 1_000 * MILLISECOND;
 /// The time units with their length in ticks. `us` and `ms` come before `s`, which is their suffix.
-const TIME_UNITS: [(&str, Tick); 4] =
-    [("us", 1), ("ms", MILLISECOND), ("s", SECOND), ("min", 60 * SECOND)];
+const TIME_UNITS: [(&str, Tick); 6] = [
+    ("us", 1),
+    ("ms", MILLISECOND),
+    ("s", SECOND),
+    ("min", 60 * SECOND),
+    ("h", 3_600 * SECOND),
+    ("d", 86_400 * SECOND),
+];
 
 /// Parses a duration such as `1.5s` into ticks. Returns `None` if the unit is missing, or if the
 /// duration is not a whole number of microseconds.
@@ -71,10 +77,12 @@ mod tests {
             ("5200 ms", 5_200_000, "5.2s"),
             ("1000001us", 1_000_001, "1000.001ms"),
             ("2min", 120_000_000, "120s"),
+            ("0.5h", 1_800_000_000, "1800s"),
+            ("365d", 31_536_000_000_000, "31536000s"),
         ] {
             assert_eq!((parse_duration(text), &*time_text(ticks)), (Some(ticks), written));
         }
-        assert_eq!(["10", "ms", "0.5us", "-1s", "1h"].map(parse_duration), [None; 5]);
+        assert_eq!(["10", "ms", "0.5us", "-1s", "1y"].map(parse_duration), [None; 5]);
     }
 
     #[test]

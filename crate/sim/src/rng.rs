@@ -119,6 +119,17 @@ impl Draws {
         Self { state: draw(seed, purpose, counters), next: 0 }
     }
 
+    /// Draws up to `count` distinct numbers below `limit`. They begin a Fisher-Yates shuffle of all
+    /// these numbers, of which only the moved ones are stored.
+    pub fn distinct(&mut self, limit: usize, count: usize) -> impl Iterator<Item = usize> {
+        let mut moved = std::collections::BTreeMap::new();
+        (0..limit.min(count)).map(move |index| {
+            let other = index + below((limit - index) as u64, self.next_u64()) as usize;
+            let displaced = moved.get(&index).copied().unwrap_or(index);
+            moved.insert(other, displaced).unwrap_or(other)
+        })
+    }
+
     /// Draws a uniformly random number in `[0, 1)`, in steps of 2^-53.
     pub fn fraction(&mut self) -> f64 {
         (self.next_u64() >> 11) as f64 / (1_u64 << 53) as f64

@@ -3,7 +3,7 @@
 
 use crate::axis::Axis;
 use crate::sample::{Outcome, RunSet, charted_result, single_cell_grid};
-use crate::{Columns, Grid, SeedBlock, Sums, build_rows, run_block};
+use crate::{Columns, Grid, Row, SeedBlock, Sums, run_block};
 use bivouac_protocol::preview::preview;
 use bivouac_protocol::run::too_many_messages_error;
 use bivouac_protocol::{Registry, Scenario};
@@ -81,8 +81,8 @@ impl ChartGrid {
         }
         let grid = Grid::new(registry, text, axes, 1)
             .map_err(|error| Box::new(ChartError { axis: 0, error }))?;
-        let point = |cell: &crate::Cell| ChartPoint::new(registry, grid.text_with(&cell.values));
-        Ok(Self { axes: values, points: grid.cells().iter().map(point).collect() })
+        let point = |cell: crate::Cell| ChartPoint::new(registry, grid.text_with(&cell.values));
+        Ok(Self { axes: values, points: grid.cells().map(point).collect() })
     }
 }
 
@@ -164,7 +164,8 @@ impl Totals {
         marked: Option<String>,
     ) -> RunSet {
         let grid = single_cell_grid(registry, text);
-        let seed = |index| grid.seed(&grid.cells()[0], index).to_string();
+        let cell = grid.cell(0);
+        let seed = |index| grid.seed(&cell, index).to_string();
         let outcome = |(value, (count, first))| Outcome { value, count, seed: seed(first) };
         let outcomes = self.outcomes.into_iter().map(outcome).collect();
         let listed = self.listed.into_iter().map(|(index, value)| (seed(index), value));
@@ -185,7 +186,8 @@ pub fn chart_table(
 ) -> Result<Vec<Vec<String>>, InputError> {
     let grid = Grid::new(registry, text, axes, 1)?;
     let sums: Vec<Sums> = totals.chunks(1).map(|text| Totals::from_texts(text).sums).collect();
-    let mut rows = build_rows(&grid, &sums);
+    let rows = sums.iter().enumerate().map(|(cell, sums)| Row::new(&grid, cell, sums));
+    let mut rows: Vec<Row> = rows.collect();
     // Like an interrupted sweep, a stopped chart has no rows for the points that it has not reached.
     rows.retain(|row| row.runs + row.refused > 0);
     let columns = Columns::of(&grid, &rows);

@@ -47,14 +47,12 @@ impl<'a> Columns<'a> {
     /// Chooses the columns for the result table of the sweep `grid`: those for all its properties,
     /// and those for every measure that occurs in `rows`.
     pub fn of(grid: &'a Grid, rows: &'a [Row]) -> Self {
-        let first = grid.cells().first();
-        let keys = first.map(|cell| cell.values.iter().map(|(key, _)| key.as_str()).collect());
         let values = rows.iter().flat_map(|row| &row.values);
         let letters = values.flat_map(|(&name, counts)| counts.keys().map(move |&it| (name, it)));
         Self {
             registry: grid.registry,
             letters: letters.collect(),
-            keys: keys.unwrap_or_default(),
+            keys: grid.keys().collect(),
             shares: grid.property_names().flat_map(Share::share_names).collect(),
             lengths: RUN_LENGTH_COLUMNS.to_vec(),
             extra_measures: grid.extra_measures().collect(),

@@ -29,10 +29,13 @@ pub struct Grid {
     /// If true, the sweep reports the simulated duration of every run, so no run may be computed by
     /// the faster methods that skip the engine.
     pub needs_duration: bool,
-    cells: Vec<Cell>,
+    cell_count: usize,
+    /// The names of the properties and of the scenarios' own measures, once they are needed.
+    names: OnceLock<(Vec<Name>, Vec<Name>)>,
 }
 
-/// One cell of a sweep's grid: a combination of one value for each key that varies.
+/// One cell of a sweep's grid: a combination of one value for each key that varies. Cells are made on
+/// demand, because a sweep may have a million.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// The varied keys with their values in this combination, in the order in which the sweep lists
@@ -40,24 +43,14 @@ pub struct Cell {
     pub values: Vec<(String, String)>,
     /// The text of the scenario with this combination of settings, without a seed.
     text: String,
-    /// What is known from parsing this combination's scenario, such as its properties. It is
-    /// computed lazily, because a sweep may have a million combinations.
-    info: OnceLock<CellInfo>,
-}
-
-/// What all runs with one combination of settings have in common, whatever their seeds.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct CellInfo {
-    /// The scenario's seed, from which those of the runs derive.
-    seed: u64,
-    properties: Vec<Name>,
-    extra_measures: Vec<Name>,
+    /// The scenario's seed, from which those of the runs derive, once it is needed.
+    seed: OnceLock<u64>,
 }
 
 /// A unit of work in a sweep: a range of the runs for one combination of settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeedBlock {
-    /// The index of the combination of settings in [`Grid::cells`].
+    /// The index of the combination of settings for [`Grid::cell`].
     pub cell: usize,
     /// The numbers of the runs within that combination of settings. Each run's seed is derived from
     /// its number.
@@ -89,17 +82,25 @@ impl Grid {
         let axes =
             axes.iter().map(|axis| Axis::read(registry, axis)).collect::<Result<Vec<_>, _>>()?;
         let scenario = plain_text(registry, scenario);
-        Self { registry, scenario, axes, seeds, needs_duration: false, cells: Vec::new() }
-            .with_cells()
+        Self {
+            registry,
+            scenario,
+            axes,
+            seeds,
+            needs_duration: false,
+            cell_count: 0,
+            names: OnceLock::new(),
+        }
+        .validated()
     }
 
-    fn with_cells(mut self) -> Result<Self, InputError> {
+    fn validated(mut self) -> Result<Self, InputError> {
         if !(1..=SEEDS_MAX).contains(&self.seeds) {
             let allowed = Allowed::Type(ParamType::Int { min: 1, max: SEEDS_MAX });
             return Err(InputError::bad_value("seeds", &self.seeds.to_string(), allowed));
         }
         let mut seen = BTreeSet::new();
-        if let Some((key, _)) = self.varied_keys().into_iter().find(|(key, _)| !seen.insert(*key)) {
+        if let Some(key) = self.keys().find(|key| !seen.insert(*key)) {
             return Err(InputError::bad_value("vary", key, Allowed::Once));
         }
         let lengths = self.axes.iter().map(|axis| axis.values.len() as u128);
@@ -107,21 +108,30 @@ impl Grid {
         if count > CELLS_MAX as u128 {
             return Err(InputError::bad_value("vary", &count.to_string(), CELL_LIMIT));
         }
-        let mut cells = vec![Vec::new()];
-        for axis in &self.axes {
-            let extend = |cell: &Vec<(String, String)>| -> Vec<Vec<(String, String)>> {
-                let with = |index| cell.iter().cloned().chain(axis.settings(index)).collect();
-                (0..axis.value_count()).map(with).collect()
-            };
-            cells = cells.iter().flat_map(extend).collect();
-        }
-        self.cells = cells.into_iter().map(|values| self.cell(values)).collect();
+        self.cell_count = count as usize;
         Ok(self)
     }
 
     /// Every combination of the varied settings, ordered so that the last setting changes fastest.
-    pub fn cells(&self) -> &[Cell] {
-        &self.cells
+    pub fn cells(&self) -> impl ExactSizeIterator<Item = Cell> {
+        (0..self.cell_count).map(|index| self.cell(index))
+    }
+
+    /// The combination of settings with this `index` in [`Self::cells`].
+    pub fn cell(&self, index: usize) -> Cell {
+        let mut stride = self.cell_count;
+        let mut values = Vec::new();
+        for axis in &self.axes {
+            stride /= axis.value_count();
+            values.extend(axis.settings(index / stride % axis.value_count()));
+        }
+        let pairs = Pairs::of(&self.text_with(&values)).without(|key, _| key == "seed");
+        Cell { values, text: pairs.to_string(), seed: OnceLock::new() }
+    }
+
+    /// The keys that vary, in the order of the axes.
+    pub fn keys(&self) -> impl Iterator<Item = &str> {
+        self.axes.iter().flat_map(|axis| &axis.keys).map(String::as_str)
     }
 
     /// The keys that vary, in the order of the axes, each with its values.
@@ -140,7 +150,7 @@ impl Grid {
     /// the varied settings.
     pub fn algorithm_names(&self) -> BTreeSet<String> {
         let algorithm = |cell: &Cell| Pairs::of(&cell.text).get("alg").map(String::from);
-        self.cells.iter().filter_map(algorithm).collect()
+        self.cells().filter_map(|cell| algorithm(&cell)).collect()
     }
 
     /// Whether the sweep reports the simulated duration of this algorithm's runs. By default it
@@ -152,21 +162,36 @@ impl Grid {
     /// The distinct names of the properties in all scenarios of the sweep, in the order of their
     /// first occurrence.
     pub fn property_names(&self) -> impl Iterator<Item = &str> {
-        self.distinct_names(|info| &info.properties)
+        self.names().0.iter().map(|name| &**name)
     }
 
     /// The distinct names of the measures that the sweep's scenarios define themselves, in addition
     /// to those of their algorithms.
     pub fn extra_measures(&self) -> impl Iterator<Item = &str> {
-        self.distinct_names(|info| &info.extra_measures)
+        self.names().1.iter().map(|name| &**name)
     }
 
-    /// Collects the names that `list` returns for each combination of settings, without
-    /// repetitions.
-    fn distinct_names(&self, list: fn(&CellInfo) -> &Vec<Name>) -> impl Iterator<Item = &str> {
-        let mut seen = BTreeSet::new();
-        let all = self.cells.iter().flat_map(move |cell| list(self.info(cell)));
-        all.map(|name| &**name).filter(move |name| seen.insert(*name))
+    /// The distinct names of the properties and of the extra measures. An invalid cell counts too,
+    /// because it may be valid with other seeds.
+    fn names(&self) -> &(Vec<Name>, Vec<Name>) {
+        self.names.get_or_init(|| {
+            let mut all = (Vec::new(), Vec::new());
+            let add = |names: &mut Vec<Name>, name| {
+                if !names.contains(&name) {
+                    names.push(name);
+                }
+            };
+            for cell in self.cells() {
+                let text = self.text_with(&cell.values);
+                let Some(scenario) = Scenario::read(self.registry, &text, Source::File).scenario
+                else {
+                    continue;
+                };
+                scenario.properties().into_iter().for_each(|it| add(&mut all.0, it.name));
+                scenario.extra_measures.into_iter().for_each(|name| add(&mut all.1, name));
+            }
+            all
+        })
     }
 
     /// All units of work of the sweep in order. Together they cover every seed of every combination
@@ -177,7 +202,7 @@ impl Grid {
 
     /// The number of units of work (`SeedBlock`) into which the sweep is divided.
     pub fn block_count(&self) -> u64 {
-        self.cells.len() as u64 * self.seeds.div_ceil(RUNS_PER_BLOCK)
+        self.cell_count as u64 * self.seeds.div_ceil(RUNS_PER_BLOCK)
     }
 
     /// The block with the index `number`, which must be less than [`Self::block_count`].
@@ -195,9 +220,11 @@ impl Grid {
         cell: usize,
         seeds: Range<u64>,
     ) -> impl Iterator<Item = Option<Scenario>> {
-        let cell = &self.cells[cell];
-        let template = self.read(cell);
+        let cell = self.cell(cell);
+        let template = self.read(&cell);
+        cell.seed.get_or_init(|| template.as_ref().map_or(1, |it| it.seed));
         seeds.map(move |index| {
+            let cell = &cell;
             let reseeded =
                 template.as_ref().and_then(|template| template.with_seed(self.seed(cell, index)));
             reseeded.or_else(|| Scenario::parse(self.registry, &self.run_text(cell, index)).ok())
@@ -212,37 +239,16 @@ impl Grid {
 
     /// The seed of run number `index` for the combination of settings `cell`.
     pub fn seed(&self, cell: &Cell, index: u64) -> u64 {
-        draw(self.info(cell).seed, Purpose::SWEEP, &[index])
+        draw(
+            *cell.seed.get_or_init(|| self.read(cell).map_or(1, |it| it.seed)),
+            Purpose::SWEEP,
+            &[index],
+        )
     }
 
-    fn info<'a>(&self, cell: &'a Cell) -> &'a CellInfo {
-        if cell.info.get().is_none() {
-            self.read(cell);
-        }
-        cell.info.get().expect("the cell was read")
-    }
-
-    /// Parses the scenario for the combination of settings `cell` with the base seed, and caches
-    /// its properties. Returns `None` if it is invalid, but still caches them, because it may be
-    /// valid with other seeds.
+    /// Parses the scenario of `cell` with the base seed. Returns `None` if it is invalid.
     fn read(&self, cell: &Cell) -> Option<Scenario> {
-        let parsed = Scenario::read(self.registry, &self.text_with(&cell.values), Source::File);
-        let is_valid = parsed.errors.is_empty();
-        cell.info.get_or_init(|| {
-            let scenario = parsed.scenario.as_ref();
-            let properties = scenario.map_or_default(Scenario::properties);
-            CellInfo {
-                seed: scenario.filter(|_| is_valid).map_or(1, |scenario| scenario.seed),
-                properties: properties.into_iter().map(|it| it.name).collect(),
-                extra_measures: scenario.map_or_default(|it| it.extra_measures.clone()),
-            }
-        });
-        parsed.scenario.filter(|_| is_valid)
-    }
-
-    fn cell(&self, values: Vec<(String, String)>) -> Cell {
-        let pairs = Pairs::of(&self.text_with(&values)).without(|key, _| key == "seed");
-        Cell { values, text: pairs.to_string(), info: OnceLock::new() }
+        Scenario::parse(self.registry, &self.text_with(&cell.values)).ok()
     }
 
     /// The text of the base scenario, with the keys in `values` set to the given values.
@@ -273,7 +279,7 @@ mod tests {
     fn the_last_axis_varies_fastest_and_joined_keys_vary_together() {
         let cells = |axes: &[&str]| -> Vec<String> {
             let grid = grid(axes, 1).expect("a valid grid");
-            grid.cells().iter().map(|cell| cell.text().to_owned()).collect()
+            grid.cells().map(|cell| cell.text().to_owned()).collect()
         };
         assert_eq!(cells(&["n=4..5", "t=0,1"]).len(), 4);
         assert_eq!(cells(&["n=4..5", "t=0,1"])[1], "v=2&alg=om&n=4&t=1");
@@ -321,7 +327,7 @@ mod tests {
         ] {
             let grid = Grid::new(&REGISTRY, text, &[], 40).expect("a grid");
             let read =
-                |index| Scenario::parse(&REGISTRY, &grid.run_text(&grid.cells()[0], index)).ok();
+                |index| Scenario::parse(&REGISTRY, &grid.run_text(&grid.cell(0), index)).ok();
             let blocks_per_cell: Vec<_> = (0..40).map(read).collect();
             assert_eq!(
                 blocks_per_cell.iter().any(Option::is_some),
@@ -353,8 +359,8 @@ mod tests {
         ] {
             let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
             let grid = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
-            assert!(grid.cells().iter().all(|cell| cell.info.get().is_none()), "read in advance");
-            for (index, cell) in grid.cells().iter().enumerate() {
+            for (index, cell) in grid.cells().enumerate() {
+                let cell = &cell;
                 let (whole, plain) = pair_by_pair(&plain_text(&REGISTRY, text), &cell.values);
                 let seed = Scenario::parse(&REGISTRY, &whole).map_or(1, |scenario| scenario.seed);
                 let run = |index| format!("{plain}&seed={}", draw(seed, Purpose::SWEEP, &[index]));

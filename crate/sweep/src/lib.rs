@@ -22,7 +22,7 @@ pub use sample::{
     ERROR_PLACEHOLDER, RunSet, look_up_result, missing_result, result_with, sample, sample_by,
 };
 pub use sums::Sums;
-pub use table::{Row, Share, Summary, build_rows};
+pub use table::{Row, Share, Summary};
 
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;

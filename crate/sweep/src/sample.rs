@@ -134,7 +134,7 @@ impl RunSet {
             .flat_map(|it| conditions(it, &it.made_faulty()))
             .find(|condition| !condition.holds);
         Self {
-            scenario: single_cell_grid(registry, text).cells()[0].text().into(),
+            scenario: single_cell_grid(registry, text).cell(0).text().into(),
             fact: fact.into(),
             statistic: if marked.is_some() { "percent" } else { "mean" },
             share: share.map(|marked| Share::with_interval(count(marked), judged)),
@@ -209,11 +209,9 @@ pub fn sample_by(
     value: impl Fn(&RunResult) -> Option<String>,
 ) -> Vec<(String, String)> {
     let grid = single_cell_grid(registry, text);
+    let cell = grid.cell(0);
     let run = |(index, scenario): (u64, Option<Scenario>)| {
-        Some((
-            grid.seed(&grid.cells()[0], index).to_string(),
-            value(&result_with(name, scenario?)?)?,
-        ))
+        Some((grid.seed(&cell, index).to_string(), value(&result_with(name, scenario?)?)?))
     };
     runs.clone().zip(grid.scenarios(0, runs)).filter_map(run).collect()
 }

@@ -85,6 +85,31 @@ pub(crate) const Z_SCORE_95: f64 = 1.959_963_984_540_054;
 const REPORTED_VERDICTS: [Verdict; 3] = [Verdict::Held, Verdict::Violated, Verdict::Open];
 
 impl Row {
+    /// Summarises the accumulated results of the cell with this `index` in `grid`.
+    pub fn new(grid: &Grid, index: usize, sums: &Sums) -> Self {
+        let is_value =
+            |name: &str| all_measures(grid.registry).any(|it| it.name == name && it.is_value());
+        let cell = grid.cell(index);
+        Self {
+            scenario: cell.text().into(),
+            cell: cell.values.into_iter().collect(),
+            runs: sums.runs,
+            refused: sums.refused,
+            errors: sums.errors,
+            limits: sums.limits.clone(),
+            verdicts: Share::by_verdict(sums),
+            rounds: Summary::of(&sums.rounds),
+            messages: Summary::of(&sums.messages),
+            measures: (sums.measures.iter())
+                .filter(|(name, _)| !is_value(name))
+                .map(|(name, histogram)| (name.clone(), Summary::of(histogram)))
+                .collect(),
+            values: histograms(grid, sums)
+                .filter_map(|(measure, histogram)| by_letter(measure, histogram))
+                .collect(),
+        }
+    }
+
     /// The share with this name, such as `agreement_held`. Unlike `verdicts`, this also gives
     /// shares that are 0.
     pub fn share(&self, name: &str) -> Share {
@@ -178,35 +203,6 @@ fn by_letter(
 ) -> Option<(&'static str, BTreeMap<&'static str, u64>)> {
     let counts = histogram.iter().map(|(&number, &count)| Some((measure.letter(number)?, count)));
     Some((measure.name, counts.collect::<Option<_>>()?))
-}
-
-/// Builds the result table of the sweep `grid`, with one row for each combination of settings.
-/// `sums` holds the accumulated results of each combination, in the same order.
-pub fn build_rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
-    let is_value =
-        |name: &str| all_measures(grid.registry).any(|it| it.name == name && it.is_value());
-    grid.cells()
-        .iter()
-        .zip(sums)
-        .map(|(cell, sum)| Row {
-            cell: cell.values.iter().cloned().collect(),
-            scenario: cell.text().into(),
-            runs: sum.runs,
-            refused: sum.refused,
-            errors: sum.errors,
-            limits: sum.limits.clone(),
-            verdicts: Share::by_verdict(sum),
-            rounds: Summary::of(&sum.rounds),
-            messages: Summary::of(&sum.messages),
-            measures: (sum.measures.iter())
-                .filter(|(name, _)| !is_value(name))
-                .map(|(name, histogram)| (name.clone(), Summary::of(histogram)))
-                .collect(),
-            values: histograms(grid, sum)
-                .filter_map(|(measure, histogram)| by_letter(measure, histogram))
-                .collect(),
-        })
-        .collect()
 }
 
 #[cfg(test)]

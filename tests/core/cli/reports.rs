@@ -184,7 +184,7 @@ fn settings_take_units() {
         ("jitter=0.05%", "in steps of 0.001"),
         ("loss=101%", "from 0 to 1 "),
         ("loss=5%&loss=0.05", "only once"),
-        ("delay=3h", "us, ms, s or min"),
+        ("delay=3y", "us, ms, s, min, h or d"),
         ("delay=0.5us", "from 0.001ms to"),
         ("delay=99999999999999999min", "from 0.001ms to"),
         ("delay=10", "with the unit"),

@@ -64,7 +64,7 @@ fn an_evaluation_of_generals_equals_a_run_with_messages() {
         let decisions: Vec<_> = run.decisions.iter().map(Option::as_deref).collect();
         assert_eq!(named(&scenario, evaluation.decisions(rule)), decisions, "{text}");
         let sent = (evaluation.sent, evaluation.rounds);
-        assert_eq!(sent, (u64::from(run.messages.sent), run.rounds), "{text}");
+        assert_eq!(sent, (run.messages.sent, run.rounds), "{text}");
         let by_engine = RunResult::by_engine(scenario.clone());
         assert_eq!(
             RunResult::of(scenario),

@@ -373,3 +373,14 @@ fn a_miner_joins_and_leaves_the_pool_during_a_run() {
         assert_eq!((thirds(1), thirds(2)), (vec![0, 2], vec![1]), "{leaving} leaves");
     }
 }
+
+/// Bitcoin has a block every ten minutes, which makes 52,560 in a year.
+#[test]
+fn a_year_of_blocks_runs_to_its_end() {
+    let year = crate::support::scenarios::parse("alg=lottery&n=3&block_time=10min&blocks=52560");
+    let result = bivouac::sweep::RunResult::of(year).expect("a run that is allowed");
+    assert_eq!((result.limit, result.measures["height"]), (None, 52_560));
+    // The sum of 52,560 waiting times has a standard deviation of 1.6 days.
+    let days = result.duration.expect("a duration") / 86_400_000_000;
+    assert!((358..372).contains(&days), "{days} days");
+}

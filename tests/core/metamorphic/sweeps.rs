@@ -9,8 +9,8 @@ use crate::support::level;
 use crate::support::scenarios::{parse, with};
 
 /// Without jitter many messages arrive in one tick, and with much of it blocks overtake their
-/// parents. The limits end a run while copies are under way.
-const CONDITIONS: [&str; 14] = [
+/// parents. The limits end a run while copies are under way, and a long run counts them in batches.
+const CONDITIONS: [&str; 16] = [
     "jitter=0",
     "jitter=0.9",
     "jitter=0.9&block_time=5ms",
@@ -25,6 +25,8 @@ const CONDITIONS: [&str; 14] = [
     "until=137ms",
     "jitter=0.5&gamma=1",
     "gamma=0.5",
+    "blocks=200&block_time=20ms",
+    "blocks=200&block_time=20ms&jitter=0.9&loss=0.2",
 ];
 
 /// Leaves out what a sweep does not compute: the digest, and the verdicts on single payments.

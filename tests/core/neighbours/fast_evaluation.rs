@@ -94,6 +94,8 @@ fn the_evaluation_of_a_vote_equals_a_run_with_messages() {
         // Few of these votes have a shortcut by chance.
         if seed % 8 == 0 {
             text = with(&text, "values=2&stop=agreed");
+        } else if seed % 8 == 4 && text.starts_with("alg=neighbours") && !text.contains("counts=") {
+            text = with(&text, "values=2&stop=agreed&n=36");
         }
         let scenario = parse(&text);
         assert!(is_accepted(&scenario), "not accepted: {text}");
@@ -130,6 +132,9 @@ fn any_large_vote(seed: u64) -> String {
         "alg=neighbours&n={n}&t={liars}&faulty=random&graph={graph}&update={update}\
          &values={values}&{rules}&{asked}{until}&seed={seed}"
     );
+    // The engine can play two rounds of a complete graph within its limit of messages.
+    let without_links = "graph=complete&t=0&sample=3&rounds=2";
+    let text = if seed % 16 == 5 && graph != kinds[3] { with(&text, without_links) } else { text };
     with_counts_or_noise(&mut pick, &text, n)
 }
 
@@ -196,7 +201,7 @@ fn a_network_without_a_trace_equals_a_run_with_one() {
             bivouac::Run::start_from_text(&REGISTRY, &text).expect("a small run").finish().report();
         assert_eq!(
             (fast.verdict, fast.rounds, fast.sent, fast.measures),
-            (whole.verdict, whole.rounds, whole.messages.sent.into(), whole.measures),
+            (whole.verdict, whole.rounds, whole.messages.sent, whole.measures),
             "{text}"
         );
     }

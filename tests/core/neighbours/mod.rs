@@ -2,6 +2,7 @@
 
 mod counts;
 mod fast_evaluation;
+mod huge_votes;
 mod large_graphs;
 mod noise;
 mod own_vote;

@@ -55,7 +55,9 @@ fn a_sweep_of_sampled_turns_has_no_limit_on_messages() {
     let text = "v=2&alg=neighbours&n=300&graph=complete&sample=1&stable=10000&rounds=6000";
     let limit = |update| RunResult::of(parse(&format!("{text}&update={update}"))).unwrap().limit;
     assert_eq!(limit("random"), Some(Limit::Rounds { rounds: 6_000 }));
-    assert!(matches!(limit("in_place"), Some(Limit::Messages { .. })));
+    assert_eq!(limit("in_place"), Some(Limit::Rounds { rounds: 6_000 }));
+    // With a liar, the votes must be delivered, so their number is limited.
+    assert!(matches!(limit("in_place&t=1&strategy=flip"), Some(Limit::Messages { .. })));
 }
 
 #[test]

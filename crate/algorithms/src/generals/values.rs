@@ -74,11 +74,17 @@ fn pick(names: &[ValueName], bits: u64) -> Value {
 }
 
 /// Reads the commander's order. `names` is the result of [`read_names`].
-pub(super) fn read_order(reader: &mut ParamReader, names: &[ValueName], seed: u64) -> Value {
+pub(super) fn read_order(
+    reader: &mut ParamReader,
+    names: &[ValueName],
+    members: &Members,
+) -> Value {
     let order = reader.settings.get("order").filter(|_| reader.settings.has("order"));
     match order {
         None => ATTACK,
-        Some(ParamValue::Word("random")) => pick(names, draw(seed, Purpose::COMMANDER_ORDER, &[])),
+        Some(ParamValue::Word("random")) => {
+            pick(names, draw(members.seed(), Purpose::COMMANDER_ORDER, &[]))
+        }
         Some(ParamValue::Word("attack")) if names.is_empty() => ATTACK,
         Some(ParamValue::Word("retreat")) if names.is_empty() => RETREAT,
         Some(other) => {
@@ -100,8 +106,9 @@ pub(super) fn read_order(reader: &mut ParamReader, names: &[ValueName], seed: u6
 pub(super) fn read_observations(
     reader: &mut ParamReader,
     names: &[ValueName],
-    &Members { n, seed, .. }: &Members,
+    members: &Members,
 ) -> Vec<Value> {
+    let n = members.n;
     if reader.settings.has("inputs") {
         let names = if names.is_empty() { &TWO_ORDERS } else { names };
         let texts = reader.settings.strings("inputs");
@@ -114,5 +121,5 @@ pub(super) fn read_observations(
         let allowed = Allowed::OneObservationEach { count: n, values: words(names) };
         reader.reject_value("inputs", allowed);
     }
-    (0..n).map(|node| pick(names, draw(seed, Purpose::INPUT, &[node.into()]))).collect()
+    (0..n).map(|node| pick(names, draw(members.seed(), Purpose::INPUT, &[node.into()]))).collect()
 }

@@ -6,6 +6,7 @@ use super::ledger::{A, B};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::ParamValue;
 use bivouac_scenario::params::Role;
+use bivouac_sim::sorting::collect_map;
 use bivouac_sim::{TAMPERED, Value};
 use std::collections::BTreeMap;
 
@@ -64,5 +65,5 @@ pub(super) fn follow_up_scenarios(
         }
         Some((name, Scenario::parse(gossip.registry, &text).ok()?.canonical_text()))
     };
-    algorithms.into_iter().filter_map(canonical).collect()
+    collect_map(algorithms.into_iter().filter_map(canonical))
 }

@@ -1,6 +1,7 @@
 //! A gossip node's table of active links: which neighbours it currently exchanges messages with,
 //! and when it last heard from each.
 
+use bivouac_sim::network::Neighbourhood;
 use bivouac_sim::{NodeId, Tick};
 
 /// A node's links, in the order in which they were made.
@@ -16,14 +17,19 @@ pub(crate) struct Links {
 }
 
 impl Links {
-    /// Creates fixed links to all `neighbours`, which last for the whole run and need no hello.
-    pub(crate) fn fixed(neighbours: &[NodeId]) -> Self {
-        Self { order: neighbours.to_vec(), last_message: Vec::new(), is_fixed: true }
+    /// Creates fixed links to all neighbours, which last for the whole run and need no hello.
+    pub(crate) fn fixed() -> Self {
+        Self { is_fixed: true, ..Self::default() }
     }
 
-    /// The linked nodes, in the order in which the links were made.
-    pub(crate) fn neighbours(&self) -> &[NodeId] {
-        &self.order
+    /// The linked nodes, in the order in which the links were made. Fixed links are those of `graph`.
+    pub(crate) fn neighbours(&self, graph: &Neighbourhood) -> Vec<NodeId> {
+        if self.is_fixed { graph.ids().collect() } else { self.order.clone() }
+    }
+
+    /// The number of [`Self::neighbours`].
+    pub(crate) fn count(&self, graph: &Neighbourhood) -> usize {
+        if self.is_fixed { graph.degree() } else { self.order.len() }
     }
 
     /// Whether there is currently a link to `neighbour`, which must be a neighbour in the graph.

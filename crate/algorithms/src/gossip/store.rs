@@ -40,9 +40,9 @@ pub(crate) struct Store {
 }
 
 impl Store {
-    /// The stored version of each payment, in the order of arrival.
-    pub(crate) fn payments(&self) -> impl Iterator<Item = Payment> {
-        self.ids().iter().filter_map(|&id| Some(self.get(id)?.payment))
+    /// The stored version of each payment in the order of arrival, without the first `skipped`.
+    pub(crate) fn payments_from(&self, skipped: usize) -> impl Iterator<Item = Payment> {
+        self.ids()[skipped..].iter().filter_map(|&id| Some(self.get(id)?.payment))
     }
 
     /// Stores `payment` unless a version of it is already stored. Returns whether it was new.

@@ -160,7 +160,7 @@ impl<'a> Miners<'a> {
             searched = frontier.end;
             for index in frontier {
                 let node = reached[index];
-                for &next in self.nodes()[node as usize].neighbours() {
+                for next in self.nodes()[node as usize].neighbours().ids() {
                     if !seen[next as usize] && self.is_active(next) && link_works(node, next) {
                         seen[next as usize] = true;
                         reached.push(next);

@@ -83,9 +83,8 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
 /// over a network without faults.
 pub(super) fn is_ideal_lottery(scenario: &Scenario, lottery: &LotteryConfig) -> bool {
     let n = scenario.n as usize;
-    let is_complete_graph = scenario.neighbours()[..n]
-        .iter()
-        .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
+    let is_complete_graph =
+        scenario.neighbourhoods()[..n].iter().all(|all| all.below(scenario.n).degree() == n - 1);
     let floods = !lottery.gossip.is_p2psimpy && lottery.gossip.service == GossipVariant::Flood;
     let is_fair = (lottery.mining, lottery.leader) == (DrawMode::Exponential, Leader::Any);
     scenario.is_reliable() && floods && is_fair && is_complete_graph

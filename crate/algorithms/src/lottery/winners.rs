@@ -108,7 +108,7 @@ impl Miner {
                 &mut draws,
             ),
         };
-        Some(cx.now + wait_ticks)
+        Some(cx.now.saturating_add(wait_ticks))
     }
 
     /// Whether the run must end, because this miner has drawn too often or has run out of block

@@ -1,5 +1,6 @@
 //! The graph of a vote in the compact form that `fast_evaluation.rs` works on.
 
+use super::fast_evaluation::needs_no_links;
 use bivouac_protocol::Scenario;
 use bivouac_sim::NodeId;
 use bivouac_sim::network::topology::{Graph, Neighbours};
@@ -26,11 +27,18 @@ pub(super) struct Adjacency {
     pub(super) neighbour: Arc<[NodeId]>,
     /// For each link, the index of the link in the opposite direction.
     pub(super) opposite: Arc<[u32]>,
+    pub(super) max_degree: usize,
+    /// The number of nodes if the graph is complete and no links are stored.
+    implicit: Option<u32>,
 }
 
 impl Adjacency {
     /// The graph of `scenario`.
     pub(super) fn of(scenario: &Scenario) -> Self {
+        if needs_no_links(scenario) {
+            let max_degree = scenario.n as usize - 1;
+            return Self { implicit: Some(scenario.n), max_degree, ..Self::new(&Vec::new()) };
+        }
         let seed = scenario.graph.is_random().then_some(scenario.graph_seed);
         let key = (scenario.graph.clone(), scenario.n, seed);
         LAST_GRAPH.with_borrow_mut(|last| {
@@ -57,6 +65,32 @@ impl Adjacency {
             link_offsets: link_offsets.into(),
             neighbour: neighbour.into(),
             opposite: opposite.into(),
+            max_degree: neighbours.iter().map(Vec::len).max().unwrap_or(0),
+            implicit: None,
+        }
+    }
+
+    /// Whether the links are stored. If not, only `degree` and `neighbour_at` describe the graph.
+    pub(super) fn has_links(&self) -> bool {
+        self.implicit.is_none()
+    }
+
+    pub(super) fn node_count(&self) -> usize {
+        self.implicit.map_or(self.link_offsets.len() - 1, |n| n as usize)
+    }
+
+    #[inline]
+    pub(super) fn degree(&self, node: NodeId) -> usize {
+        if self.has_links() { self.range(node).len() } else { self.max_degree }
+    }
+
+    /// The neighbour of `node` with this `index`, in ascending order.
+    #[inline]
+    pub(super) fn neighbour_at(&self, node: NodeId, index: usize) -> NodeId {
+        if self.has_links() {
+            self.neighbour[self.link_offsets[node as usize] as usize + index]
+        } else {
+            index as NodeId + u32::from(index as NodeId >= node)
         }
     }
 

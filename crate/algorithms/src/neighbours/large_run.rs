@@ -1,5 +1,6 @@
 //! Runs a majority vote that has too many nodes to simulate message by message. It is computed
-//! round by round instead, and the trace records the changes of values but no messages.
+//! round by round instead, and the trace records the changes of values but no messages. Of a huge vote,
+//! it records only the final values.
 
 use super::fast_evaluation::VoteEvaluation;
 use super::{properties, report, trace_tables};
@@ -15,18 +16,21 @@ pub(super) struct LargeRun {
     /// An empty fault schedule, which `RunBackend::faults` has to return. A run with scheduled
     /// faults is simulated in the engine instead.
     faults: Faults,
+    /// The empty trace of a huge vote, until that is over.
+    unused_trace: Option<Trace>,
 }
 
 impl LargeRun {
     pub(super) fn new(scenario: &Scenario) -> Self {
-        let trace = Trace::without_messages(scenario.n);
-        Self { vote: VoteEvaluation::new(scenario, Some(trace)), faults: Faults::default() }
+        let mut trace = Some(Trace::without_messages(scenario.n));
+        let unused_trace = trace.take_if(|_| super::is_huge(scenario));
+        Self { vote: VoteEvaluation::new(scenario, trace), faults: Faults::default(), unused_trace }
     }
 }
 
 impl RunBackend for LargeRun {
     fn trace(&self) -> &Trace {
-        self.vote.trace.as_ref().expect("it was made with a trace")
+        self.vote.trace.as_ref().or(self.unused_trace.as_ref()).expect("it was made with a trace")
     }
 
     fn faults(&self) -> &Faults {
@@ -36,7 +40,11 @@ impl RunBackend for LargeRun {
     /// Converts `budget` from events to rounds, counting each round as one event per node.
     fn advance(&mut self, budget: u32) -> bool {
         let rounds = budget.div_ceil(self.vote.decisions.len() as u32);
-        (0..rounds).any(|_| self.vote.next_round())
+        let is_over = (0..rounds).any(|_| self.vote.next_round());
+        if let Some(trace) = self.unused_trace.take_if(|_| is_over) {
+            self.vote.record_final_state(trace);
+        }
+        is_over
     }
 
     fn judge(&self, scenario: &Scenario) -> Judgement {

@@ -6,7 +6,9 @@ use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Fault, Label};
 use bivouac_scenario::params::groups::{N, UNTIL, graph_param, strategy_param};
-use bivouac_scenario::params::{ON_OFF_CHOICES, Param, SHARE, choice, choice_names, param};
+use bivouac_scenario::params::{
+    NODES_MAX, ON_OFF_CHOICES, Param, SHARE, VOTERS_MAX, choice, choice_names, param,
+};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::{NodeId, Round};
@@ -119,7 +121,7 @@ choice! {
 /// computed by [`default_rounds`].
 #[rustfmt::skip]
 pub(super) const NEIGHBOURS_SIZE_AND_LIMITS: &[Param] = &[
-    N,
+    Param { kind: ParamType::Int { min: 1, max: VOTERS_MAX }, ..N },
     param("rounds", Algorithm, ParamType::Int { min: 1, max: ROUNDS_MAX }, Derived("100 to 10000"))
         .unit("rounds"),
     UNTIL,
@@ -197,6 +199,28 @@ pub(super) fn check_timeouts(reader: &mut ParamReader) {
     }
 }
 
+/// The longest delay of a vote among more than [`NODES_MAX`] nodes, with which the ticks of all its
+/// turns still fit into 64 bits.
+const HUGE_DELAY_MAX: u64 = 100_000_000;
+
+/// Rejects the faults of the network in a vote among more than [`NODES_MAX`] nodes, because only the
+/// engine can simulate them.
+pub(super) fn check_huge_vote(reader: &mut ParamReader, n: u32) {
+    if u64::from(n) <= NODES_MAX {
+        return;
+    }
+    for key in ["schedule", "loss", "churn", "latency", "delay"] {
+        let is_possible = match reader.settings.get(key) {
+            None | Some(ParamValue::Share(0)) => true,
+            Some(ParamValue::Time(delay)) => delay <= HUGE_DELAY_MAX,
+            _ => false,
+        };
+        if !is_possible {
+            reader.reject_value(key, Allowed::HugeVote { max: NODES_MAX as u32 });
+        }
+    }
+}
+
 /// Rejects the settings that wait for a vote to settle, if it has noise.
 pub(super) fn check_noise(reader: &mut ParamReader) {
     if reader.settings.share("noise").unwrap_or(0) == 0 {
@@ -215,8 +239,11 @@ pub(super) fn check_noise(reader: &mut ParamReader) {
 pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool) -> Config {
     let rounds = reader.settings.int("rounds").map(|rounds| rounds as Round);
     let probability = reader.settings.share("noise").unwrap_or(0);
-    let noise = Noise { probability, values: reader.int("values"), seed: members.seed };
-    let noise = (probability > 0).then_some(noise);
+    let noise = (probability > 0).then(|| Noise {
+        probability,
+        values: reader.int("values"),
+        seed: members.seed(),
+    });
     Config::new(VotingConfig {
         noise,
         rule: VoteRule::from_name(reader.choice("rule")),

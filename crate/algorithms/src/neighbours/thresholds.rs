@@ -21,15 +21,16 @@ const CHUNK: usize = 8;
 
 impl Thresholds {
     /// Whether all nodes vote at once, and their results depend only on the numbers of votes.
-    pub(super) fn apply_to(voting: &VotingConfig) -> bool {
+    pub(super) fn apply_to(voting: &VotingConfig, links: &Adjacency) -> bool {
         let is_anonymous =
             voting.rule != VoteRule::Plurality || matches!(voting.tie, Tie::Own | Tie::Lowest);
-        is_anonymous && voting.update == Update::Sync && voting.sample.is_none()
+        let fits = links.max_degree < u16::MAX.into();
+        is_anonymous && fits && voting.update == Update::Sync && voting.sample.is_none()
     }
 
     /// The thresholds of the nodes of a graph, which hold `values`.
     pub(super) fn new(voting: &VotingConfig, links: &Adjacency, values: &[Value]) -> Self {
-        let mut by_degree = vec![None; values.len()];
+        let mut by_degree = vec![None; links.max_degree + 1];
         let describe = |node| {
             let neighbours = &links.neighbour[links.range(node)];
             let degree = neighbours.len();

@@ -70,17 +70,18 @@ pub(super) fn turn_columns(
 /// Builds the table `asked` by repeating the draws. Each turn has one row per distinct drawn
 /// neighbour, in id order, starting at the row that `turns.asked` gives.
 fn asked_columns(scenario: &Scenario, turns: &[&Turn], size: u8) -> [NamedColumn<'static>; 3] {
-    let graph = scenario.neighbours();
+    let graph = scenario.neighbourhoods();
     let mut starts = Vec::new();
     let mut nodes = Vec::new();
     let mut times = Vec::new();
     let mut drawn = Vec::new();
     for turn in turns {
         let neighbours = &graph[turn.node as usize];
-        Sampler::new(scenario.seed, turn.node, neighbours.len()).draw(size, turn.round, &mut drawn);
+        Sampler::new(scenario.seed, turn.node, neighbours.degree())
+            .draw(size, turn.round, &mut drawn);
         starts.push(nodes.len() as u32);
         for same in drawn.chunk_by(usize::eq) {
-            nodes.push(neighbours[same[0]]);
+            nodes.push(neighbours.at(same[0]));
             times.push(same.len() as u8);
         }
     }

@@ -21,6 +21,7 @@ use bivouac_scenario::params::{
 use bivouac_scenario::{Allowed, CONSTANTS_KEY, ParamReader, ParamType, ParamValue};
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::{NodeId, Round};
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -100,9 +101,7 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
     let Members { n, faulty, .. } = *members;
     reader.at_most("f", 0, n - 1, "n - 1");
     let text = reader.settings.string(PROGRAM_KEY).unwrap_or_else(|| text.into());
-    let (text, mut program) = read_program(reader, text);
-    set_constants(reader, &mut program);
-    let program = Arc::new(program);
+    let (text, program) = read_program_once(reader, text);
     let problem = read_problem(reader, &text);
     let stop = if problem == ProblemKind::Generals {
         if reader.settings.has("stop") {
@@ -151,7 +150,7 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         watched: None,
         program,
         text,
-        values: program_values(reader, n, members.seed).map(Arc::new),
+        values: program_values(reader, n, members.seed()).map(Arc::new),
     };
     Config::with_clients(clients, config)
 }
@@ -328,6 +327,32 @@ fn read_disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
         reader.refuse_value("disk", &text, Allowed::Disks { max: n - 1 });
         BTreeMap::new()
     })
+}
+
+/// What determines a parsed program: its source and the value of the key `constants`.
+type ProgramKey = (String, Option<String>);
+
+thread_local! {
+    /// The runs of a sweep share their program, and parsing it takes longer than a short run.
+    static LAST_PROGRAM: RefCell<Option<(ProgramKey, Arc<Program>)>> = const { RefCell::new(None) };
+}
+
+/// Like [`read_program`], but also applies the key `constants`, and remembers the last valid result.
+fn read_program_once(reader: &mut ParamReader, text: String) -> (String, Arc<Program>) {
+    let key = (text, reader.settings.string(CONSTANTS_KEY));
+    let known = LAST_PROGRAM
+        .with_borrow(|last| last.as_ref().filter(|it| it.0 == key).map(|it| Arc::clone(&it.1)));
+    if let Some(program) = known {
+        return (key.0, program);
+    }
+    let error_count = reader.errors.len();
+    let (text, mut program) = read_program(reader, key.0.clone());
+    set_constants(reader, &mut program);
+    let program = Arc::new(program);
+    if reader.errors.len() == error_count {
+        LAST_PROGRAM.set(Some((key, Arc::clone(&program))));
+    }
+    (text, program)
 }
 
 /// Returns the source and the parsed program. If parsing fails, `reader` gets the error and

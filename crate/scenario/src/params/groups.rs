@@ -2,7 +2,9 @@
 
 use super::Fallback::{Derived, Nothing, Required, Value};
 use super::Role::{Algorithm, Fault, Faulty, Graph, Label, Network, Seed, Size, Text};
-use super::{DURATION, NODES, NODES_MAX, Param, ROUNDS, SEED, SHARE, TICKS_MAX, choice, param};
+use super::{
+    DURATION, NODES, NODES_MAX, Param, ROUNDS, SEED, SHARE, TICKS_MAX, VOTERS_MAX, choice, param,
+};
 use crate::network::{GraphKind, P2PSIMPY};
 use crate::param_types::ParamType;
 
@@ -31,7 +33,7 @@ pub const SIZE_AND_LIMITS: &[Param] =
 pub const INPUTS: &[Param] = &[
     param("inputs", Algorithm, ParamType::Values, Nothing),
     SHARES,
-    param("counts", Algorithm, ParamType::Numbers { max: NODES_MAX as u32 }, Nothing),
+    param("counts", Algorithm, ParamType::Numbers { max: VOTERS_MAX as u32 }, Nothing),
 ];
 
 /// The parameter `shares`: the relative probability of each value when inputs are drawn at random.
@@ -66,7 +68,7 @@ pub const GRAPH_DETAILS: &[Param] = &[
 pub(super) const SHARED_PARAMS: &[Param] = &[
     param("v", Text, choice(&["2"]), Value("2")),
     param("c", Text, ParamType::Checksum, Nothing),
-    param("t", Faulty, ParamType::Count { max: NODES_MAX as u32 }, Nothing).unit("faulty")
+    param("t", Faulty, ParamType::Count { max: VOTERS_MAX as u32 }, Nothing).unit("faulty")
         .prominent()
         .with_misnomers(&["traitors", "byzantine"]),
     param("faulty", Faulty, ParamType::IdsOrRandom, Nothing),
@@ -82,7 +84,7 @@ pub(super) const SHARED_PARAMS: &[Param] = &[
     param("schedule", Fault, ParamType::Schedule, Nothing)
         .with_misnomers(&["partition", "crash", "crashes", "lies", "events"]),
     param("seed", Seed, SEED, Value("1")).prominent(),
-    param("at", Label, ParamType::Time { min: 0, max: 1_000 * TICKS_MAX }, Nothing),
+    param("at", Label, ParamType::Time { min: 0, max: TICKS_MAX }, Nothing),
     param("title", Label, ParamType::Text { max: 80 }, Nothing),
     param("names", Label, ParamType::Labels { max: 24 }, Nothing),
     param("d", Label, ParamType::Digest, Nothing),

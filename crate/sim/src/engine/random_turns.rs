@@ -20,13 +20,13 @@ impl RandomTurns {
 
     /// The node that takes `turn`.
     #[inline]
-    pub fn node(&self, turn: u32) -> NodeId {
-        below(self.n.into(), self.state.then(Counter::new(turn.into())).bits()) as NodeId
+    pub fn node(&self, turn: u64) -> NodeId {
+        below(self.n.into(), self.state.then(Counter::new(turn)).bits()) as NodeId
     }
 
     /// The tick of `turn`. The first slot is for the nodes' first messages. A round ends with a
     /// slot, so a turn comes one tick later, after the observer has looked.
-    pub fn tick(&self, turn: u32) -> Tick {
-        self.slot_ticks * (Tick::from(turn) + 1) + 1
+    pub fn tick(&self, turn: u64) -> Tick {
+        self.slot_ticks * (turn + 1) + 1
     }
 }

@@ -3,6 +3,7 @@
 //! A random graph is drawn from its own seed (`graph_seed`), so a user can keep the graph while
 //! changing the other random choices of a run. Each node's neighbours are in ascending order.
 
+use super::Neighbourhood;
 use crate::rng::{Draws, Purpose, Stream, below, draw};
 use crate::{MILLION, NodeId};
 
@@ -11,6 +12,9 @@ pub type Neighbours = Vec<Vec<NodeId>>;
 
 /// The maximum number of attempts to generate a random regular graph.
 const ATTEMPTS_MAX: u32 = 1_000;
+
+/// Up to this many nodes, a random graph draws a number for each pair of them.
+const PAIRWISE_NODES_MAX: u32 = 10_000;
 
 /// An undirected edge, given by the ids of its two nodes.
 type Edge = (NodeId, NodeId);
@@ -80,26 +84,41 @@ pub fn adjacency_lists(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Ne
     let mut graph = build(kind, n, seed);
     if client_links > 0 {
         graph.neighbours.push(Vec::new());
-        let drawn = client_draws(n, client_links, seed);
-        let next = (client_links > 1 && drawn.len() == 1).then(|| (drawn[0] + 1) % n);
-        for node in drawn.into_iter().chain(next) {
+        for node in client_neighbours(n, client_links, seed) {
             graph.connect((node, n));
         }
     }
     graph.neighbours
 }
 
+/// The same graph as [`adjacency_lists`] gives, in a form that does not store a complete graph.
+pub fn neighbourhoods(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Vec<Neighbourhood> {
+    let listed = |list: Vec<NodeId>| Neighbourhood::Listed(list.into());
+    if *kind != Graph::Complete {
+        return adjacency_lists(kind, n, client_links, seed).into_iter().map(listed).collect();
+    }
+    let of_client = (client_links > 0).then(|| client_neighbours(n, client_links, seed));
+    let has_client = |me| of_client.as_ref().is_some_and(|all| all.binary_search(&me).is_ok());
+    let of_node = |me| Neighbourhood::AllOthers { me, end: n + u32::from(has_client(me)) };
+    (0..n).map(of_node).chain(of_client.clone().map(listed)).collect()
+}
+
+/// The neighbours of a client, ascending.
+fn client_neighbours(n: u32, count: u32, seed: u64) -> Vec<NodeId> {
+    let mut drawn = client_draws(n, count, seed);
+    if count > 1 && n > 1 && drawn.len() == 1 {
+        drawn.push((drawn[0] + 1) % n);
+        drawn.sort_unstable();
+    }
+    drawn
+}
+
 /// The random nodes that a client is linked to, ascending. `count - 1` are drawn without
 /// replacement, and one more from all nodes. That one may be a duplicate, which is removed.
 fn client_draws(n: u32, count: u32, seed: u64) -> Vec<NodeId> {
-    let mut nodes: Vec<NodeId> = (0..n).collect();
-    let further = nodes.len().min(count as usize - 1);
     let mut draws = Draws::new(seed, Purpose::CLIENT_LINKS, &[u64::from(n), 1]);
-    for index in 0..further {
-        let left = (nodes.len() - index) as u64;
-        nodes.swap(index, index + below(left, draws.next_u64()) as usize);
-    }
-    nodes.truncate(further);
+    let distinct = draws.distinct(n as usize, count as usize - 1);
+    let mut nodes: Vec<NodeId> = distinct.map(|node| node as NodeId).collect();
     nodes.push(below(n.into(), draw(seed, Purpose::CLIENT_LINKS, &[u64::from(n)])) as NodeId);
     nodes.sort_unstable();
     nodes.dedup();
@@ -114,7 +133,10 @@ fn all_pairs(n: u32) -> impl Iterator<Item = Edge> {
 /// Builds a graph of the given kind with `n` nodes. Only random graphs use `seed`.
 fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
     match kind {
-        Graph::Complete => GraphBuilder::from_edges(n, &mut all_pairs(n)),
+        Graph::Complete => {
+            let all_but = |me| (0..me).chain(me + 1..n).collect();
+            GraphBuilder { neighbours: (0..n).map(all_but).collect() }
+        }
         Graph::Ring => {
             let pairs = (0..n).map(|node| (node, (node + 1) % n));
             GraphBuilder::from_edges(n, &mut pairs.filter(|(one, other)| one != other))
@@ -128,6 +150,9 @@ fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
         Graph::SmallWorld { degree, p } => {
             build_small_world(n, degree / 2, *p, &mut Stream::new(seed, Purpose::TOPOLOGY))
         }
+        Graph::Random { p } if n > PAIRWISE_NODES_MAX => {
+            build_sparse_random(n, *p, &mut Stream::new(seed, Purpose::TOPOLOGY))
+        }
         Graph::Random { p } => {
             let edge =
                 |one, other| draw(seed, Purpose::TOPOLOGY, &[u64::from(one), u64::from(other)]);
@@ -139,6 +164,28 @@ fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
         }
         Graph::Listed(edges) => GraphBuilder::from_edges(n, &mut edges.iter().copied()),
     }
+}
+
+/// Builds a graph in which each pair is linked with the probability `p` in millionths. It draws how
+/// many pairs lie between two edges (Batagelj and Brandes 2005), and so takes linear time.
+fn build_sparse_random(n: u32, p: u64, stream: &mut Stream) -> GraphBuilder {
+    const STEPS: u64 = 1 << 53;
+    let mut graph = GraphBuilder::empty(n);
+    let log_miss = libm::log1p(-(p as f64) / MILLION as f64);
+    let (mut higher, mut lower) = (1, 0_u64);
+    while p > 0 && higher < n {
+        let fraction = stream.below(STEPS) as f64 / STEPS as f64;
+        lower += (libm::log1p(-fraction) / log_miss) as u64;
+        while lower >= higher.into() && higher < n {
+            lower -= u64::from(higher);
+            higher += 1;
+        }
+        if higher < n {
+            graph.connect((lower as NodeId, higher));
+        }
+        lower += 1;
+    }
+    graph
 }
 
 /// The number of columns of a grid or torus with `n` nodes, which is as close to a square as

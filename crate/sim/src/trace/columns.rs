@@ -113,10 +113,10 @@ impl Texts {
     }
 }
 
-/// Appends a value, growing a full column by only an eighth. The usual doubling would briefly need
-/// three times the memory, which matters for large traces.
+/// Appends a value. In WebAssembly, a full column grows by only an eighth, because the usual
+/// doubling would briefly need three times the memory, and a page has little.
 pub(super) fn append<T>(column: &mut Vec<T>, value: T) {
-    if column.len() == column.capacity() {
+    if cfg!(target_family = "wasm") && column.len() == column.capacity() {
         column.reserve_exact((column.len() / 8).max(1024));
     }
     column.push(value);

@@ -59,6 +59,7 @@ impl Ticks {
     }
 
     /// Appends a tick.
+    #[inline]
     pub fn push(&mut self, tick: Tick) {
         append(&mut self.low, 0);
         if !self.high.is_empty() {
@@ -67,6 +68,7 @@ impl Ticks {
         self.set(self.low.len() - 1, tick);
     }
 
+    #[inline]
     pub(super) fn set(&mut self, index: usize, tick: Tick) {
         let fits = tick < Tick::from(u32::MAX) || tick == Tick::MAX;
         if !fits && self.high.is_empty() {

@@ -91,7 +91,8 @@ impl Miner {
         cx: &mut Context<GossipMessage>,
     ) {
         let parent = self.attack.tip();
-        let height = self.attack.private_height().max(self.chain.height_of(parent)) + 1;
+        let last = self.attack.private_blocks.last();
+        let height = last.map_or_else(|| self.chain.height_of(parent), |block| block.height) + 1;
         let block = self.make_block(parent, height, payments, cx);
         self.attack.keep_secret(block);
     }
