@@ -136,10 +136,12 @@ function assertNumbers(plan, page, cell) {
 
   const named = settingsText(plan);
   for (const [i, { limit, measures }] of reports.entries()) {
-    const isNamed = limit && named.includes(`${settingLabel(page, limit.code)}:`);
+    const isAxis = variedKeys(plan.chart).includes(limit?.code);
+    const isNamed = isAxis || (limit && named.includes(`${settingLabel(page, limit.code)}:`));
     assert.ok(!limit || values[i] === 'open' || isNamed || limit.code === 'race', limit?.code);
     if (fact !== 'shipped_lost' || values[i] !== '0' || measures.shipped > 0) continue;
-    const longer = withParams(texts[i], { blocks: 2 * measures.height + 1, until: null });
+    // A run without an honest miner has no height.
+    const longer = withParams(texts[i], { blocks: 2 * (measures.height ?? 0) + 1, until: null });
     assert.equal(run(longer).report.measures.shipped, 0, 'the merchant had no time to ship');
   }
   const { values: settings, faulty } = parse(cell.scenario).parsed;
