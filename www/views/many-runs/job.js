@@ -85,8 +85,10 @@ function startJob(sweep, secondsMax, commands) {
   }
   /** @param {SweepResults} results */
   function onProgress(results) {
+    const isFirstPoint = job.progress === 0 && results.progress > 0;
     Object.assign(job, results);
-    redrawTimer ??= setTimeout(redraw, REDRAW_MS);
+    if (isFirstPoint) redraw();
+    else redrawTimer ??= setTimeout(redraw, REDRAW_MS);
     if (job.secondsLeft > secondsMax)
       confirmation ??= new Promise((resolve) => {
         controller.signal.addEventListener('abort', () => resolve());
