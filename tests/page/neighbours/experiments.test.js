@@ -41,7 +41,7 @@ function roleButtons(page, node) {
 
 async function makeStubborn(page, node) {
   await roleButtons(page, node)
-    .find(({ label }) => label.includes('stubborn'))
+    .find(({ label }) => label.includes('Stubborn'))
     .press();
 }
 
@@ -113,7 +113,7 @@ test('the button warns that other liars become stubborn too, and their chosen li
   const page = await vote(
     'n=9&rounds=4&faulty=1&strategy=honest&schedule=alter-1-to-0-round-1-says-b',
   );
-  assert.match(roleButtons(page, 4)[1].label, /stubborn affects all liars/);
+  assert.match(roleButtons(page, 4)[1].label, /Stubborn affects all liars/);
   await makeStubborn(page, 4);
   assert.match(noticesOf(page), /always send their initial value/);
   assert.deepEqual(page.store.state().preview.parsed.schedule, []);
