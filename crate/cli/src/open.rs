@@ -61,7 +61,10 @@ pub(crate) fn serve_page(arguments: &OpenArguments) -> Result<u8> {
     let scenario = escape_for_link(&Pairs::of(&text).with(link.page).to_string());
     if SITE.read("index.html").is_none() {
         return Err(io::Error::other(
-            "the web interface has not been built. Run `cargo xtask build` first.",
+            "the web interface has not been built into this command, because Cargo alone cannot \
+             build it. In a clone of the repository, run `cargo xtask build`. Or install the \
+             Python package, whose command includes it: \
+             pip install \"git+URL#subdirectory=crate/python\", with the repository's URL.",
         )
         .into());
     }

@@ -883,5 +883,16 @@ class OrdinaryProgram(unittest.TestCase):
         self.assertLessEqual({"error", frozenset("a"), frozenset("b")}, ends)
 
 
+class FromSources(unittest.TestCase):
+    def test_the_build_names_exactly_the_missing_tools(self):
+        backend = runpy.run_path(README.with_name("build_backend.py"))
+        for command, name in [("cargo", "Rust"), ("node", "Node"), ("npm", "npm")]:
+            with (
+                patch("shutil.which", command.__ne__),
+                self.assertRaisesRegex(SystemExit, f"install: {name}[^,]*$"),
+            ):
+                backend["build_wheel"]("nowhere")
+
+
 if __name__ == "__main__":
     unittest.main(testRunner=unittest.TextTestRunner(stream=sys.stdout, verbosity=2))

@@ -61,6 +61,8 @@ pub(crate) fn wheel(audience: Audience, folder: &Path) -> Result<PathBuf> {
     let target = shell::target_dir()?.join("release-command");
     let mut maturin = maturin(audience)?;
     maturin.env("CARGO_ENCODED_RUSTFLAGS", bindings::remaps().join("\u{1f}"));
+    // pip reaches maturin through our own backend, `build_backend.py`.
+    maturin.env("MATURIN_NO_MISSING_BUILD_BACKEND_WARNING", "1");
     maturin.env("BIVOUAC_SITE", site).env("CARGO_TARGET_DIR", &target);
     shell::complete(maturin.env("SOURCE_DATE_EPOCH", MADE).arg("--out").arg(folder))?;
     Ok(folder.read_dir()?.next().context("maturin wrote no wheel")??.path())
