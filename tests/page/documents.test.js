@@ -14,7 +14,7 @@ import { slowTest } from './support/slow-test.js';
 const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['', 'docs/', 'docs/scenarios/', 'docs/decks/', 'crate/python/'];
 /** The view, the language and the workflow that readers of the guides add. */
-const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
+const EXAMPLES = /\/(sent\.\w+|fr|grade\.yml)$/;
 /** File names that are generated, that readers add, or that are names of libraries. */
 const FOREIGN_NAMES = ['types.js', 'bivouac_wasm.js', 'fr.ftl', 'Node.js', 'reveal.js'];
 /** The scenario of docs/origins.md that has too many messages to run. */

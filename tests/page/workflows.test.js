@@ -35,7 +35,7 @@ const read = (/** @type {string} */ path) => readFileSync(new URL(path, FOLDER),
 const WORKFLOWS = [
   ...namesIn(FOLDER).map((name) => [name, read(name)]),
   [
-    'classroom.yml',
+    'grade.yml',
     read('../../docs/assignments.md')
       .split(/```(?:yaml)?\n/)
       .find((block) => block.startsWith('name:')) ?? '',
