@@ -513,8 +513,9 @@ about-lottery = { core-algorithms.lottery }
         als endgültig. Dann liefert der Händler die Ware, aber nur für Version A, denn Version B
         geht an jemand anderen. Bei einem Double Spend schürft der Angreifer heimlich eine Kette mit
         Version B und veröffentlicht sie erst nach der Lieferung.
-    .step-link = Mit network=p2psimpy bauen die Knoten außerdem Verbindungen mit Hello-Nachrichten
-        auf und prüfen sie mit Pings. Solange keine Antwort kommt, bleibt eine Verbindung getrennt.
+    .step-link = Im Netz „Ohio, Irland, Tokio“ bauen die Knoten außerdem Verbindungen mit
+        Hello-Nachrichten auf und prüfen sie mit Pings. Solange keine Antwort kommt, bleibt eine
+        Verbindung getrennt.
 
 question-confirmations = Wie viele Bestätigungen reichen?
     .answer = Das hängt vom Anteil des Angreifers an der Rechenleistung ab. Hat er ein Zehntel
