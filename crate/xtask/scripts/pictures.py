@@ -13,7 +13,7 @@ from PIL import Image
 
 GIF_BYTES_MAX = 2_000_000
 # These links of the README have a screenshot, or no picture.
-WITHOUT_FIGURE = ["check", "lottery", "raft", "seven"]
+WITHOUT_FIGURE = ["check", "conflict", "lottery", "observers", "raft", "seven"]
 
 
 def save_png(figure, path, shrink=1):
