@@ -33,10 +33,10 @@ const choose = (page, name, value) =>
     { name },
   );
 
-/** Selects a node, and returns its buttons whose label begins with “Make it”. */
+/** Selects a node, and returns its buttons that change its role. */
 function roleButtons(page, node) {
   page.store.dispatch(selectAction('node', node));
-  return offeredActions(page, [node]).filter(({ label }) => label.startsWith('Make it'));
+  return offeredActions(page, [node]).filter(({ label }) => /^(Make it|Stubborn)/.test(label));
 }
 
 async function makeStubborn(page, node) {
