@@ -385,7 +385,7 @@ test('the curves for γ have their formula, even if the run has a slow network',
   const text = 'v=2&alg=lottery&n=4&t=1&strategy=selfish&delay=250ms';
   const plan = planOf(text, { keys: ['power=0.25', 'gamma'] });
   const cells = await cellsOf(plan.sweep, 1);
-  // By Eyal and Sirer's equation 8, a quarter of the power just pays with γ = ½.
+  // By Eyal and Sirer's equation 8, a selfish miner with 25 % of the hash power breaks even at γ = ½.
   assert.deepEqual(
     cells.map((runs) => expectedText(runs)),
     ['19.5', '25', '30.5'],

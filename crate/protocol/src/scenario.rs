@@ -530,7 +530,7 @@ impl Scenario {
         topology::adjacency_lists(&self.graph, self.n, self.client_links, self.graph_seed)
     }
 
-    /// The same as [`Self::neighbours`], in a form that does not store a complete graph.
+    /// Like [`Self::neighbours`], but stores no edges for a complete graph.
     pub fn neighbourhoods(&self) -> Vec<Neighbourhood> {
         topology::neighbourhoods(&self.graph, self.n, self.client_links, self.graph_seed)
     }

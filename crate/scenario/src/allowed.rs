@@ -30,9 +30,9 @@ pub enum Allowed {
         /// The largest allowed value.
         max: u32,
     },
-    /// No more nodes than the page can show. Other programs allow more.
+    /// No more nodes than the page can show. The CLI and Python allow more.
     PageNodes {
-        /// The largest number of nodes on the page.
+        /// The largest number of nodes that the page can show.
         max: u32,
     },
     /// The setting is possible only in a vote among at most `max` nodes.

@@ -119,8 +119,8 @@ impl Draws {
         Self { state: draw(seed, purpose, counters), next: 0 }
     }
 
-    /// Draws up to `count` distinct numbers below `limit`. They begin a Fisher-Yates shuffle of all
-    /// these numbers, of which only the moved ones are stored.
+    /// Draws up to `count` distinct numbers below `limit`. This is a partial Fisher-Yates shuffle
+    /// that stores only the swapped entries, so its cost does not depend on `limit`.
     pub fn distinct(&mut self, limit: usize, count: usize) -> impl Iterator<Item = usize> {
         let mut moved = std::collections::BTreeMap::new();
         (0..limit.min(count)).map(move |index| {

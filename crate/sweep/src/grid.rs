@@ -34,8 +34,8 @@ pub struct Grid {
     names: OnceLock<(Vec<Name>, Vec<Name>)>,
 }
 
-/// One cell of a sweep's grid: a combination of one value for each key that varies. Cells are made on
-/// demand, because a sweep may have a million.
+/// One cell of a sweep's grid: a combination of one value for each key that varies. Cells are
+/// built on demand, because a sweep may have a million of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// The varied keys with their values in this combination, in the order in which the sweep lists
@@ -117,7 +117,7 @@ impl Grid {
         (0..self.cell_count).map(|index| self.cell(index))
     }
 
-    /// The combination of settings with this `index` in [`Self::cells`].
+    /// Builds the cell at position `index` of [`Self::cells`].
     pub fn cell(&self, index: usize) -> Cell {
         let mut stride = self.cell_count;
         let mut values = Vec::new();

@@ -1,6 +1,6 @@
 //! Runs a majority vote that has too many nodes to simulate message by message. It is computed
-//! round by round instead, and the trace records the changes of values but no messages. Of a huge vote,
-//! it records only the final values.
+//! round by round instead, and the trace records the changes of values but no messages. Above
+//! 10,000 nodes, the trace holds only the final values.
 
 use super::fast_evaluation::VoteEvaluation;
 use super::{properties, report, trace_tables};

@@ -91,7 +91,7 @@ pub fn adjacency_lists(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Ne
     graph.neighbours
 }
 
-/// The same graph as [`adjacency_lists`] gives, in a form that does not store a complete graph.
+/// Returns each node's neighbours, like [`adjacency_lists`], but stores no edges for a complete graph.
 pub fn neighbourhoods(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Vec<Neighbourhood> {
     let listed = |list: Vec<NodeId>| Neighbourhood::Listed(list.into());
     if *kind != Graph::Complete {
@@ -166,13 +166,15 @@ fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
     }
 }
 
-/// Builds a graph in which each pair is linked with the probability `p` in millionths. It draws how
-/// many pairs lie between two edges (Batagelj and Brandes 2005), and so takes linear time.
+/// Builds a graph in which each pair is linked with probability `p`, given in millionths. Instead of
+/// tossing a coin for each pair, it draws how many pairs to skip before the next edge (Batagelj and
+/// Brandes 2005), which takes linear time.
 fn build_sparse_random(n: u32, p: u64, stream: &mut Stream) -> GraphBuilder {
     const STEPS: u64 = 1 << 53;
     let mut graph = GraphBuilder::empty(n);
     let log_miss = libm::log1p(-(p as f64) / MILLION as f64);
-    let (mut higher, mut lower) = (1, 0_u64);
+    let mut higher = 1;
+    let mut lower = 0_u64;
     while p > 0 && higher < n {
         let fraction = stream.below(STEPS) as f64 / STEPS as f64;
         lower += (libm::log1p(-fraction) / log_miss) as u64;
