@@ -177,6 +177,14 @@ test('a histogram has each run in one bar, and a last bar for runs without a num
   );
 });
 
+test('the last bar of a histogram ends at the largest result, so no share exceeds the whole', () => {
+  for (let max = 1; max <= 1000; max += 1) {
+    const outcomes = [0, max].map((value) => ({ value: String(value), count: 1, seed: '1' }));
+    const { tick } = histogramBars(outcomes).at(-1);
+    assert.equal(Number(tick.split('–').at(-1).replace(',', '')), max, tick);
+  }
+});
+
 test('an axis has the value of the scenario, and the chart begins there', async () => {
   const attack = 'alg=lottery&n=3&t=1&strategy=private';
   for (const [text, key, name] of [

@@ -89,7 +89,7 @@ function runSquares(runs, { openedScenario, open }) {
 }
 
 /**
- * Bins results for a histogram: equally wide bars for the numbers, then one bar for each other
+ * Bins results for a histogram: equally wide bars up to the largest number, then one bar for each other
  * result, such as `a`, `open` or `error`.
  * @param {Outcome[]} outcomes
  * @returns {Bar[]}
@@ -105,8 +105,8 @@ export function histogramBars(outcomes) {
     return { count: sum(fitting, ({ count }) => count), seeds: fitting.map(({ seed }) => seed) };
   }
   const bars = range(min, max + 1, width).map((from) => {
-    const to = from + width - 1;
-    const tick = formatNumber(from) + (width > 1 ? `–${formatNumber(to)}` : '');
+    const to = Math.min(from + width - 1, max);
+    const tick = formatNumber(from) + (to > from ? `–${formatNumber(to)}` : '');
     const runs = runsWhere((value) => from <= Number(value) && Number(value) <= to);
     return { value: tick, tick, ...runs };
   });
