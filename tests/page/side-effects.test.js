@@ -290,7 +290,9 @@ test('if nothing fails with these faulty nodes, the search says so, and goes on 
     assert.equal(page.parsed().faulty.length, count, keys);
     assert.match(
       page.state().notices[0].message,
-      hadTraitors ? /no violation with the traitors/ : /no violation without traitors/,
+      hadTraitors
+        ? /no violation with the same traitors/
+        : /without traitors and found no violation/,
     );
     assert.match(page.state().notices[0].message, change);
   }
@@ -302,7 +304,7 @@ test('a search that finds nothing with other traitors either leaves the run as i
   await page.check();
   const { check, notices } = page.state();
   assert.deepEqual([page.state().scenario, check.report?.result], [scenario, 'not_found']);
-  assert.match(notices[0].message, /so it tried other generals/);
+  assert.match(notices[0].message, /so it tried making other generals/);
 });
 
 test('more traitors than m bring an offer of the matching OM(m), which keeps the chosen lies', async () => {

@@ -161,9 +161,10 @@ lesson-problem-no-run = This step has no run. Add a line such as:
 lesson-problem-unknown = There is no part called "{ $name }". The available parts are ::run, ::show,
     ::world, :::question, :::worksheet, :::goal, :::try and :::lies.
 lesson-problem-mistyped =
-    .part = The line “{ $got }” looks like a part, but cannot be read. A part has a line of its own, as
-        in ::run{ "{" }scenario="…"{ "}" } or :::question{ "{" }ask="…"{ "}" }. Check the colons, brackets
-        and quotes. Each task ends with a single line containing only :::.
+    .part = The line “{ $got }” looks like a part of a step, but its syntax is wrong. Each part goes
+        on a line of its own, such as ::run{ "{" }scenario="…"{ "}" } or
+        :::question{ "{" }ask="…"{ "}" }. Check the colons, brackets and quotes. Each task ends with
+        a single line containing only :::.
     .heading = To begin a step with “{ $got }”, put a space after ##.
 lesson-problem-both = This step already has a task. Start a new step for the next task.
 lesson-problem-attribute = The { $part } part requires the attribute { $name }="…".

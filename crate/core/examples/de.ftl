@@ -19,8 +19,8 @@ example-paper-figure-2 = Lamport, Abbildung 2: Der Befehlshaber lügt
 example-paper-figure-3 = Lamport, Abbildung 3: Eine Lüge wird überstimmt
     .text = General 3 gibt einen falschen Befehl an General 2 weiter.
 example-paper-figure-4 = Lamport, Abbildung 4: drei verschiedene Befehle
-    .text = Der Befehlshaber sendet x, y und z. Alle Leutnants zählen dieselben drei Stimmen und
-        weichen deshalb auf Rückzug aus.
+    .text = Der Befehlshaber sendet x, y und z. Alle Leutnants zählen für jeden Wert eine Stimme,
+        finden keine Mehrheit und ziehen sich deshalb zurück.
 example-four-scouts = Vier Generäle, die alle beobachten
     .text = Niemand hat den Befehl, also tauschen die Generäle ihre Beobachtungen aus. Dan belügt
         Bea und lügt über Bea, und doch einigen sich die loyalen Generäle.

@@ -113,7 +113,7 @@ fn a_refusal_names_the_limit_that_was_exceeded() {
         (keys(68), "“x_67” is unknown. Use at most 64 unknown keys"),
         (
             "alg=lottery&n=500&graph=complete&client=honest&payments=2000".into(),
-            "an estimate of at most 10000000 messages",
+            "the estimate is at most 10000000 messages",
         ),
     ] {
         let said = call(&["run", "-"], &scenario).err;

@@ -304,7 +304,7 @@ fn what_a_variant_does_not_support_is_refused_with_the_reason() {
     for (keys, key, reason) in [
         ("om&values=3", "values", "2 to 8 different names"),
         ("om&values=x,x", "values", "different names"),
-        ("om&values=a,b", "values", "other than a, r and R"),
+        ("om&values=a,b", "values", "must not be a, r or R"),
         ("om&values=left,right", "values", "up to 3"),
         ("om&values=1,2,3,4,5,6,7,8,9", "values", "2 to 8"),
         ("om&values=x,y&rule=flat", "values", "rule=recursive"),

@@ -74,7 +74,7 @@ test('every type and every outcome of a message has a sentence', () => {
 
 test('the steps of the lottery begin with mining, and say when there are pings', () => {
   assert.equal(translationKeySuffixes('about-lottery.step-')[0], 'mine');
-  assert.match(t('about-lottery.step-link'), /^In the network “Ohio, Ireland, Tokyo”/);
+  assert.match(t('about-lottery.step-link'), /^In the “Ohio, Ireland, Tokyo” network/);
 });
 
 test('the lottery that decides a payment is valid, and keeps the network, the client and the seed', () => {

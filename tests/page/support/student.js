@@ -39,7 +39,7 @@ export const captionOf = (marks) =>
 export function majority(rules, votes, direct = 'R') {
   const lead = count(votes, 'A') - count(votes, 'R');
   if (lead !== 0) return lead > 0 ? 'A' : 'R';
-  if (rules.includes('obeys the commander’s message')) return direct;
+  if (rules.includes('follows the commander’s order')) return direct;
   assert.match(rules, /A tie .*counts as retreat/);
   return 'R';
 }

@@ -40,10 +40,10 @@ generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit d
     gleich bleibt.
 generals-check-others =
     { $count ->
-        [0] Ohne Verräter ließ sich keine Verletzung finden. Deshalb hat die Suche Läufe mit einem
-            Verräter ausprobiert.
-       *[other] Mit den Verrätern deines Laufs ließ sich keine Verletzung finden. Deshalb hat die
-            Suche andere Generäle zu Verrätern gemacht.
+        [0] In Läufen ohne Verräter hat die Suche keine Verletzung gefunden. Deshalb hat sie einen
+            Verräter hinzugenommen.
+       *[other] Mit denselben Verrätern wie in deinem Lauf ließ sich keine Verletzung finden. Deshalb
+            hat die Suche andere Generäle zu Verrätern gemacht.
     }
 control-messengers = Boten
 
@@ -228,8 +228,8 @@ graph-hint = Wähle einen Pfeil oder ein Feld, um seine Nachrichten zu sehen.
 graph-form = Die Form des Graphen
     .arrows = Pfeile
     .matrix = Matrix
-graph-no-majority = Ohne Mehrheit: { $default }.
-graph-focus = Nur die Nachrichten, die zur Entscheidung von { $node } führen.
+graph-no-majority = Ohne Mehrheit gilt { $default }.
+graph-focus = Du siehst nur Nachrichten, die zur Entscheidung von { $node } führen.
 graph-round = Runde { $number }
     .says =
         { $number ->
@@ -788,17 +788,17 @@ observing-own = eigene Beobachtung
 observing-vectors = Unter dem Lager: sein Vektor.
 observing-flags =
     { $hasPlans ->
-        [true] Fahnen: der Plan, bis dahin die Beobachtung.
-       *[false] Fahnen: die Beobachtung.
+        [true] Fahnen zeigen die Beobachtung, dann den Plan.
+       *[false] Fahnen zeigen die Beobachtung.
     }
 observing-press = Drücke einen Bericht des Verräters, um ihn zu ändern.
-observing-no-ring = Wenn alle beobachten, gibt es keinen Ring, denn er hätte zu viele Pfeile. Wähle
+observing-no-ring = Ohne Befehlshaber gibt es keine Ringansicht, denn sie hätte zu viele Pfeile. Wähle
     einen General aus, um seine Nachrichten zu sehen.
 observing-no-stage = Dieser Lauf hat { $n ->
         [one] 1 General
        *[other] { $n } Generäle
-    }. Die Bühne braucht { $min } bis { $max }, um die Berichte an einen General als Tabelle zu
-    zeigen. Die Urteile, der Verlauf und die Details gelten trotzdem für den ganzen Lauf.
+    }. Die Tabelle der Berichte lässt sich aber nur für { $min } bis { $max } Generäle zeigen. Die
+    Urteile, der Verlauf und die Details gelten trotzdem für den ganzen Lauf.
 om-all-event-send = { CAPITALIZE($node) } meldete die Beobachtung { $value } an { $peer }.
     .relay = { generals-event-send.relay }
     .long = { generals-event-send.long }
@@ -832,7 +832,7 @@ story-vector = { CAPITALIZE($node) } kam auf den Vektor { $vector }.
     .plan =
         { $isTie ->
             [true] Kein Wert hat darin die Mehrheit, also ist der Ersatzwert sein Plan: { $value }.
-           *[false] Sein Plan ist die Mehrheit dieser Einträge: { $value }.
+           *[false] Die meisten Einträge lauten { $value }, also ist das sein Plan.
         }
     .agreed = Die loyalen Generäle haben alle den Vektor { $vector }.
     .different = Die loyalen Generäle kamen auf { $count } verschiedene Vektoren.
@@ -847,7 +847,7 @@ story-vector = { CAPITALIZE($node) } kam auf den Vektor { $vector }.
     .common-plan =
         { $isTie ->
             [true] Kein Wert hat darin die Mehrheit, also ist der Ersatzwert ihr Plan: { $value }.
-           *[false] Ihr Plan ist die Mehrheit dieser Einträge: { $value }.
+           *[false] Die meisten Einträge lauten { $value }, also ist das ihr Plan.
         }
 reason-vector = Er hat { $value } beobachtet.
     .incomplete = Er hat seinen Vektor nicht abgeschlossen.
@@ -879,8 +879,8 @@ about-om-all = { core-algorithms.om-all }
         meisten loyalen Generäle beobachtet haben.
     .guarantee-3 = [termination:Terminierung]: Jeder loyale General entscheidet sich nach
         m + 1 [round:Runden].
-    .assumption-1 = Es gibt t [traitor:Verräter], wobei t höchstens m ist. Dann reichen 2t + m + 1
-        Generäle.
+    .assumption-1 = Es gibt t [traitor:Verräter] und mindestens 2t + m + 1 Generäle, wobei t
+        höchstens m ist.
     .assumption-2 = { about-om.assumption-2 }
     .step-order = Schritt 1. Jeder General sendet seine Beobachtung an alle anderen.
     .step-relay = Schritt 2. In jeder der nächsten m Runden gibt jeder General die gerade erhaltenen

@@ -24,8 +24,9 @@ runs-no-formula =
         Fehler, eine Verzögerung von höchstens 1 % der Blockzeit und Läufe, die lang genug sind, um das
         Rennen zu entscheiden.
     .selfish = Die Formel von Eyal und Sirer wird nur gezeichnet, wo sie gilt. Dazu braucht es ein
-        vollständiges Netz ohne Fehler und eine Verzögerung von höchstens 1 % der Blockzeit. Über 40 %
-        der Rechenleistung verfälscht das Ende eines Laufs das Ergebnis.
+        vollständiges Netz ohne Fehler und eine Verzögerung von höchstens 1 % der Blockzeit. Hat der
+        Angreifer mehr als 40 % der Rechenleistung, verfälscht die begrenzte Länge eines Laufs das
+        Ergebnis.
 runs-power-share = sein Anteil an der Rechenleistung
 runs-setting-power = Rechenleistung des Angreifers
 runs-setting-gamma = Zulauf bei Gleichstand (γ)
@@ -92,10 +93,10 @@ exam-forks = Welche Blöcke sind verwaist?
         welchem Zweig jeder Miner folgt. Wähle einen anderen Zeitpunkt.
 lottery-check-others =
     { $count ->
-        [0] Ohne Angreifer ließ sich keine Verletzung finden. Deshalb hat die Suche Läufe mit einem
-            Angreifer ausprobiert.
-       *[other] Mit den Angreifern deines Laufs ließ sich keine Verletzung finden. Deshalb hat die
-            Suche andere Miner zu Angreifern gemacht.
+        [0] In Läufen ohne Angreifer hat die Suche keine Verletzung gefunden. Deshalb hat sie einen
+            Angreifer hinzugenommen.
+       *[other] Mit denselben Angreifern wie in deinem Lauf ließ sich keine Verletzung finden.
+            Deshalb hat die Suche andere Miner zu Angreifern gemacht.
     }
 blocks-fork = Fork
 blocks-hint =
@@ -440,14 +441,14 @@ story-payment =
            *[other] { $count } geschürften Blöcken
         } blieben alle { story-honest }en Miner für { story-payment } bei Version { $version }.
 story-dispute =
-    .spent = In der längsten korrekten Kette geht { story-payment } nicht an den Händler, sondern an
-        jemand anderen. In seiner eigenen Kette hat der Händler diesen Double Spend nicht gesehen.
-    .missing = Der Händler erhält { story-payment } in seiner eigenen Kette, aber nicht in der
-        längsten korrekten Kette.
-    .restored = Der Händler erhält { story-payment } in der längsten korrekten Kette, aber nicht in
-        seiner eigenen.
-    .tie = Die längsten korrekten Ketten widersprechen sich darin, ob der Händler { story-payment }
-        erhält.
+    .spent = In der längsten Kette der korrekten Miner geht { story-payment } an jemand anderen als
+        den Händler. In seiner eigenen Kette hat der Händler diesen Double Spend nicht gesehen.
+    .missing = Der Händler erhält { story-payment } in seiner Kette, aber nicht in der längsten Kette
+        korrekter Miner.
+    .restored = Der Händler erhält { story-payment } in der längsten Kette korrekter Miner, aber
+        nicht in seiner eigenen.
+    .tie = Die längsten Ketten korrekter Miner widersprechen sich darin, ob der Händler
+        { story-payment } erhält.
 story-chains =
     .same = Alle { story-honest }en Miner haben dieselbe Kette bis Block { $name }.
     .confirmed = Die { story-honest }en Miner sind sich bis auf die neuesten Blöcke einig.

@@ -6,7 +6,7 @@ runs-question-votes = How many rounds do the nodes need to agree?
     .listed = How often does A win with these initial values?
     .sampled = How does A’s probability of winning depend on its initial share?
     .counted = How does A’s probability of winning depend on the number of nodes that start with it?
-    .noise = How large is the majority at the end if nodes sometimes take a random value?
+    .noise = How large is the final majority if nodes sometimes adopt a random value?
 runs-proportional = the voter model predicts probability = initial share, if all runs finish
 runs-setting-neighbours-values = values
 runs-setting-shares = initial share of A, placed at random
@@ -39,10 +39,10 @@ neighbours-graph-node =
 exam-chance = This question cannot be solved by hand, because the run is randomised: the nodes toss
     coins, ask random neighbours, take turns at random or are subject to noise.
 exam-rounds =
-    .early = The solution would lack some rounds, because it shows the run only up to this moment. Go to
-        the end of the run.
-    .late = The solution would lack the first rounds, because the table has room for only the latest
-        ones. Choose an earlier moment.
+    .early = Some rounds would be missing from the solution, because it shows the run only up to this
+        moment. Go to the end of the run.
+    .late = The first rounds would be missing from the solution, because only the latest ones fit in
+        the table. Choose an earlier moment.
 exam-vote =
     Fill in the values after each round. You may stop when all nodes agree or a row repeats.
     { $update ->
@@ -232,7 +232,8 @@ story-rule =
         }
     .ben-or = In each round, a node proposes a value if it has heard that value often enough. If it
         receives too few such proposals, it tosses a coin.
-story-noise = Because of noise, each turn has a { $chance } chance of giving a random value instead.
+story-noise = Because of noise, a node has a { $chance } chance of adopting a random value on each
+    turn.
     .ending = With noise, no result counts as final, so the verdicts stay open.
 story-running =
     { $hasCrash ->
@@ -343,7 +344,7 @@ reason-vote =
         }
     .silent = It has received no vote from { $who }.
     .own = Its own value, { $value }, also counts as a vote.
-    .noise = In round { $round }, noise makes it take a random value instead of counting votes.
+    .noise = In round { $round }, noise makes it adopt a random value instead of counting votes.
     .last-noise = It last changed its value in round { $round }, when noise gave it a random value.
     .keeps = So it keeps { $is }.
     .changes = So it changes from { $was } to { $is }.
@@ -412,7 +413,7 @@ about-neighbours = { core-algorithms.neighbours }
         in each round. A neighbour that is chosen twice counts twice. In the voter model, the node
         copies one neighbour. In 2-choices, it asks two and adopts their value if they agree. In
         3-majority, it asks three and adopts the most common value, or picks one at random if all
-        three differ. With noise, a node sometimes takes a random value instead.
+        three differ. With noise, a node sometimes adopts a random value instead.
     .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
         value. The nodes themselves cannot see this, and liars (Byzantine nodes) might still break
         the agreement later. Alternatively, each node stops once its value has not changed for a

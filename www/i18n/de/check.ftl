@@ -3,10 +3,10 @@
 check-find = Fehlschlag suchen
 check-others =
     { $count ->
-        [0] Ohne fehlerhafte Knoten schlug kein Lauf fehl. Deshalb hat die Suche Läufe mit einem
-            fehlerhaften Knoten ausprobiert.
-       *[other] Mit den fehlerhaften Knoten deines Laufs schlug kein Lauf fehl. Deshalb hat die Suche
-            andere Knoten fehlerhaft gemacht.
+        [0] Die Suche hat zuerst Läufe ohne fehlerhafte Knoten ausprobiert, aber keiner schlug fehl.
+            Deshalb hat sie einen Knoten fehlerhaft gemacht.
+       *[other] Mit denselben fehlerhaften Knoten wie in deinem Lauf schlug kein Lauf fehl. Deshalb
+            hat die Suche andere Knoten fehlerhaft gemacht.
     }
 check-folded = Weitere Schritte, die zum Fehlschlag geführt haben
 check-model-n = Knoten (n)

@@ -3,9 +3,10 @@
 check-find = Find a run that fails
 check-others =
     { $count ->
-        [0] No run failed without faulty nodes, so the search tried runs with a faulty node.
-       *[other] No run failed with the faulty nodes of your run, so the search tried making other
-            nodes faulty.
+        [0] The search first tried runs without faulty nodes and found no failure, so it made one
+            node faulty.
+       *[other] The search found no failure with the same faulty nodes as in your run, so it tried
+            making other nodes faulty.
     }
 check-folded = Other steps that led to the failure
 check-model-n = Nodes (n)

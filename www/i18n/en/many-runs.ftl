@@ -14,7 +14,7 @@ runs-details = Values, runs and export
     .copy = Copy command
     .copied = Copied:
     .not-copied = The browser did not allow copying. Select the command and copy it yourself:
-runs-wrong-value = The runs for { $value } are not possible. { $reason }
+runs-wrong-value = The value { $value } cannot be used. { $reason }
 runs-wrong-count = Type a whole number from 1 to { $max }.
 runs-status =
     .running = Running …
@@ -32,7 +32,7 @@ runs-adjusted =
     }.
 runs-left-out = These runs ignore the following settings: { $settings }.
 runs-varying = { $values }, depending on the point
-runs-own-graphs = Each run draws its own random graph.
+runs-own-graphs = Each run uses its own random graph.
 runs-schedule = Every run includes the faults and moves that were set by hand.
 runs-settings = These runs use the following settings: { $settings }.
 runs-stage = The current scenario is not in the chart, so it is measured separately
@@ -117,6 +117,6 @@ runs-formula = according to the formula
 runs-program =
     .error = The program in the editor has an error, so it cannot be run. The “Code” tab shows the
         error.
-    .other = This chart is based on the displayed run, which differs from your program or your
+    .other = This chart is based on the displayed run, which does not match your current program or
         settings.
     .run = Use my program and settings

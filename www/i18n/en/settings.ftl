@@ -111,7 +111,7 @@ condition-program =
        *[other] { $right } nodes are
     } faulty.
 condition-power =
-    .holds = The honest nodes, counting any that crash, have the majority of the hash power. The
+    .holds = The honest nodes, including any that crash, have the majority of the hash power. The
         ratio of honest to faulty hash power is { $left } to { $below }.
     .broken = The honest nodes do not have the majority of the hash power, so the faulty nodes can
         build the longest chain. The ratio of honest to faulty hash power is { $left } to

@@ -9,8 +9,8 @@ om-help =
         Standardmäßig sind es die Generäle mit den höchsten IDs.
     .m = Die Rekursionstiefe, also wie oft ein Befehl weitergegeben wird. OM(m) toleriert m
         Verräter, wenn es mindestens 3m + 1 Generäle gibt.
-    .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder zufällig eines von beiden. Wenn
-        die Werte Namen haben, ist es einer davon, standardmäßig der erste.
+    .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder zufällig eines von beiden. Wenn du
+        eigene Werte benennst, ist der Befehl einer dieser Werte, standardmäßig der erste.
     .values = Namen für zwei bis acht Werte, etwa x,y,z, die Angriff und Rückzug ersetzen.
     .default = Der Wert, den ein General verwendet, wenn eine Nachricht fehlt oder kein Wert die
         Mehrheit hat. „unknown“ setzt benannte Werte voraus.
@@ -30,10 +30,10 @@ om-all-help =
     .faulty = Die IDs der Verräter. Mit „random“ werden t Generäle zufällig ausgewählt.
     .m = Die Rekursionstiefe, also wie oft eine Beobachtung weitergegeben wird. OM(m) toleriert m
         Verräter, wenn es mindestens 3m + 1 Generäle gibt.
-    .inputs = Was jeder General beobachtet, nach IDs geordnet, etwa attack,attack,retreat,attack.
-        Standardmäßig sind die Beobachtungen zufällig.
-    .messengers = Diese Generäle arbeiten immer im Gleichschritt: Alle Boten einer Runde brechen
-        zugleich auf.
+    .inputs = Die Beobachtungen der Generäle, etwa attack,attack,retreat,attack. Gib sie in der
+        Reihenfolge der IDs an. Standardmäßig sind sie zufällig.
+    .messengers = Ohne Befehlshaber arbeiten die Generäle immer im Gleichschritt: Alle Boten einer
+        Runde brechen zugleich auf.
     .t = { om-help.t }
     .values = { om-help.values }
     .default = { om-help.default }

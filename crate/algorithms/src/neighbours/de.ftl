@@ -9,8 +9,9 @@ neighbours-help =
         Standardwert ist 1.000, bei mehr als 256 Knoten 10.000. Mit fehlerhaften Knoten gilt ein
         Zehntel davon, mit Rauschen sind es 200.
     .noise = Die Wahrscheinlichkeit, dass ein Knoten in einem Zug einen zufälligen Wert annimmt,
-        statt abzustimmen. Ein Knoten ohne Nachbarn behält seinen Wert. Eine solche Abstimmung kommt
-        nie zur Ruhe: Sie läuft über alle Runden, und ihre Eigenschaften bleiben offen.
+        statt Stimmen zu zählen. Ein Knoten ohne Nachbarn behält seinen Wert. Eine Abstimmung mit
+        Rauschen kommt nie zur Ruhe: Sie läuft über alle Runden, und ihre Eigenschaften bleiben
+        offen.
     .positions = Wo die Knoten gezeichnet werden: nacheinander die x- und y-Koordinate jedes
         Knotens, gemessen von links oben.
     .own_vote = Ob ein Knoten neben den Werten seiner Nachbarn auch den eigenen als Stimme zählt.

@@ -8,9 +8,9 @@ neighbours-help =
     .rounds = The maximum number of rounds. The run then ends even if the nodes do not agree. The
         default is 1,000, or 10,000 for more than 256 nodes. With faulty nodes, it is a tenth of
         that. With noise, it is 200.
-    .noise = The probability that a node takes a random value in a turn instead of voting. A node
-        without neighbours keeps its value. Such a vote never settles, so it runs for all its rounds
-        and its verdicts stay open.
+    .noise = The probability that a node adopts a random value on its turn instead of counting votes.
+        A node without neighbours keeps its value. A vote with noise never settles, so it continues
+        until the last round and its verdicts stay open.
     .positions = Where the nodes are drawn: the x and y coordinates of each node in turn, measured
         from the top left.
     .own_vote = Whether a node counts its own value as a vote, in addition to its neighbours’

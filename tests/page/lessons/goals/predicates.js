@@ -211,11 +211,10 @@ export const PREDICATES = {
     'To lie, you must send retreat:0:2, which claims to be signed by the commander (0) and then by you (2).':
       ({ record }) =>
         record.messages.every(({ isLie, value, path }) => !isLie || `${value}:${path}` === 'r:0,2'),
-    'But the commander’s signature matches only attack, so General 1 rejects any such forgery.': ({
-      sent,
-    }) =>
-      tally(sent({ from: 0 })) === 'aa' &&
-      sent({ value: 'r' }).every(({ outcome }) => outcome === 'reject'),
+    'But the commander’s signature is valid only for attack, so General 1 rejects any such forgery.':
+      ({ sent }) =>
+        tally(sent({ from: 0 })) === 'aa' &&
+        sent({ value: 'r' }).every(({ outcome }) => outcome === 'reject'),
   },
   'signed-messages.4': {
     'Make one loyal lieutenant attack and the other retreat.': lieutenantsDisagree,

@@ -153,8 +153,8 @@ export const GENERALS = [
       'With one traitor among four generals, the loyal ones then have the same vector',
       'If they have the same vector, they have the same plan',
       'To stop Dan from splitting them, the generals add a second round of messages, in which each general passes on what the others have reported',
-      'Bea also passes on what she heard, so all three loyal generals have the same three reports about Dan, and compute the same entry',
-      'The entry for a loyal general is always its observation, which is called validity',
+      'Bea also passes on what she heard, so all three loyal generals have the same three reports about Dan and compute the same entry',
+      'The entry for a loyal general is always that general’s true observation',
       'Each general passes on the others’ observations, so that all loyal generals compute the traitor’s entry from the same reports',
       'If no value has a majority, they all use the same default',
     ],
@@ -164,11 +164,10 @@ export const GENERALS = [
   {
     says: about(
       'about-om-all',
-      'Agreement: All loyal generals have the same vector, and so the same plan',
-      'Validity: The entry of a loyal general is what it observed',
+      'Agreement: All loyal generals have the same vector, and therefore the same plan',
+      'Validity: The entry for a loyal general is that general’s true observation',
       'Termination: Every loyal general decides after m + 1 rounds',
-      'There are t traitors, where t is at most m',
-      'Then 2t + m + 1 generals are enough',
+      'There are t traitors and at least 2t + m + 1 generals, where t is at most m',
       'Every message that is sent arrives, and the receiver knows who sent it',
       'A general can also detect a missing message',
     ),
@@ -183,7 +182,7 @@ export const GENERALS = [
   {
     says: about(
       'about-om-all',
-      'The traitors’ entries count too, so the plan need not be what most loyal generals observed',
+      'The traitors’ entries count too, so the plan may differ from what most loyal generals observed',
     ),
     examples: [
       ['om-all&n=4&t=1&strategy=retreat&inputs=attack,attack,retreat,attack', 'decision of 0 is r'],

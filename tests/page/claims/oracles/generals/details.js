@@ -110,7 +110,7 @@ const reason = [
     },
   ),
   aboutGeneral(
-    'Nothing arrived in time from {nodes}, [which|so each of them] counts as {value}.',
+    'Nothing arrived in time from {nodes}, so [the|each] missing message counts as {value}.',
     ({ run, silences }, nodes, value) =>
       !isFlat(run) &&
       value === defaultOf(run) &&
@@ -126,7 +126,7 @@ const reason = [
   ),
   aboutGeneral('That makes {counts}.', ({ votes }, counts) => areCounts(counts, votes)),
   aboutGeneral(
-    'No value has more than half of the votes, which counts as {value}.',
+    'No value has more than half of the votes, so the result is {value}.',
     (general, value) =>
       general.isTie && value === defaultOf(general.run) && value === decision(general),
   ),

@@ -113,7 +113,7 @@ const story = [
     passesOn(context, 2),
   ),
   sentence(
-    'Round {number}: the generals pass on the reports of round {number}.',
+    'Round {number}: the generals pass on the reports from round {number}.',
     (context, round, previous) => passesOn(context, round) && previous === round - 1,
   ),
   sentence(
@@ -155,22 +155,25 @@ const story = [
     (context, count, all) =>
       count === correctVectors(context).length && all === context.run.correct.length,
   ),
-  aboutPlan('[Its|Their] plan is the majority of these entries: {value}.', true),
-  aboutPlan('No value has a majority in it, so [the|their] plan is the default: {value}.', false),
+  aboutPlan('Most of the entries say {value}, so that is [its|their] plan.', true),
+  aboutPlan(
+    'No value has a majority in this vector, so [the|their] plan is the default: {value}.',
+    false,
+  ),
   sentence(
     'The loyal generals have different vectors.',
     (context) => !areEqual(loyalVectors(context).values()),
   ),
-  sentence('A vector is wrong about what a loyal general observed.', hasWrongEntry),
+  sentence('A vector has the wrong entry for a loyal general.', hasWrongEntry),
   sentence(
-    'The entry for {node} is {value} in the vector of {node}, but {value} in that of {node}.',
+    'The entry for {node} is {value} in {node}’s vector, but {value} in {node}’s.',
     (context, ...[about, one, first, other, last]) =>
       one !== other &&
       loyalVectors(context).get(first)?.[about] === one &&
       loyalVectors(context).get(last)?.[about] === other,
   ),
   sentence(
-    '{node} is loyal and observed {value}, but its entry in the vector of {node} is {value}.',
+    '{node} is loyal and observed {value}, but its entry in {node}’s vector is {value}.',
     (context, ...[about, observed, node, entry]) =>
       wasLoyal(context.run, about) &&
       observed === context.run.inputs[about] &&
@@ -178,7 +181,7 @@ const story = [
       loyalVectors(context).get(node)?.[about] === entry,
   ),
   sentence(
-    'No property was violated, but the algorithm does not guarantee that with {number} traitor[s|].',
+    'No property was violated, but the algorithm gives no guarantee with {number} traitor[s|].',
     ({ run }, traitors) =>
       run.report.violations.length === 0 &&
       traitors === traitorsOf(run) &&
@@ -186,7 +189,7 @@ const story = [
       (hasTooFewGenerals(run) || traitors > depthOf(run)),
   ),
   sentence(
-    'OM({number}) is sure to tolerate {number} traitor[s|] if there are at least {number} generals.',
+    'OM({number}) is guaranteed to tolerate {number} traitor[s|] if there are at least {number} generals.',
     ({ run }, ...[m, traitors, needed]) =>
       m === depthOf(run) &&
       traitors === traitorsOf(run) &&
@@ -210,7 +213,7 @@ const definitions = [
       : areEqual(correctVectors(context)),
   ),
   sentence(
-    'In the vector of a loyal general, the entry of every loyal general that has not crashed is what that general observed.',
+    'Each loyal general’s vector contains the true observation of every loyal general that has not crashed.',
     (context) =>
       context.verdict === 'violated'
         ? hasWrongEntry(context)
@@ -239,7 +242,7 @@ const events = [
     (context, node, peer, value) => isSent(context, node, peer, value) && context.event.round === 1,
   ),
   sentence(
-    '{node} completed its vector[, and chose the plan {value}|].',
+    '{node} completed its vector[ and chose {value} as its plan|].',
     (context, node, value) =>
       happened(context, 'decide', { node, value }) &&
       Boolean(value) === hasPlans(context.run) &&
@@ -250,7 +253,7 @@ const events = [
 const details = [
   aboutGeneral('It observed {value}.', ({ run, node }, value) => value === run.inputs[node]),
   aboutGeneral(
-    'It has not decided on its vector.',
+    'It has not completed its vector.',
     ({ run, tick, node }) => decisionOf(run, tick, node) === undefined,
   ),
   aboutGeneral('Its vector is {vector}.', (general, vector) =>
@@ -262,15 +265,15 @@ const details = [
   ),
   aboutPlan('plan: {value}[,|]'),
   sentence(
-    'The entry for another general is what that general has told it.',
+    'Its entry for each other general is what that general has told it.',
     ({ run }) => depthOf(run) === 0,
   ),
   sentence(
-    'The entry for another general is the majority of all reports about that general, or {value} if there is no majority.',
+    'Its entry for each other general is the majority value among the reports about that general, or {value} if there is no majority.',
     ({ run }, value) => depthOf(run) === 1 && value === defaultOf(run),
   ),
   sentence(
-    'The entry for another general is a majority of majorities of the reports about that general. Wherever there is no majority, it counts {value}.',
+    'Its entry for each other general is found by majority votes on the reports about that general, level by level. If a vote has no majority, its result is {value}.',
     ({ run }, value) => depthOf(run) > 1 && value === defaultOf(run),
   ),
   sentence('Vectors of the loyal generals', (context) => {
@@ -326,7 +329,7 @@ const stage = [
     if (entry) entry.isTaken = true;
   }),
   sentence(
-    'Flags: {the plan, or until then the observation|the observation}.',
+    'Flags show {the observation, then the plan|the observation}.',
     ({ run }, text) => text.includes('plan') === hasPlans(run),
   ),
   sentence('Press a traitor’s report to change it.', ({ run, tick, followed }) =>
@@ -338,8 +341,8 @@ const stage = [
     if (hasObservingStage(run)) return;
     const n = run.nodes.length;
     const note =
-      `This run has ${n} general${n === 1 ? '' : 's'}, but the stage needs 3 to 10 to show one ` +
-      'general’s table of reports. The verdicts, the Story and Details still cover the whole run.';
+      `This run has ${n} general${n === 1 ? '' : 's'}, but the table of reports can only be ` +
+      'shown for 3 to 10 generals. The verdicts, the Story and Details still cover the whole run.';
     expect(looksOf(take(moment.pictures.stage, /./)).join(' '), note);
     expect(moment.spokenTable?.summary, note, 'the note for screen readers');
   }),

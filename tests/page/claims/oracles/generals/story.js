@@ -254,7 +254,7 @@ const rounds = [
         count,
   ),
   sentence(
-    'No order arrived, which {node} counts as {value}.',
+    'No order arrived, so {node} used {value} instead.',
     ({ run, tick }, node, value) =>
       !isFlat(run) &&
       value === defaultOf(run) &&

@@ -91,7 +91,7 @@ const WORDS = {
   majority: 'majority of all copies of a report',
   firstHand: 'heard first-hand',
   /** @param {number} id */
-  blind: (id) => `General ${id} cannot see the marks on lies.`,
+  blind: (id) => `General ${id} cannot see which messages are lies.`,
   /** @param {number} count */
   omitted: (count) =>
     count === 1

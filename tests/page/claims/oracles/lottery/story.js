@@ -180,7 +180,7 @@ const blocks = [
       hasJustWon(context, node, block) && context.lottery.isSecret(context.tick, block),
   ),
   claim(
-    '{node} got a head start [with the secret block {block}|of {number} secret blocks].',
+    '{node} got a head start [of one secret block, {block}|of {number} secret blocks].',
     ({ lottery, tick }, node, block, count = 1) => {
       const given = lottery.blocks.filter((one) => one.miner === node && !lottery.isWon(one));
       return (
@@ -297,24 +297,24 @@ const merchant = [
       lottery.payments.filter((id) => lottery.isUnpaid(run.end, id)).length === unpaid,
   ),
   dispute(
-    `In the longest correct chain, ${PAYMENT} goes to somebody else instead of the merchant.` +
+    `In the correct miners’ longest chain, ${PAYMENT} goes to somebody other than the merchant.` +
       '[ The merchant has not seen this double spend in its own chain.|]',
     (versions, isUnpaid) => !isUnpaid && versions.every((version) => version === 'b'),
   ),
   dispute(
-    `The merchant gets ${PAYMENT} in its own chain, but not in the longest correct chain.`,
+    `The merchant receives ${PAYMENT} in its own chain, but not in the correct miners’ longest chain.`,
     (versions, isUnpaid) => !isUnpaid && !versions.includes('a'),
   ),
   dispute(
-    `The merchant gets ${PAYMENT} in the longest correct chain, but not in its own chain.`,
+    `The merchant receives ${PAYMENT} in the correct miners’ longest chain, but not in its own chain.`,
     (versions, isUnpaid) => isUnpaid && versions.every((version) => version === 'a'),
   ),
   dispute(
-    `The longest correct chains disagree on whether the merchant gets ${PAYMENT}.`,
+    `The correct miners’ longest chains disagree on whether the merchant receives ${PAYMENT}.`,
     (versions) => versions.includes('a') && versions.some((version) => version !== 'a'),
   ),
   claim(
-    'The merchant shipped nothing for {number} payment[s|], because in its chain the money went to somebody else.[ That is not a violation.|]',
+    'The merchant shipped nothing for {number} payment[s|], because its chain shows that the money went to somebody else.[ That is not a violation.|]',
     ({ run, lottery }, count) =>
       lottery.payments.filter((id) => lottery.isDiverted(run.end, id)).length === count,
   ),
@@ -483,7 +483,7 @@ const headline = [
       const wouldRepeat = isCheated && run.all('ship').length === 1;
       if (run.correct.length === 0) return;
       const isDisputed = disputedPayments(run).length > 0;
-      expect(isTold('longest correct chain'), isDisputed, 'the dispute');
+      expect(isTold('correct miners’ longest chain'), isDisputed, 'the dispute');
       expect(isTold('was not paid'), isLoss && !wouldRepeat && !isDisputed, 'the end');
     },
   ),

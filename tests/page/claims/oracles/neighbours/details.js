@@ -82,7 +82,7 @@ const reasons = [
   }),
   aboutTurn('In round {number},', isInRound),
   aboutTurn(
-    '[noise makes it take a random value instead of counting votes.|when noise gave it a random value.|noise: a random value]',
+    '[noise makes it adopt a random value instead of counting votes.|when noise gave it a random value.|noise: a random value]',
     ({ isNoise }) => isNoise,
   ),
   fact('Details say if noise replaced the turn that they explain', (moment, run, expect) => {

@@ -18,7 +18,7 @@ const haveAgreed = (run) => new Set(valuesAt(run, run.end, run.correct)).size ==
 
 export const oracles = [
   sentence(
-    'Because of noise, each turn has a {percent} chance of giving a random value instead.',
+    'Because of noise, a node has a {percent} chance of adopting a random value on each turn.',
     ({ run }, chance) => chance === Number(run.settings.noise),
   ),
   sentence(
