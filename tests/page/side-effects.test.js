@@ -304,7 +304,7 @@ test('a search that finds nothing with other traitors either leaves the run as i
   await page.check();
   const { check, notices } = page.state();
   assert.deepEqual([page.state().scenario, check.report?.result], [scenario, 'not_found']);
-  assert.match(notices[0].message, /so it tried making other generals/);
+  assert.match(notices[0].message, /so it tried other generals as traitors/);
 });
 
 test('more traitors than m bring an offer of the matching OM(m), which keeps the chosen lies', async () => {

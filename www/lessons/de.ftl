@@ -95,8 +95,8 @@ worksheet-needs =
         Werte und mit höchstens 10 Generälen.
         Jede Nachricht muss ankommen, und keine Lüge darf zufällig sein. Zweige gibt es
         nur in OM(2), und zwar einen für jeden anderen Leutnant.
-    .cost = einen Lauf von OM(m) mit Befehlshaber und ohne benannte Werte, in dem jede Nachricht
-        gesendet wird und ankommt.
+    .cost = einen Lauf von OM(m) mit Befehlshaber und ohne benannte Werte. Jede Nachricht muss
+        gesendet werden und ankommen.
     .round = alg=neighbours mit update=sync und höchstens 12 Knoten. Nicht erlaubt sind Fehler,
         zufällig gefragte Nachbarn (sample), ein Münzwurf bei Gleichstand und ein Zeitlimit.
     .voter = alg=neighbours mit sample=1 und update=random auf einem zusammenhängenden Graphen mit
@@ -167,10 +167,10 @@ lesson-problem-no-run = Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie:
 lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Verfügbar sind ::run, ::show,
     ::world, :::question, :::worksheet, :::goal, :::try und :::lies.
 lesson-problem-mistyped =
-    .part = Die Zeile „{ $got }“ sieht aus wie ein Teil, ist aber nicht lesbar. Ein Teil steht in einer
-        eigenen Zeile, etwa ::run{ "{" }scenario="…"{ "}" } oder :::question{ "{" }ask="…"{ "}" }. Prüfe
-        Doppelpunkte, Klammern und Anführungszeichen. Jede Aufgabe endet mit genau einer Zeile, in der
-        nur ::: steht.
+    .part = Die Zeile „{ $got }“ sieht aus wie ein Teil, ist aber nicht lesbar. Schreibe jeden Teil,
+        etwa ::run{ "{" }scenario="…"{ "}" } oder :::question{ "{" }ask="…"{ "}" }, in eine eigene
+        Zeile. Prüfe Doppelpunkte, Klammern und Anführungszeichen. Jede Aufgabe endet mit genau
+        einer Zeile, in der nur ::: steht.
     .heading = Damit „{ $got }“ einen Schritt beginnt, muss nach ## ein Leerzeichen stehen.
 lesson-problem-both = Dieser Schritt hat schon eine Aufgabe. Beginne für die nächste einen neuen
     Schritt.

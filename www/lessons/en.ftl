@@ -91,11 +91,11 @@ worksheet-unknown = There is no blank called “{ $name }”. These blanks exist
     node: { $allowed }.
 worksheet-unfit = The blank “{ $name }” does not fit this scenario. It requires { $needs }
 worksheet-needs =
-    .votes = a loyal lieutenant in OM(1) or OM(2), with the recursive rule, no named values and at
-        most 10 generals. Every message must arrive, and no lie may be random. A branch exists only
-        in OM(2), for each of the other lieutenants.
-    .cost = a run of OM(m) with a commander and no named values, in which every message is sent and
-        arrives.
+    .votes = a loyal lieutenant in OM(1) or OM(2). The run must use the recursive rule and have at
+        most 10 generals and no named values. Every message must arrive, and no lie may be random. A
+        branch exists only in OM(2), for each of the other lieutenants.
+    .cost = a run of OM(m) with a commander and no named values. Every message must be sent and must
+        arrive.
     .round = alg=neighbours with update=sync and at most 12 nodes, without faults, samples, random
         ties or a time limit.
     .voter = alg=neighbours with sample=1 and update=random, on a connected graph of at most 12
@@ -161,11 +161,11 @@ lesson-problem-no-run = This step has no run. Add a line such as:
 lesson-problem-unknown = There is no part called "{ $name }". The available parts are ::run, ::show,
     ::world, :::question, :::worksheet, :::goal, :::try and :::lies.
 lesson-problem-mistyped =
-    .part = The line “{ $got }” looks like a part of a step, but its syntax is wrong. Each part goes
-        on a line of its own, such as ::run{ "{" }scenario="…"{ "}" } or
-        :::question{ "{" }ask="…"{ "}" }. Check the colons, brackets and quotes. Each task ends with
-        a single line containing only :::.
-    .heading = To begin a step with “{ $got }”, put a space after ##.
+    .part = The line “{ $got }” looks like a part of a step, but its syntax is wrong. Write each
+        part, such as ::run{ "{" }scenario="…"{ "}" } or :::question{ "{" }ask="…"{ "}" }, on a line
+        of its own. Check the colons, brackets and quotes. Close each task with exactly one line
+        that contains only three colons (:::).
+    .heading = If “{ $got }” is meant to be the heading of a step, put a space after ##.
 lesson-problem-both = This step already has a task. Start a new step for the next task.
 lesson-problem-attribute = The { $part } part requires the attribute { $name }="…".
 lesson-problem-answers = A question needs a list of at least two answers.
@@ -179,8 +179,8 @@ lesson-problem-mark = The answer “{ $got }” is not marked. Begin the correct
     others with [ ], or use ask="…" to have Bivouac compute the correct answer.
 lesson-problem-marks = { $got } answers are marked with [x]. Mark exactly one.
 lesson-problem-number = { $name } cannot be “{ $got }”. It must be a number such as 7 or 0.25.
-lesson-problem-ambiguous-number = In { $name }, “{ $got }” could mean { $whole } or { $decimal }. Write
-    one of these two instead.
+lesson-problem-ambiguous-number = The value “{ $got }” for { $name } could mean { $whole } or
+    { $decimal }. Write the number you mean without a comma.
 lesson-problem-number-explanation = A question with a numeric answer needs a line containing ---,
     followed by the explanation.
 lesson-problem-answer-missing = The correct answer is "{ $answer }", but the answers to choose from

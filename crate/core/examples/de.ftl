@@ -25,8 +25,8 @@ example-four-scouts = Vier Generäle, die alle beobachten
     .text = Niemand hat den Befehl, also tauschen die Generäle ihre Beobachtungen aus. Dan belügt
         Bea und lügt über Bea, und doch einigen sich die loyalen Generäle.
 example-troop-strengths = Vier Truppenstärken
-    .text = Jeder General meldet die Stärke seiner Truppen. G3 sagt jedem etwas anderes, und so
-        einigen sich die loyalen Generäle darauf, dass seine Stärke unbekannt ist.
+    .text = Jeder General meldet die Stärke seiner Truppen. G3 nennt jedem eine andere Zahl, deshalb
+        tragen alle loyalen Generäle für G3 „unbekannt“ ein.
 example-three-signed = Drei Generäle mit Signaturen
     .text = General 2 ändert den signierten Befehl in „Rückzug“, doch General 1 lehnt die Fälschung
         ab.

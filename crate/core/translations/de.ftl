@@ -19,7 +19,7 @@ core-errors =
     .too_many_messages = In diesem Lauf könnten bis zu { $got } Nachrichten gesendet werden, aber
         Bivouac simuliert { $allowed }.
     .probably_too_many_messages = In diesem Lauf würden voraussichtlich etwa { $got } Nachrichten
-        gesendet, aber Bivouac erlaubt als Schätzung { $allowed }.
+        gesendet, aber Bivouac startet nur Läufe mit schätzungsweise { $allowed }.
     .program_error = { $key ->
             [properties] Eigenschaften
            *[py] Programm
@@ -106,7 +106,8 @@ core-edge-list =
         } entfernt.
     .twins = Manche Bezeichnungen, etwa „{ $label }“ und „{ $twin }“, sind fast gleich, gelten aber
         als verschiedene Knoten.
-    .title = Der Text über der Kopfzeile, der mit „{ $title }“ beginnt, wurde als Titel übersprungen.
+    .title = Die Datei beginnt offenbar mit einem Titel („{ $title }“). Deshalb wurde alles über der
+        Kopfzeile übersprungen.
     .header = Die Zeile „{ $header }“ wurde als Kopfzeile übersprungen.
     .first_columns = Die Kanten wurden aus den ersten beiden Spalten gelesen.
     .first_edge = Die erste Kante verbindet „{ $source }“ und „{ $target }“.
@@ -140,9 +141,9 @@ core-edge-list =
         sie eine Kopfzeile ist, lösche sie. Füge andernfalls eine erste Zeile mit den Spaltennamen
         „source“ und „target“ ein.
     .late_header = Zeile { $line } („{ $got }“) sieht wie eine Kopfzeile aus, steht aber nicht am
-        Anfang. Lösche den Titel darüber, oder lösche diese Zeile, wenn sie zu einer zweiten Tabelle
-        gehört. Wenn sie eine Kante ist, füge eine erste Zeile mit den Spaltennamen „source“ und
-        „target“ ein.
+        Anfang. Wenn die Datei mit einem Titel beginnt, lösche ihn. Wenn die Zeile eine zweite
+        Tabelle einleitet, lösche die Zeile. Wenn sie eine Kante ist, füge eine erste Zeile mit den
+        Spaltennamen „source“ und „target“ ein.
     .unclear_columns = In Zeile { $line } („{ $got }“) ist unklar, welche Spalten die Knoten
         enthalten. Schreibe Zeilen wie a,b oder ergänze eine Kopfzeile, die alle Spalten benennt,
         darunter „source“ und „target“.
@@ -240,7 +241,8 @@ core-allowed =
         Werte mit je bis zu 200 Zeichen
     .count_or_literals = die Anzahl der Buchstaben (2 bis 8) oder die Werte selbst, etwa 3,7,5 oder
         eine Python-Liste
-    .choice_or_value = einen dieser Werte: { $values } oder einen der Namen im Schlüssel values
+    .choice_or_value = einen dieser Werte: { $values } oder einen Namen, den du unter „values“
+        angegeben hast
     .value_names = eine kommagetrennte Liste von 2 bis 8 verschiedenen Namen außer a, r und R, etwa
         x,y,z. Ein Name hat bis zu 3 Ziffern oder Groß- oder Kleinbuchstaben von A bis Z
     .observations = eine kommagetrennte Liste mit einem Wert für jeden General, etwa
@@ -486,9 +488,9 @@ core-help =
     .shares = Die relative Wahrscheinlichkeit jedes Anfangswerts, beginnend mit „a“. Bei „70,30“
         beginnt ein Knoten zum Beispiel in 70 % der Fälle mit „a“ und in 30 % mit „b“. Standardmäßig
         sind alle Werte gleich wahrscheinlich.
-    .counts = Wie viele Knoten genau mit jedem Wert beginnen, etwa „280,270“. Sie werden zufällig
-        verteilt. Eine einzelne Zahl gilt für „a“, und die anderen Werte teilen sich die übrigen
-        Knoten.
+    .counts = Wie viele Knoten genau mit jedem Wert beginnen, etwa „280,270“. Die Werte werden den
+        Knoten zufällig zugeordnet. Gibst du nur eine Zahl an, beginnen so viele Knoten mit „a“, und
+        die anderen Werte verteilen sich gleichmäßig auf die übrigen Knoten.
     .f = Wie viele fehlerhafte Knoten der Algorithmus tolerieren soll. Jeder Knoten wartet nur auf
         Nachrichten von n - f der n Knoten, weil die übrigen vielleicht nie antworten.
     .rule = Wie viele Stimmen ein Wert braucht, um zu gewinnen: mehr als die Hälfte, mehr als jeder
@@ -509,7 +511,8 @@ core-help =
     .p = Die Wahrscheinlichkeit, dass zwei beliebige Knoten verbunden sind. In einem
         Small-World-Netz ist es die Wahrscheinlichkeit, dass eine Kante umgelegt wird.
     .degree = Wie viele Nachbarn jeder Knoten hat. In einem skalenfreien Netz oder einem
-        Small-World-Netz muss die Zahl gerade sein und ist ungefähr der Durchschnitt.
+        Small-World-Netz muss die Zahl gerade sein. Die Knoten haben dann im Mittel etwa so viele
+        Nachbarn.
     .edges = Die Knotenpaare, die miteinander verbunden sind, etwa „0-1,1-2“. Diese Angabe ersetzt
         „graph“.
     .graph_seed = Der Seed, mit dem ein zufälliger Graph erzeugt wird.
@@ -885,8 +888,8 @@ core-violation =
         { $other }.
     .not_order = Knoten { $first } hat sich für { $one } entschieden, obwohl Knoten 0 korrekt ist
         und { $other } befohlen hat.
-    .vectors_differ = Der Eintrag für General { $about } ist { $one } im Vektor von General
-        { $first }, aber { $other } in dem von General { $last }.
+    .vectors_differ = Im Vektor von General { $first } steht für General { $about } der Wert
+        { $one }, im Vektor von General { $last } dagegen { $other }.
     .not_observed = General { $last } ist loyal und hat { $other } beobachtet, aber sein Eintrag im
         Vektor von General { $first } ist { $one }.
     .not_unanimous = Knoten { $first } hat sich für { $one } entschieden, obwohl alle ehrlichen
@@ -958,8 +961,8 @@ core-limit =
     .changes = Der Lauf erreicht das Limit von { $max } Wertänderungen.
     .churn = Der Lauf endet, weil die Knoten die Höchstzahl an Offline-Phasen erreicht haben.
     .blocks = Der Lauf erreicht die maximale Anzahl von Blöcken.
-    .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Nicht alle korrekten Knoten folgen
-        der Kette des Angreifers.
+    .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Der Angreifer hat noch Blöcke, die
+        mindestens ein korrekter Knoten nicht übernommen hat.
     .draws = Der Lauf endet, weil ein Miner an der maximalen Anzahl von Ziehungen teilgenommen hat.
 
 core-hint =

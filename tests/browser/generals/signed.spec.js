@@ -36,5 +36,5 @@ test('two traitors among four break SM(1), as How it works warns and the checker
   await page.getByRole('button', { name: 'Find a run that fails' }).click();
   // Nothing fails while the commander is loyal.
   await expect(page.locator('#find-failure')).toContainText('A violation of “agreement”');
-  await expect(page.locator('#notices')).toContainText('so it tried making other generals');
+  await expect(page.locator('#notices')).toContainText('so it tried other generals as traitors');
 });

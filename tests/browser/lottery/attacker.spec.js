@@ -46,7 +46,7 @@ test('a miner and its secret chain offer moves, which links keep and undo remove
   await page.goto('about:blank');
   await page.goto(link);
   await page.locator('#timeline [role=slider]:not([aria-valuemax="0"])').press('End');
-  await expect(page.locator('#narration')).toContainText('The merchant shipped nothing');
+  await expect(page.locator('#narration')).toContainText('The merchant shipped no goods');
 });
 
 test('a publication without a secret chain gets a notice', async ({ page }) => {

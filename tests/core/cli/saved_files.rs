@@ -113,7 +113,7 @@ fn a_refusal_names_the_limit_that_was_exceeded() {
         (keys(68), "“x_67” is unknown. Use at most 64 unknown keys"),
         (
             "alg=lottery&n=500&graph=complete&client=honest&payments=2000".into(),
-            "the estimate is at most 10000000 messages",
+            "are expected to send at most 10000000 messages",
         ),
     ] {
         let said = call(&["run", "-"], &scenario).err;
@@ -189,7 +189,7 @@ fn a_title_above_the_header_of_an_edge_list_adds_no_nodes() {
         ] {
             let list = format!("{title}\n{}", table("Source,Target"));
             let (network, notice) = network_of(&folder, &list);
-            assert!(network == plain && notice.contains("skipped as a title"), "{list}{notice}");
+            assert!(network == plain && notice.contains("begin with a title"), "{list}{notice}");
         }
         for (list, line) in [
             (format!("Friends{separator}7b\n{}", table("Name,Friend")), 2),

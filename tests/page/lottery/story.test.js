@@ -53,7 +53,7 @@ const CASES = {
   ],
   'the merchant does not ship for version B': [
     'n=4&client=conflicting&payments=1&confirmations=2&blocks=4&seed=3',
-    /settled on version B .* nothing for 1 payment, because its chain shows that the money went to somebody else/,
+    /settled on version B .* no goods for 1 payment, because it saw that the money went to somebody else/,
   ],
   'a count of miners leaves out the client': [
     'n=20&client=honest&blocks=2&schedule=isolate-0-1-2-3-4-5-6-7-20-at-0ms',

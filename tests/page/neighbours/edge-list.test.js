@@ -79,7 +79,7 @@ test('a title adds no nodes, and similar names are merged or reported', async ()
   const list = 'Friends, class 7b\nsource,target\nAnn,Zoë\nZoe\u0308,ann';
   const { given, notice } = await open('alg=neighbours&n=2', list);
   assert.deepEqual([given.edges, given.names], ['0-1,1-2', 'Ann,Zoë,ann']);
-  assert.match(notice, /“Ann” and “ann”, are almost.*“Friends, class 7b”, was skipped as a title/);
+  assert.match(notice, /“Ann” and “ann”, differ.*a title \(“Friends, class 7b”\).* was skipped/);
 });
 
 test('the notice warns that lines with a 0 count as edges', async () => {

@@ -59,6 +59,6 @@ test('random turns are chance, and so make no exam question', async () => {
   const { store } = await pageWith('v=2&alg=neighbours&n=5&graph=star&update=random');
   assert.match(
     String(examObstacle(store.run() ?? assert.fail(), store.state(), 'diagram')),
-    /take turns at random/,
+    /a random voting order/,
   );
 });

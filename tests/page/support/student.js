@@ -121,7 +121,7 @@ export function solveArmy(marks) {
       inbox.find(({ from }) => from === sender)?.order ?? 'R';
     if (rules.includes('exactly one valid order'))
       return new Set(orders).size === 1 ? orders[0] : 'R';
-    if (rules.includes('all messages')) return majority(rules, orders, said(0));
+    if (rules.includes('counts each message')) return majority(rules, orders, said(0));
     if (rules.includes('OM(0)')) return said(0);
     return majority(
       rules,
@@ -155,7 +155,7 @@ export function solveTree(marks) {
       ? majority(rules, votes)
       : (orderIn(circle) ?? assert.fail('an empty leaf'));
   }
-  const order = rules.includes('all messages')
+  const order = rules.includes('counts each message')
     ? majority(rules, circles.map(orderIn), orderIn(circles[0]))
     : resolve(circles[0]);
   return { node: numbersIn(rules)[0], order };

@@ -137,8 +137,8 @@ generals-violation =
         { CAPITALIZE($first) } entschied sich für { $one }, { $last } dagegen für { $other }.
     .not_order = Der Befehlshaber war loyal und befahl { $other }, aber { $first } entschied sich
         für { $one }.
-    .vectors_differ = Der Eintrag für { $about } lautet im Vektor von { $first } { $one }, in dem von
-        { $last } aber { $other }.
+    .vectors_differ = Im Vektor von { $first } steht für { $about } der Wert { $one }, im Vektor von
+        { $last } dagegen { $other }.
     .not_observed = { CAPITALIZE($last) } ist loyal und hat { $other } beobachtet, aber im Vektor von
         { $first } steht für ihn { $one }.
     .undecided = { CAPITALIZE($first) } hat sich nicht entschieden.
@@ -296,7 +296,7 @@ exam-signed = Ergänze die fehlenden Entscheidungen. Kennt ein loyaler Leutnant 
     loyalen General.
 worksheet-not-loyal = General { $node } ist kein loyaler Leutnant. Zur Wahl stehen: { $allowed }.
 worksheet-named = Diese Aufgabe braucht die Befehle Angriff und Rückzug. Das Szenario darf deshalb
-    keine anderen Werte nennen.
+    „values“ nicht setzen.
 worksheet-question =
     .branch = Welche Stimme ergibt sich aus dem Zweig für { $node }?
     .result = Wie entscheidet sich { $node } also?
@@ -768,8 +768,8 @@ om-all-fault-edited =
     .input = { CAPITALIZE($node) } beobachtet { $value }
 om-all-fault-subject =
     .order = Was er angeblich beobachtet hat
-om-all-reason-faulty = Als Verräter muss er sich nicht an den Algorithmus halten und kann den übrigen
-    Generälen etwas anderes sagen.
+om-all-reason-faulty = Als Verräter muss er sich nicht an den Algorithmus halten und kann die
+    anderen Generäle belügen.
 om-all-graph-column =
     .votes = Vektor
 om-all-follow-each = Jeder General führt eine solche Tabelle.
@@ -788,17 +788,17 @@ observing-own = eigene Beobachtung
 observing-vectors = Unter dem Lager: sein Vektor.
 observing-flags =
     { $hasPlans ->
-        [true] Fahnen zeigen die Beobachtung, dann den Plan.
-       *[false] Fahnen zeigen die Beobachtung.
+        [true] Fahnen zeigen Beobachtungen, später Pläne.
+       *[false] Fahnen zeigen Beobachtungen.
     }
-observing-press = Drücke einen Bericht des Verräters, um ihn zu ändern.
+observing-press = Wähle einen Bericht des Verräters, um ihn zu ändern.
 observing-no-ring = Ohne Befehlshaber gibt es keine Ringansicht, denn sie hätte zu viele Pfeile. Wähle
     einen General aus, um seine Nachrichten zu sehen.
 observing-no-stage = Dieser Lauf hat { $n ->
         [one] 1 General
        *[other] { $n } Generäle
     }. Die Tabelle der Berichte lässt sich aber nur für { $min } bis { $max } Generäle zeigen. Die
-    Urteile, der Verlauf und die Details gelten trotzdem für den ganzen Lauf.
+    Urteile und die Tabs „Verlauf“ und „Details“ kannst du trotzdem nutzen.
 om-all-event-send = { CAPITALIZE($node) } meldete die Beobachtung { $value } an { $peer }.
     .relay = { generals-event-send.relay }
     .long = { generals-event-send.long }
@@ -863,15 +863,15 @@ details-vectors = Vektoren der loyalen Generäle
 property-vector-agreement = Je zwei loyale Generäle, die sich entscheiden, haben denselben Vektor.
 property-vector-validity = Im Vektor eines loyalen Generals steht für jeden loyalen General, der nicht
     ausgefallen ist, dessen Beobachtung.
-    .vacuous = In diesem Lauf sind alle Generäle Verräter oder ausgefallen, oder kein loyaler General
-        hat sich entschieden.
+    .vacuous = In diesem Lauf hat sich kein loyaler General entschieden, oder alle loyalen Generäle
+        sind ausgefallen.
 property-vector-termination = Jeder loyale General schließt seinen Vektor ab, sofern er nicht dauerhaft
     ausfällt.
 
 about-om-all = { core-algorithms.om-all }
     .summary = Niemand hat das Kommando. Jeder [general:General] beobachtet den Feind und sendet seine
         Beobachtung mit OM(m) an die anderen. Am Ende hat jeder einen Vektor mit einem Eintrag für
-        jeden General. Dieses Problem heißt interaktive Konsistenz.
+        jeden General. Das Problem, sich auf diesen Vektor zu einigen, heißt interaktive Konsistenz.
     .guarantee-1 = [agreement:Übereinstimmung]: Alle loyalen Generäle haben denselben Vektor und damit
         denselben Plan.
     .guarantee-2 = [validity:Gültigkeit]: Der Eintrag eines loyalen Generals ist seine Beobachtung.
@@ -887,7 +887,8 @@ about-om-all = { core-algorithms.om-all }
         Nachrichten weiter, jeweils an alle, über die sie noch nicht gelaufen sind. Fehlt eine
         Nachricht, gibt er den Ersatzwert weiter. Das ist Rückzug, sofern das Szenario nicht
         „unbekannt“ festlegt.
-    .step-fold = Schritt 3. Für jeden anderen General bildet er Ebene für Ebene
-        die [majority:Mehrheit] der Berichte. Hat kein Wert mehr als die Hälfte der Stimmen, gilt der
-        Ersatzwert. Zusammen mit seiner eigenen Beobachtung ergibt das seinen Vektor. Dessen Mehrheit
-        ist sein Plan. Mit dem Ersatzwert „unbekannt“ gibt es keinen Plan.
+    .step-fold = Schritt 3. Jeder General bildet Ebene für Ebene die [majority:Mehrheit] der
+        Berichte über jeden anderen General. Hat kein Wert mehr als die Hälfte der Stimmen, gilt
+        der Ersatzwert. Zusammen mit seiner eigenen Beobachtung ergibt das seinen Vektor. Der
+        Mehrheitswert in diesem Vektor wird sein Plan. Mit dem Ersatzwert „unbekannt“ gibt es keinen
+        Plan.

@@ -314,7 +314,7 @@ reason-chain = Er folgt der längsten gültigen Kette, die er kennt. Sie endet m
             [one] Block { $name }
            *[other] { $depth } Blöcke
         }.
-    .relay = Er leitet Blöcke nur weiter, weil ein anderes Mitglied seines Pools für ihn schürft.
+    .relay = Ein anderes Mitglied seines Pools schürft für ihn, deshalb leitet er Blöcke nur weiter.
     .own-branch = Allerdings schürft er einen eigenen Zweig, der auf Block { $name } aufbaut.
     .picked = Er schürft noch auf Block { $name }, den er zu Beginn seines aktuellen Versuchs
         gewählt hat.
@@ -431,8 +431,8 @@ story-payment =
         Für { $count ->
             [one] 1 Zahlung
            *[other] { $count } Zahlungen
-        } lieferte der Händler nichts, weil das Geld laut seiner Kette an jemand anderen ging.
-        Das ist keine Verletzung.
+        } lieferte der Händler nichts, weil das Geld laut seiner Kette an jemand anderen ging. Ein
+        entgangener Verkauf ist keine Verletzung.
     .stranded = Zahlung { $payment } fehlt in der Kette des Händlers. Sie erreichte nur { $nodes }.
     .back = Der Händler bekam { story-payment } zurück.
     .settled =
@@ -443,10 +443,10 @@ story-payment =
 story-dispute =
     .spent = In der längsten Kette der korrekten Miner geht { story-payment } an jemand anderen als
         den Händler. In seiner eigenen Kette hat der Händler diesen Double Spend nicht gesehen.
-    .missing = Der Händler erhält { story-payment } in seiner Kette, aber nicht in der längsten Kette
-        korrekter Miner.
-    .restored = Der Händler erhält { story-payment } in der längsten Kette korrekter Miner, aber
-        nicht in seiner eigenen.
+    .missing = Laut seiner Kette erhielt der Händler { story-payment }, laut der längsten Kette
+        korrekter Miner nicht.
+    .restored = Laut der längsten Kette korrekter Miner erhielt der Händler { story-payment }, laut
+        seiner eigenen nicht.
     .tie = Die längsten Ketten korrekter Miner widersprechen sich darin, ob der Händler
         { story-payment } erhält.
 story-chains =

@@ -4,7 +4,8 @@ runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
     .lasting = Wie oft einigen sich die ehrlichen Knoten? Gibt es fehlerhafte Knoten, muss die Einigung auch { $rounds } Runden später noch bestehen.
     .listed = Wie oft gewinnt A mit diesen Anfangswerten?
     .sampled = Wie hängt die Wahrscheinlichkeit, dass A gewinnt, von seinem Anfangsanteil ab?
-    .counted = Wie hängt die Wahrscheinlichkeit, dass A gewinnt, von der Zahl der Knoten ab, die damit beginnen?
+    .counted = Wie hängt die Wahrscheinlichkeit, dass A gewinnt, von der Zahl der Knoten ab, die mit
+        A beginnen?
     .noise = Wie groß ist die Mehrheit am Ende, wenn Knoten manchmal einen zufälligen Wert annehmen?
 runs-proportional = laut Voter-Modell: Wahrscheinlichkeit = Anfangsanteil, wenn alle Läufe enden
 runs-setting-neighbours-values = Werte
@@ -232,8 +233,8 @@ story-rule =
         }
     .ben-or = In jeder Runde schlägt ein Knoten einen Wert vor, wenn er ihn oft genug gehört hat.
         Erhält er zu wenige solche Vorschläge, wirft er eine Münze.
-story-noise = Wegen des Rauschens ergibt jeder Zug mit einer Wahrscheinlichkeit von { $chance }
-    stattdessen einen zufälligen Wert.
+story-noise = Dieser Lauf hat Rauschen: In jedem Zug nimmt ein Knoten mit einer Wahrscheinlichkeit
+    von { $chance } einen zufälligen Wert an.
     .ending = Mit Rauschen gilt kein Ergebnis als endgültig, deshalb bleiben die Urteile offen.
 story-running =
     { $hasCrash ->
@@ -317,7 +318,7 @@ neighbours-fault-make =
     .faulty = Zum Lügner machen
 neighbours-stubborn = Stur
     .tooltip = Ein sturer Knoten ist ein Lügner, der im ganzen Lauf seinen Anfangswert sendet.
-        Alle Lügner folgen derselben Strategie.
+        Alle Lügner folgen derselben Strategie, deshalb werden auch die anderen Lügner stur.
 votes-neutral =
     .not_most_common = Ein seltenerer Wert gewann
 votes-violation =
@@ -349,8 +350,8 @@ reason-vote =
     .own = Sein eigener Wert { $value } zählt auch als Stimme.
     .noise = In Runde { $round } nimmt er wegen des Rauschens einen zufälligen Wert an, statt Stimmen
         zu zählen.
-    .last-noise = Zuletzt hat er seinen Wert in Runde { $round } geändert, als ihm das Rauschen einen
-        zufälligen Wert gab.
+    .last-noise = Zuletzt hat er seinen Wert in Runde { $round } geändert, als er wegen des
+        Rauschens einen zufälligen Wert annahm.
     .keeps = Also behält er { $is }.
     .changes = Also wechselt er von { $was } zu { $is }.
     .unchanged = Sein Anfangswert { $input } hat sich in keiner Abstimmung geändert.
@@ -427,12 +428,12 @@ about-neighbours = { core-algorithms.neighbours }
         doppelt. Im Voter-Modell übernimmt der Knoten den Wert eines Nachbarn. Bei 2-Choices fragt
         er zwei und übernimmt ihren Wert, wenn sie übereinstimmen. Bei 3-Majority fragt er drei und
         übernimmt den häufigsten Wert oder, wenn alle drei verschieden sind, einen zufälligen davon.
-        Mit Rauschen nimmt ein Knoten stattdessen manchmal einen zufälligen Wert an.
+        Mit Rauschen ignoriert ein Knoten manchmal die Stimmen und nimmt einen zufälligen Wert an.
     .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen
         Knoten denselben Wert haben. Die Knoten selbst können das nicht sehen, und Lügner
         (byzantinische Knoten) könnten die Einigkeit später wieder zerstören. Alternativ hört jeder
         Knoten auf, sobald sich sein Wert eine Weile nicht geändert hat. Das kann allerdings zu früh
-        sein. Mit Rauschen beendet eine Einigung die Abstimmung nicht.
+        sein. Mit Rauschen geht die Abstimmung auch dann weiter, wenn sich die Knoten einig sind.
 
 question-rounds = Wie viele Runden dauert es bis zur Einigung?
     .answer = Eine Abstimmung unter allen Knoten dauert eine Runde, sofern es keinen Gleichstand

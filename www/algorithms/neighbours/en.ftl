@@ -5,7 +5,7 @@ runs-question-votes = How many rounds do the nodes need to agree?
         still hold { $rounds } rounds later.
     .listed = How often does A win with these initial values?
     .sampled = How does A’s probability of winning depend on its initial share?
-    .counted = How does A’s probability of winning depend on the number of nodes that start with it?
+    .counted = How does A’s probability of winning depend on how many nodes start with A?
     .noise = How large is the final majority if nodes sometimes adopt a random value?
 runs-proportional = the voter model predicts probability = initial share, if all runs finish
 runs-setting-neighbours-values = values
@@ -36,13 +36,13 @@ neighbours-graph-node =
         [one] Its only neighbour is { $neighbours }
        *[other] Its neighbours are { $neighbours }
     }.
-exam-chance = This question cannot be solved by hand, because the run is randomised: the nodes toss
-    coins, ask random neighbours, take turns at random or are subject to noise.
+exam-chance = This question cannot be solved by hand, because the run is randomised. It involves
+    coin tosses, random neighbours, a random voting order or noise.
 exam-rounds =
-    .early = Some rounds would be missing from the solution, because it shows the run only up to this
-        moment. Go to the end of the run.
-    .late = The first rounds would be missing from the solution, because only the latest ones fit in
-        the table. Choose an earlier moment.
+    .early = The solution would show the run only up to this moment, so some rounds would be
+        missing. Go to the end of the run.
+    .late = The table has room only for the latest rounds, so the solution would not show the first
+        ones. Choose an earlier moment.
 exam-vote =
     Fill in the values after each round. You may stop when all nodes agree or a row repeats.
     { $update ->
@@ -232,8 +232,8 @@ story-rule =
         }
     .ben-or = In each round, a node proposes a value if it has heard that value often enough. If it
         receives too few such proposals, it tosses a coin.
-story-noise = Because of noise, a node has a { $chance } chance of adopting a random value on each
-    turn.
+story-noise = This run has noise: on each turn, a node has a { $chance } chance of adopting a random
+    value.
     .ending = With noise, no result counts as final, so the verdicts stay open.
 story-running =
     { $hasCrash ->
@@ -312,7 +312,7 @@ neighbours-fault-make =
     .faulty = Make it a liar
 neighbours-stubborn = Stubborn
     .tooltip = A stubborn node is a liar that sends its initial value for the whole run. All liars
-        follow the same strategy.
+        share one strategy, so any other liars become stubborn too.
 votes-neutral =
     .not_most_common = A less common value won
 votes-violation =
@@ -344,8 +344,10 @@ reason-vote =
         }
     .silent = It has received no vote from { $who }.
     .own = Its own value, { $value }, also counts as a vote.
-    .noise = In round { $round }, noise makes it adopt a random value instead of counting votes.
-    .last-noise = It last changed its value in round { $round }, when noise gave it a random value.
+    .noise = In round { $round }, it is affected by noise, so it ignores the votes and adopts a
+        random value.
+    .last-noise = It last changed its value in round { $round }, when it adopted a random value
+        because of noise.
     .keeps = So it keeps { $is }.
     .changes = So it changes from { $was } to { $is }.
     .unchanged = It has kept its initial value, { $input }.
@@ -393,17 +395,17 @@ about-neighbours = { core-algorithms.neighbours }
     .summary = Every node hears only from its neighbours and follows their majority.
     .guarantee-1 = In general, nothing is guaranteed. The result depends on how the nodes are
         connected and on the order in which they vote.
-    .guarantee-2 = Suppose there are two values, and no faults, noise or coin tosses. If all nodes
-        vote at the same time and count all their neighbours, the values eventually stop changing or
-        alternate between two states.
+    .guarantee-2 = Suppose there are only two values, and the run has no faults, noise or coin
+        tosses. If all nodes vote at the same time and count all their neighbours, the values
+        eventually stop changing or alternate between two states.
     .guarantee-3 = Suppose all nodes vote at the same time on a connected graph without faults or
         noise. In the voter model, the probability that a value wins is then its initial share of the nodes,
         with each node weighted by its degree (Hassin and Peleg). The exception is a bipartite
         graph, such as a grid, whose two sides can keep swapping values forever. This can also
         happen with 2-choices and 3-majority.
-    .guarantee-4 = On a large complete graph with two values and no faults or noise, a clear
-        majority almost always wins within O(log n) rounds, both with 2-choices (Cooper et al.) and with 3-majority
-        (Becchetti et al.).
+    .guarantee-4 = Suppose the graph is large and complete, there are only two values, and the run
+        has no faults or noise. A clear majority then almost always wins within O(log n) rounds,
+        both with 2-choices (Cooper et al.) and with 3-majority (Becchetti et al.).
     .assumption-1 = Every message arrives within one [round].
     .step-tell = Each node sends its value to its neighbours. If the nodes vote one by one, later
         nodes already see the new values of earlier ones. If they all vote at the same time, they
@@ -413,11 +415,13 @@ about-neighbours = { core-algorithms.neighbours }
         in each round. A neighbour that is chosen twice counts twice. In the voter model, the node
         copies one neighbour. In 2-choices, it asks two and adopts their value if they agree. In
         3-majority, it asks three and adopts the most common value, or picks one at random if all
-        three differ. With noise, a node sometimes adopts a random value instead.
+        three differ. If the run has noise, a node sometimes ignores the votes and adopts a random
+        value.
     .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
         value. The nodes themselves cannot see this, and liars (Byzantine nodes) might still break
         the agreement later. Alternatively, each node stops once its value has not changed for a
-        while, but that may be too early. With noise, agreement does not end the vote.
+        while, but that may be too early. If the run has noise, the vote continues even when the
+        nodes agree.
 
 question-rounds = How many rounds does it take to agree?
     .answer = A majority vote among all nodes takes one round, provided there is no tie and each

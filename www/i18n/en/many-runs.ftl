@@ -19,8 +19,8 @@ runs-wrong-count = Type a whole number from 1 to { $max }.
 runs-status =
     .running = Running …
     .left = about { $time } left
-    .asking = This chart will take about { $time }. So far it shows only a few runs.
-    .stopped = Stopped. The chart shows the runs so far.
+    .asking = Completing this chart will take about { $time }. So far, it shows only a few runs.
+    .stopped = Stopped. The chart shows the runs completed so far.
     .failed = The runs failed. { $failure }
 runs-start = Compute all runs
 runs-stop = Stop
@@ -115,8 +115,8 @@ runs-none =
     .error = have an error in the program or in a property
 runs-formula = according to the formula
 runs-program =
-    .error = The program in the editor has an error, so it cannot be run. The “Code” tab shows the
-        error.
-    .other = This chart is based on the displayed run, which does not match your current program or
-        settings.
+    .error = The program in the editor has an error, so it cannot be run. See the “Code” tab for
+        details.
+    .other = This chart is based on the displayed run, but your current program or settings are
+        different.
     .run = Use my program and settings

@@ -40,7 +40,8 @@ exam-obstacle = This figure is not suitable for an exam question. You can use th
         limits that the figure does not show.
     .size = This would not be a fair question, because the figure would merge or omit details that
         are needed to solve it. Choose another figure or a smaller run.
-    .empty = This figure would leave students nothing to work out. Choose another run or a later moment.
+    .empty = This figure would leave nothing for students to work out. Choose another run or a later
+        moment.
 export-no-figure = This run has no figure called “{ $view }”. The available figures are
     { $allowed }.
 export-writing = Saving…

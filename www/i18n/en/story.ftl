@@ -51,7 +51,7 @@ story-arrival =
        *[other] , which never arrived.
     }
 story-more =
-    The same happens { $count ->
+    This happens { $count ->
         [one] 1 more time
        *[other] { $count } more times
     } with the same sender and receiver.

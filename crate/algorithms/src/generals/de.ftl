@@ -10,10 +10,12 @@ om-help =
     .m = Die Rekursionstiefe, also wie oft ein Befehl weitergegeben wird. OM(m) toleriert m
         Verräter, wenn es mindestens 3m + 1 Generäle gibt.
     .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder zufällig eines von beiden. Wenn du
-        eigene Werte benennst, ist der Befehl einer dieser Werte, standardmäßig der erste.
-    .values = Namen für zwei bis acht Werte, etwa x,y,z, die Angriff und Rückzug ersetzen.
+        unter „values“ eigene Namen angegeben hast, verwende einen davon oder „random“.
+        Voreingestellt ist dann der erste Name.
+    .values = Eine Liste von zwei bis acht Namen, etwa x,y,z. Die Generäle verwenden dann diese
+        Werte statt Angriff und Rückzug.
     .default = Der Wert, den ein General verwendet, wenn eine Nachricht fehlt oder kein Wert die
-        Mehrheit hat. „unknown“ setzt benannte Werte voraus.
+        Mehrheit hat. Für „unknown“ musst du auch „values“ angeben.
     .rule = Wie die Leutnants entscheiden: nach der rekursiven Mehrheit von OM(m) oder indem sie
         jede Nachricht als eine Stimme zählen.
     .tie = Was ein Leutnant bei Gleichstand tut, wenn jede Nachricht als eine Stimme zählt: Er zieht
@@ -30,8 +32,8 @@ om-all-help =
     .faulty = Die IDs der Verräter. Mit „random“ werden t Generäle zufällig ausgewählt.
     .m = Die Rekursionstiefe, also wie oft eine Beobachtung weitergegeben wird. OM(m) toleriert m
         Verräter, wenn es mindestens 3m + 1 Generäle gibt.
-    .inputs = Die Beobachtungen der Generäle, etwa attack,attack,retreat,attack. Gib sie in der
-        Reihenfolge der IDs an. Standardmäßig sind sie zufällig.
+    .inputs = Die Beobachtungen der Generäle, etwa attack,attack,retreat,attack. Gib für jeden
+        General eine an, beginnend mit General 0. Standardmäßig sind die Beobachtungen zufällig.
     .messengers = Ohne Befehlshaber arbeiten die Generäle immer im Gleichschritt: Alle Boten einer
         Runde brechen zugleich auf.
     .t = { om-help.t }

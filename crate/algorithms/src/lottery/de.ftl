@@ -6,8 +6,8 @@ lottery-help =
         „selfish“ bilden sie einen Pool, in dem der erste von ihnen für alle schürft.
     .draw = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, in normalverteilten Abständen, in
         festen Zeitfenstern oder nur, wenn du einen Gewinner bestimmst.
-    .head_start = Wie viele geheime Blöcke der Angreifer bei einem Double Spend zu Beginn schon hat,
-        von 0 bis zur Anzahl der Bestätigungen.
+    .head_start = Wie viele geheime Blöcke der Angreifer bei einem Double Spend zu Beginn schon hat.
+        Dieser Vorsprung darf die Anzahl der Bestätigungen nicht übersteigen.
     .block_time = Die mittlere Zeit zwischen zwei Blöcken im ganzen Netz. Mit draw=normal braucht
         jeder einzelne Miner im Mittel so lange für einen Block. Mit draw=slots ist es die Länge
         eines Zeitfensters.

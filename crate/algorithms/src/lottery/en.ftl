@@ -4,10 +4,10 @@
 lottery-help =
     .strategy = What faulty nodes do when they mine a block. With “private” or “selfish”, they form
         a single pool, and the first of them mines on behalf of all.
-    .draw = When nodes mine blocks: at random moments, at normally distributed intervals, in fixed
-        time slots, or only when you choose a winner.
-    .head_start = How many secret blocks the double spender has at the start, from 0 to the number
-        of confirmations.
+    .draw = The timing of new blocks. They can be mined at random moments, at normally distributed
+        intervals, in fixed time slots, or only when you choose a winner.
+    .head_start = How many secret blocks the attacker starts with in a double spend. This head start
+        cannot exceed the number of confirmations.
     .block_time = The average time between blocks in the whole network. With draw=normal, it is the
         average time that each miner needs for a block. With draw=slots, it is the length of a slot.
     .power = The hash power of each node, such as 35,35,30, or the combined share of the faulty

@@ -9,9 +9,9 @@ neighbours-help =
         Standardwert ist 1.000, bei mehr als 256 Knoten 10.000. Mit fehlerhaften Knoten gilt ein
         Zehntel davon, mit Rauschen sind es 200.
     .noise = Die Wahrscheinlichkeit, dass ein Knoten in einem Zug einen zufälligen Wert annimmt,
-        statt Stimmen zu zählen. Ein Knoten ohne Nachbarn behält seinen Wert. Eine Abstimmung mit
-        Rauschen kommt nie zur Ruhe: Sie läuft über alle Runden, und ihre Eigenschaften bleiben
-        offen.
+        statt Stimmen zu zählen. Knoten ohne Nachbarn sind davon nicht betroffen. Mit Rauschen
+        kommen die Werte nie zur Ruhe. Der Lauf geht deshalb bis zur letzten Runde, und die Urteile
+        bleiben offen.
     .positions = Wo die Knoten gezeichnet werden: nacheinander die x- und y-Koordinate jedes
         Knotens, gemessen von links oben.
     .own_vote = Ob ein Knoten neben den Werten seiner Nachbarn auch den eigenen als Stimme zählt.

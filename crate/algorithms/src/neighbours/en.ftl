@@ -9,8 +9,8 @@ neighbours-help =
         default is 1,000, or 10,000 for more than 256 nodes. With faulty nodes, it is a tenth of
         that. With noise, it is 200.
     .noise = The probability that a node adopts a random value on its turn instead of counting votes.
-        A node without neighbours keeps its value. A vote with noise never settles, so it continues
-        until the last round and its verdicts stay open.
+        Nodes without neighbours are not affected. With noise, the values never settle, so the run
+        continues until the last round and the verdicts stay open.
     .positions = Where the nodes are drawn: the x and y coordinates of each node in turn, measured
         from the top left.
     .own_vote = Whether a node counts its own value as a vote, in addition to its neighbours’

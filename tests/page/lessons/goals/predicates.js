@@ -81,7 +81,7 @@ export const PREDICATES = {
       end.record.nodes.length >= 6 &&
       end.liars().length === 1 &&
       new Set(decisions(end, end.record.correct)).size === 1,
-    'For example, each of six nodes waits for five messages but still needs only four to match.':
+    'Among six nodes, for example, each waits for five messages, but only four of those need to contain the same value.':
       checkedBy('an example of the definition'),
   },
   'lottery.4': {
@@ -108,7 +108,7 @@ export const PREDICATES = {
           .every(
             ({ to, events }) => chainTo(end, events[0].subject).length <= chainOf(end, to).length,
           ),
-    'Any blocks that it leaves behind are stale: they no longer count.': (end) =>
+    'The blocks on the branch that it abandons are stale: they no longer count.': (end) =>
       end.record.nodes.every((miner) =>
         pairs(headsOf(end, miner).map(({ subject }) => subject)).every(
           ([before, after]) =>
@@ -201,7 +201,7 @@ export const PREDICATES = {
           end.sent({ from: node, kind: 'RequestVote', departed: tick }).length >= 4
         );
       },
-    'Three of the five nodes are enough for a majority, so they can elect a leader even if the others have crashed.':
+    'Three of the five nodes are enough for a majority, so a leader can be elected even if the other two have crashed.':
       ({ record, field }) =>
         record.correct.some((node) => field(node, 'role') === 'leader' && field(node, 'term') > 1),
   },

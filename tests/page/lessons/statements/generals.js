@@ -150,9 +150,9 @@ const shareVector = (n, m, traitors) => (pick) => {
 export const GENERALS = [
   {
     says: [
-      'With one traitor among four generals, the loyal ones then have the same vector',
+      'As a result, the loyal generals have the same vector even if one of the four generals is a traitor',
       'If they have the same vector, they have the same plan',
-      'To stop Dan from splitting them, the generals add a second round of messages, in which each general passes on what the others have reported',
+      'To defend against Dan’s lies, the generals add a second round of messages, in which each general passes on what the others have reported',
       'Bea also passes on what she heard, so all three loyal generals have the same three reports about Dan and compute the same entry',
       'The entry for a loyal general is always that general’s true observation',
       'Each general passes on the others’ observations, so that all loyal generals compute the traitor’s entry from the same reports',
@@ -167,7 +167,7 @@ export const GENERALS = [
       'Agreement: All loyal generals have the same vector, and therefore the same plan',
       'Validity: The entry for a loyal general is that general’s true observation',
       'Termination: Every loyal general decides after m + 1 rounds',
-      'There are t traitors and at least 2t + m + 1 generals, where t is at most m',
+      'The number of traitors, t, is at most m, and there are at least 2t + m + 1 generals',
       'Every message that is sent arrives, and the receiver knows who sent it',
       'A general can also detect a missing message',
     ),
@@ -182,7 +182,7 @@ export const GENERALS = [
   {
     says: about(
       'about-om-all',
-      'The traitors’ entries count too, so the plan may differ from what most loyal generals observed',
+      'However, the plan also depends on the traitors’ entries, so it may differ from what most loyal generals observed',
     ),
     examples: [
       ['om-all&n=4&t=1&strategy=retreat&inputs=attack,attack,retreat,attack', 'decision of 0 is r'],

@@ -271,7 +271,7 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-neighbours',
-      'Suppose there are two values, and no faults, noise or coin tosses',
+      'Suppose there are only two values, and the run has no faults, noise or coin tosses',
       'If all nodes vote at the same time and count all their neighbours, the values eventually stop changing or alternate between two states',
       'Every message arrives within one round',
     ),
@@ -307,7 +307,8 @@ export const NEIGHBOURS = [
   {
     says: about(
       'about-neighbours',
-      'On a large complete graph with two values and no faults or noise, a clear majority almost always wins within O(log n) rounds, both with 2-choices (Cooper et al.) and with 3-majority (Becchetti et al.)',
+      'Suppose the graph is large and complete, there are only two values, and the run has no faults or noise',
+      'A clear majority then almost always wins within O(log n) rounds, both with 2-choices (Cooper et al.) and with 3-majority (Becchetti et al.)',
     ),
     source: 'Cooper, Elsässer and Radzik (2014); Becchetti and others (2014)',
     always: clearMajorityWinsFast('complete'),

@@ -210,7 +210,7 @@ export const PAYMENTS = [
     says: about(
       'about-lottery',
       'This model leaves out Bitcoin’s difficulty adjustment, Merkle trees, transaction outputs and fees',
-      'The miner of the next block is chosen first, at random or by you, and only then does Bivouac search for a matching nonce',
+      'Bivouac first draws the winner of each block (unless you choose the winner) and only then searches for a valid nonce',
     ),
     source: `${NAKAMOTO}, sections 4, 6, 7 and 9, for what is left out`,
   },
@@ -423,7 +423,7 @@ export const PAYMENTS = [
       'If the attacker has a tenth, six confirmations reduce the risk to less than one in a thousand',
       'The table in Nakamoto’s paper is an approximation and can understate the risk: for 30 % of the hash power and 10 confirmations, it gives 4.2 %, but the exact result is 6.5 % (Rosenfeld)',
       'Rosenfeld gives the attacker a head start of one block, as Bivouac does by default',
-      'Nakamoto instead counts a tie as a win for the attacker, which has the same effect',
+      'Nakamoto instead counts a tie as a win for the attacker, which has the same effect as that head start',
     ),
     source: `${NAKAMOTO}, section 11; ${ROSENFELD}, table 1`,
     always() {

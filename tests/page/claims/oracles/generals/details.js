@@ -157,7 +157,7 @@ const reason = [
       ),
   ),
   aboutGeneral(
-    'As a traitor, it does not have to [act on this|follow the algorithm], and it may tell the others something different.',
+    'As a traitor, it does not have to [act on this, and it may tell the others something different|follow the algorithm and may lie to the other generals].',
     ({ run, tick, node }) => run.isByzantine(tick, node),
   ),
   aboutGeneral(

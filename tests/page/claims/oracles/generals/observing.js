@@ -105,7 +105,7 @@ const story = [
     'Every general has observed the enemy.',
     ({ run }) => run.inputs.length === run.nodes.length,
   ),
-  sentence('Will the loyal ones agree on what each has seen?', ({ tick }) => tick === 0),
+  sentence('Will the loyal ones agree on who saw what?', ({ tick }) => tick === 0),
   sentence('Round 1: the generals tell each other what they have observed.', (context) =>
     beginsRound(context, 1),
   ),
@@ -129,7 +129,7 @@ const story = [
           (remark === ', too late') === (lie.outcome === 'late'),
       ),
   ),
-  sentence('{node} ended with the vector {vector}.', (context, node, vector) => {
+  sentence('{node} computed the vector {vector}.', (context, node, vector) => {
     context.node = node;
     return (
       isLabelled(context, depthOf(context.run) + 1) &&
@@ -147,27 +147,27 @@ const story = [
     );
   }),
   sentence(
-    'The loyal generals ended with {number} different vectors.',
+    'The loyal generals computed {number} different vectors.',
     (context, count) => count === new Set(correctVectors(context).map(String)).size,
   ),
   sentence(
-    '{number} of {number} loyal general[s|] ended with a vector.',
+    '{number} of {number} loyal general[s|] completed a vector.',
     (context, count, all) =>
       count === correctVectors(context).length && all === context.run.correct.length,
   ),
-  aboutPlan('Most of the entries say {value}, so that is [its|their] plan.', true),
+  aboutPlan('Most of the entries say {value}, so that is the [general’s|generals’] plan.', true),
   aboutPlan(
-    'No value has a majority in this vector, so [the|their] plan is the default: {value}.',
+    'No value has a majority in this vector, so [the|the generals’] plan is the default: {value}.',
     false,
   ),
   sentence(
     'The loyal generals have different vectors.',
     (context) => !areEqual(loyalVectors(context).values()),
   ),
-  sentence('A vector has the wrong entry for a loyal general.', hasWrongEntry),
+  sentence('At least one vector misreports what a loyal general observed.', hasWrongEntry),
   sentence(
-    'The entry for {node} is {value} in {node}’s vector, but {value} in {node}’s.',
-    (context, ...[about, one, first, other, last]) =>
+    'In {node}’s vector, the entry for {node} is {value}, but in {node}’s it is {value}.',
+    (context, ...[first, about, one, last, other]) =>
       one !== other &&
       loyalVectors(context).get(first)?.[about] === one &&
       loyalVectors(context).get(last)?.[about] === other,
@@ -226,7 +226,7 @@ const definitions = [
           ),
   ),
   sentence(
-    'In this run, every general is a traitor or has crashed, or no loyal general has decided.',
+    'In this run, either no loyal general has decided or all loyal generals have crashed.',
     (context) => correctVectors(context).length === 0,
   ),
   sentence(
@@ -265,15 +265,15 @@ const details = [
   ),
   aboutPlan('plan: {value}[,|]'),
   sentence(
-    'Its entry for each other general is what that general has told it.',
+    'To fill in the entry for another general, it uses the value that the other general sent.',
     ({ run }) => depthOf(run) === 0,
   ),
   sentence(
-    'Its entry for each other general is the majority value among the reports about that general, or {value} if there is no majority.',
+    'To fill in the entry for another general, it takes the majority of the reports about that general. If there is no majority, it uses {value}.',
     ({ run }, value) => depthOf(run) === 1 && value === defaultOf(run),
   ),
   sentence(
-    'Its entry for each other general is found by majority votes on the reports about that general, level by level. If a vote has no majority, its result is {value}.',
+    'To fill in the entry for another general, it takes the majority of the reports about that general, level by level. Wherever there is no majority, it uses {value}.',
     ({ run }, value) => depthOf(run) > 1 && value === defaultOf(run),
   ),
   sentence('Vectors of the loyal generals', (context) => {
@@ -329,10 +329,10 @@ const stage = [
     if (entry) entry.isTaken = true;
   }),
   sentence(
-    'Flags show {the observation, then the plan|the observation}.',
+    'Flags show {observations, and later plans|observations}.',
     ({ run }, text) => text.includes('plan') === hasPlans(run),
   ),
-  sentence('Press a traitor’s report to change it.', ({ run, tick, followed }) =>
+  sentence('Choose a traitor’s report to change it.', ({ run, tick, followed }) =>
     run.messages.some(
       ({ from, to, ended }) => to === followed && ended <= tick && run.everChosen.includes(from),
     ),
@@ -342,7 +342,7 @@ const stage = [
     const n = run.nodes.length;
     const note =
       `This run has ${n} general${n === 1 ? '' : 's'}, but the table of reports can only be ` +
-      'shown for 3 to 10 generals. The verdicts, the Story and Details still cover the whole run.';
+      'shown for 3 to 10 generals. The verdicts and the Story and Details tabs are still available.';
     expect(looksOf(take(moment.pictures.stage, /./)).join(' '), note);
     expect(moment.spokenTable?.summary, note, 'the note for screen readers');
   }),

@@ -312,7 +312,7 @@ const rounds = [
       const isAnnounced = story
         .slice(0, i + 1)
         .some((one) => one.text.startsWith(`Round ${round}`) || one.text === OVERLAP);
-      if (round > 1 && !/decided|ended with/.test(text)) expect(isAnnounced, true, text);
+      if (round > 1 && !/decided|computed the vector/.test(text)) expect(isAnnounced, true, text);
     });
   }),
   fact('the Story says at most once that the rounds overlap', ({ story }, _, expect) =>
@@ -366,7 +366,7 @@ const end = [
   ),
   sentence('The commander has crashed.', ({ run, tick }) => run.isCrashed(tick, COMMANDER)),
   sentence(
-    'Every [lieutenant|general] was a traitor or crashed.',
+    'Every [lieutenant|general] was a traitor or had crashed.',
     ({ run }) => correctLieutenants(run).length === 0,
   ),
   sentence(

@@ -132,5 +132,5 @@ const OBSERVING_WORDS = {
   ],
   /** @param {number} id */
   claim: (id) => `what General ${id} claims to have observed`,
-  decisionEntry: () => /ended with the vector/,
+  decisionEntry: () => /computed the vector/,
 };

@@ -25,11 +25,14 @@ export const oracles = [
       });
     },
   ),
-  sentence('These correct nodes are missing payment {number}: {ids}.', (context, number, ids) => {
-    const { run, tick } = context;
-    const lacking = run.correct.filter((node) => !versionsAt(run, tick, [node])[number - 1][0]);
-    return areIds(ids, lacking);
-  }),
+  sentence(
+    'Payment {number} is missing from these correct nodes: {ids}.',
+    (context, number, ids) => {
+      const { run, tick } = context;
+      const lacking = run.correct.filter((node) => !versionsAt(run, tick, [node])[number - 1][0]);
+      return areIds(ids, lacking);
+    },
+  ),
   sentence('The correct nodes hold different versions of payment {number}.', (context, number) => {
     context.payment = number - 1;
     return new Set(versionsAt(context.run, context.tick, context.run.correct)[number - 1]).size > 1;

@@ -100,7 +100,7 @@ const chain = [
     },
   ),
   ofNode(
-    '[It only relays blocks, because another member of its pool mines on its behalf.|leaves the mining to its pool[,|]]',
+    '[Another member of its pool mines on its behalf, so it only relays blocks.|leaves the mining to its pool[,|]]',
     ({ lottery, tick, node }) => lottery.pool(tick).indexOf(node) > 0,
   ),
 ];

@@ -107,7 +107,7 @@ const start = [
       lottery.blocks.slice(1).every((one) => lottery.choiceOf(one) || !lottery.isWon(one)),
   ),
   claim(
-    'The attacker {tries to spend a coin twice|withholds blocks to make other blocks stale}.',
+    'The attacker {tries to spend a coin twice|withholds blocks to make its rivals’ blocks stale}.',
     ({ run }, aim) =>
       attackersAtStart(run).length > 0 &&
       run.settings.strategy === (aim.startsWith('tries') ? 'private' : 'selfish'),
@@ -126,12 +126,12 @@ const start = [
   }),
   claim('It controls {node}.', ({ run }, node) => areNodes([node], attackersAtStart(run))),
   claim('{nodes} are attackers.', ({ run }, nodes) => areNodes(nodes, attackersAtStart(run))),
-  claim(
-    'It controls a pool of {nodes}, in which {node} mines on behalf of all members.',
-    ({ lottery }, nodes, node) => areNodes(nodes, lottery.pool(0)) && lottery.pool(0)[0] === node,
+  claim('It controls {nodes}, which form a pool.', ({ lottery }, nodes) =>
+    areNodes(nodes, lottery.pool(0)),
   ),
+  claim('{node} mines for the whole pool.', ({ lottery }, node) => lottery.pool(0)[0] === node),
   claim(
-    'The attacker has {percent} of the hash power[ and {tries to spend a coin twice|withholds blocks to make other blocks stale}|].',
+    'The attacker has {percent} of the hash power[ and {tries to spend a coin twice|withholds blocks to make its rivals’ blocks stale}|].',
     ({ run }, share, aim) =>
       isAttackersShare(run, share) &&
       (!aim || run.settings.strategy === (aim.startsWith('tries') ? 'private' : 'selfish')),
@@ -180,7 +180,7 @@ const blocks = [
       hasJustWon(context, node, block) && context.lottery.isSecret(context.tick, block),
   ),
   claim(
-    '{node} got a head start [of one secret block, {block}|of {number} secret blocks].',
+    '{node} got a head start [of one secret block (block {block})|of {number} secret blocks].',
     ({ lottery, tick }, node, block, count = 1) => {
       const given = lottery.blocks.filter((one) => one.miner === node && !lottery.isWon(one));
       return (
@@ -298,23 +298,23 @@ const merchant = [
   ),
   dispute(
     `In the correct miners’ longest chain, ${PAYMENT} goes to somebody other than the merchant.` +
-      '[ The merchant has not seen this double spend in its own chain.|]',
+      '[ The merchant’s own chain does not show this double spend.|]',
     (versions, isUnpaid) => !isUnpaid && versions.every((version) => version === 'b'),
   ),
   dispute(
-    `The merchant receives ${PAYMENT} in its own chain, but not in the correct miners’ longest chain.`,
+    `The merchant’s chain shows ${PAYMENT} as received, but the correct miners’ longest chain does not.`,
     (versions, isUnpaid) => !isUnpaid && !versions.includes('a'),
   ),
   dispute(
-    `The merchant receives ${PAYMENT} in the correct miners’ longest chain, but not in its own chain.`,
+    `The correct miners’ longest chain shows ${PAYMENT} as received, but the merchant’s chain does not.`,
     (versions, isUnpaid) => isUnpaid && versions.every((version) => version === 'a'),
   ),
   dispute(
-    `The correct miners’ longest chains disagree on whether the merchant receives ${PAYMENT}.`,
+    `The correct miners’ longest chains differ: only some of them show ${PAYMENT} as received.`,
     (versions) => versions.includes('a') && versions.some((version) => version !== 'a'),
   ),
   claim(
-    'The merchant shipped nothing for {number} payment[s|], because its chain shows that the money went to somebody else.[ That is not a violation.|]',
+    'The merchant shipped no goods for {number} payment[s|], because it saw that the money went to somebody else.[ A lost sale is not a violation.|]',
     ({ run, lottery }, count) =>
       lottery.payments.filter((id) => lottery.isDiverted(run.end, id)).length === count,
   ),
@@ -437,16 +437,19 @@ const end = [
     ({ lottery, tick }, count) =>
       lottery.blocks.filter((block) => lottery.isSecret(tick, block)).length === count,
   ),
-  claim('Not all correct nodes follow the attacker’s chain.', ({ run, lottery }) => {
-    const [attacker] = lottery.pool(run.end);
-    const own = [lottery.tip, lottery.head]
-      .flatMap((endOf) => endOf(run.end, attacker).chain)
-      .filter(({ miner }) => miner === attacker);
-    return (
-      run.report.limit?.code === 'race' &&
-      own.some((block) => run.correct.some((node) => !isIn(block, lottery.head(run.end, node))))
-    );
-  }),
+  claim(
+    'The attacker still has blocks that at least one correct node has not adopted.',
+    ({ run, lottery }) => {
+      const [attacker] = lottery.pool(run.end);
+      const own = [lottery.tip, lottery.head]
+        .flatMap((endOf) => endOf(run.end, attacker).chain)
+        .filter(({ miner }) => miner === attacker);
+      return (
+        run.report.limit?.code === 'race' &&
+        own.some((block) => run.correct.some((node) => !isIn(block, lottery.head(run.end, node))))
+      );
+    },
+  ),
   claim(
     'The run ends at {number} ms.',
     ({ run, tick }, ms) =>

@@ -82,14 +82,14 @@ const reasons = [
   }),
   aboutTurn('In round {number},', isInRound),
   aboutTurn(
-    '[noise makes it adopt a random value instead of counting votes.|when noise gave it a random value.|noise: a random value]',
+    '[it is affected by noise, so it ignores the votes and adopts a random value.|when it adopted a random value because of noise.|noise: a random value]',
     ({ isNoise }) => isNoise,
   ),
   fact('Details say if noise replaced the turn that they explain', (moment, run, expect) => {
     const explained = isWithoutMessages(run) ? lastChange : lastTurn;
     for (const { view, node, text } of hasNoise(run) ? moment.passages : []) {
       const turn = view === 'details' && node !== undefined && explained(run, moment.tick, node);
-      if (turn) expect(/ noise /.test(text), turn.isNoise, text);
+      if (turn) expect(/ noise[,.]/.test(text), turn.isNoise, text);
     }
   }),
   aboutTurn(

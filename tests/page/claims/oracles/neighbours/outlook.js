@@ -18,7 +18,7 @@ const haveAgreed = (run) => new Set(valuesAt(run, run.end, run.correct)).size ==
 
 export const oracles = [
   sentence(
-    'Because of noise, a node has a {percent} chance of adopting a random value on each turn.',
+    'This run has noise: on each turn, a node has a {percent} chance of adopting a random value.',
     ({ run }, chance) => chance === Number(run.settings.noise),
   ),
   sentence(

@@ -174,7 +174,7 @@ export const oracles = [
     (context, ...said) => isLieReported(context, said),
   ),
   sentence(
-    'The same happens {number} more time[s|] with the same sender and receiver.',
+    'This happens {number} more time[s|] with the same sender and receiver.',
     ({ run, event }, count) => {
       const alike = run
         .all(event.kind)

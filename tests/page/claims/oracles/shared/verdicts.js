@@ -29,7 +29,7 @@ export const UNSEEN_DOUBLE_SPEND = 'The merchant has seen no double spend';
  */
 export const PLAIN_VIOLATIONS = {
   agreement: /lieutenants made different decisions|have different vectors/,
-  validity: /did not follow the loyal|A vector is wrong/,
+  validity: /did not follow the loyal|one vector misreports/,
   convergence: /still disagree|never agree|hold different versions/,
   no_double_spend: /merchant was cheated/,
 };
