@@ -91,8 +91,8 @@ worksheet-unknown = There is no blank called “{ $name }”. These blanks exist
     node: { $allowed }.
 worksheet-unfit = The blank “{ $name }” does not fit this scenario. It requires { $needs }
 worksheet-needs =
-    .votes = a loyal lieutenant in OM(1) or OM(2). The run must use the recursive rule and have at
-        most 10 generals and no named values. Every message must arrive, and no lie may be random. A
+    .votes = a loyal lieutenant in OM(1) or OM(2). The run must use the recursive rule, with at most
+        10 generals. The scenario must not set “values”. Every message must arrive, and no lie may be random. A
         branch exists only in OM(2), for each of the other lieutenants.
     .cost = a run of OM(m) with a commander and no named values. Every message must be sent and must
         arrive.

@@ -211,9 +211,10 @@ impl AssignmentCase {
 }
 
 /// Whether an assignment must not set `key` in its `model`, because the key would replace the
-/// algorithm, the program or the scenario's format.
+/// algorithm, the program, the program's constants or the scenario's format.
 fn is_reserved(registry: &'static Registry, key: &str) -> bool {
-    key == "alg" || key == "z" || matches!(registry.params.role(key), Some(Role::Text | Role::Code))
+    matches!(key, "alg" | "constants" | "z")
+        || matches!(registry.params.role(key), Some(Role::Text | Role::Code))
 }
 
 /// The keys that an assignment's `model` may set, to be listed in the error about an unknown key.

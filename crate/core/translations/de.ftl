@@ -251,7 +251,7 @@ core-allowed =
         stehen: { $values }
     .one_value_each = { $count } Werte, einen für jeden Knoten
     .values_up_to = Werte von a bis { $last }
-    .numbers = eine kommagetrennte Liste von Zahlen von 0 bis { $max }
+    .numbers = eine kommagetrennte Liste ganzer Zahlen von 0 bis { $max }
     .one_each = { $count } Einträge von { $first } bis { $last }, einen für jeden Knoten
     .points = eine x- und eine y-Koordinate für jeden der { $count } Knoten, in einem Netz mit
         höchstens { $max } Knoten
@@ -505,7 +505,8 @@ core-help =
         nicht geändert hat. Mit „stop=agreed“ geht der Lauf noch so viele Runden weiter, nachdem
         sich alle korrekten Knoten geeinigt haben.
     .rounds = Die maximale Anzahl der Runden. Danach endet der Lauf, auch wenn sich die Knoten nicht
-        entschieden haben.
+        entschieden haben. Für ein Python-Programm gilt diese Grenze nur, wenn es end_round
+        definiert oder stop=agreed verwendet.
     .strategy = Was fehlerhafte Knoten den anderen sagen.
     .graph = Die Topologie des Netzes. Sie legt fest, welche Knoten verbunden sind.
     .p = Die Wahrscheinlichkeit, dass zwei beliebige Knoten verbunden sind. In einem

@@ -458,6 +458,7 @@ fn a_mistake_in_an_assignment_is_named_with_its_line() {
             "9: model: “trustd” is not allowed. Use one of the following: trusted",
         ),
         ("f=1", "f=1 py=x", "9: model: “py=x” is not allowed"),
+        ("f=1", "f=1 constants=T:5", "9: model: “constants=T:5” is not allowed"),
         ("f=1", "f=1 faulty=0", "9: faulty: “0” is not allowed"),
         ("points = 3", "points = 3\nschedule = 'drop-0-to-1-msg-1'", "9: schedule: “drop-0"),
         ("runs = 20", "model = 'channels=bad'", "4: channels: “bad” is not allowed"),

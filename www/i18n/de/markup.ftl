@@ -10,7 +10,7 @@ markup-worlds = Läufe nebeneinander
 markup-lesson = Lektion
 markup-needs = Bivouac braucht JavaScript, WebAssembly und Web Worker, um seine Läufe zu berechnen.
 markup-too-old = Dieser Browser ist zu alt für Bivouac. Bitte verwende mindestens Safari 17,
-    Firefox 125 oder Chrome oder Edge 114.
+    Firefox 125, Chrome 114 oder Edge 114.
 markup-start-failed = Bivouac konnte wegen dieses Fehlers nicht starten:
 markup-loading = Wird geladen…
 markup-load-failed = Ein Download ist fehlgeschlagen. Deine Arbeit bleibt erhalten. Wenn ein neuer

@@ -9,8 +9,8 @@ markup-panel = Details
 markup-worlds = Runs side by side
 markup-lesson = Lesson
 markup-needs = Bivouac needs JavaScript, WebAssembly and web workers to compute its runs.
-markup-too-old = This browser is too old for Bivouac. Please use at least Safari 17, Firefox 125, or
-    Chrome or Edge 114.
+markup-too-old = This browser is too old for Bivouac. Please use Safari 17, Firefox 125,
+    Chrome 114, Edge 114 or a later version.
 markup-start-failed = Bivouac could not start because of this error:
 markup-loading = Loading…
 markup-load-failed = A download failed. Your work has been kept. If trying again does not help,
