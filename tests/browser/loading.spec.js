@@ -113,6 +113,15 @@ test('a link to a program asks for the scripts of its editor before the core has
   await request;
 });
 
+test('a link to a chart asks for the full core before the chart’s scripts have arrived', async ({
+  page,
+}) => {
+  const cores = coresOf(page);
+  await page.route(/assets\/runs-.*\.js$/, () => {});
+  await page.goto(`./?view=many-runs#${FOUR}`, { waitUntil: 'commit' });
+  await expect.poll(() => cores).toEqual(['small', 'full']);
+});
+
 test('a lesson says that it loads, and fetches the full core after its first picture', async ({
   page,
 }) => {

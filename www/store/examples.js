@@ -3,10 +3,11 @@
 // text with the key `example-<name>`. The examples appear in the same order as these keys in the
 // English file.
 
+import { group } from 'd3-array';
 import { inEnglish, tIfDefined, translationKeySuffixes, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
 import { memoizeLast } from '../trace/memoize.js';
-import { isSameRunScenario, withParams } from '../trace/scenario.js';
+import { runKey, withParams } from '../trace/scenario.js';
 
 /**
  * Where the header lists an algorithm. Within a group, lower positions come first. If `example`
@@ -41,10 +42,10 @@ export const EXAMPLES = translationKeySuffixes('example-').flatMap((name) =>
   })),
 );
 
+const EXAMPLES_BY_RUN = group(EXAMPLES, ({ text }) => runKey(text));
+
 /**
  * Finds the example that produces the same run as a scenario.
  * @type {(scenario: string) => Example | undefined}
  */
-export const findExample = memoizeLast((scenario) =>
-  EXAMPLES.find(({ text }) => isSameRunScenario(text, scenario)),
-);
+export const findExample = memoizeLast((scenario) => EXAMPLES_BY_RUN.get(runKey(scenario))?.[0]);
