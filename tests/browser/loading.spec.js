@@ -204,7 +204,7 @@ test('from generals to Many runs, to Raft and back, while the network fails in b
   await page.goto(`./#${FOUR}`);
   await page.locator('[data-fonts]').waitFor();
 
-  await fail(/\.js$/);
+  await fail(/\.(js|wasm)$/);
   await page.locator('#tab-many-runs').click();
   await retry.waitFor();
   await page.unrouteAll();
