@@ -7,6 +7,16 @@ const ROUNDS = 5;
 const WORK = [
   { what: 'Open 13 generals with OM(4)', address: '#v=2&alg=om&n=13&t=4', end: '[data-digest]' },
   {
+    what: 'Open 100 generals with SM(10), where ten lieutenants lie',
+    address: '#v=2&alg=sm&n=100&t=10',
+    end: '[data-digest]',
+  },
+  {
+    what: 'Open 100 generals with SM(10), where the commander lies too',
+    address: '#v=2&alg=sm&n=100&faulty=0,1,2,3,4,5,6,7,8,9&strategy=equivocate',
+    end: '[data-digest]',
+  },
+  {
     what: 'Open a lottery of 30 miners',
     address: '#v=2&alg=lottery&n=30&blocks=50',
     end: '[data-digest]',

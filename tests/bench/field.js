@@ -11,7 +11,7 @@ import { measurePage } from './support/sites.js';
 
 /** With this seed, the runs of both sizes have more than a thousand rounds. */
 const GRID = 'v=2&alg=neighbours&tie=random&seed=3';
-const WATCHED_MS = 8000;
+const WATCHED_MS = 3000;
 
 /**
  * @param {Page} page

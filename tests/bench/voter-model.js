@@ -42,13 +42,6 @@ const timeWith = (update) => () => {
 const [random, inPlace] = await race(timeWith('random'), timeWith('in_place'));
 add({
   table: 'ratios',
-  what: 'A random turn of the voter model, against one of `in_place`',
+  what: 'A random turn of the voter model, against one of `in_place` (processor time)',
   ratio: random / inPlace,
-});
-
-const large = VOTE.replace(`n=${NODES}`, 'n=10000').replace('sync', 'random');
-add({
-  table: 'ratios',
-  what: 'The share of 20 runs with random turns in which 10,000 nodes agree within 50,000 rounds',
-  ratio: sweep(`${large}&rounds=50000`, 20, 2).column('convergence_held') / 20,
 });

@@ -1,6 +1,7 @@
 // Writes docs/speed.md, and the picture at its top, from the rows that the benches left:
 // node tests/bench/support/page.js ROWS FOLDER
 
+import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, loadavg } from 'node:os';
@@ -79,6 +80,61 @@ ${bars.join('\n')}
 `;
 }
 
+const SLOW = 'First visit at 1.6 Mbit/s and 150 ms for each request';
+/**
+ * The figures of the browser that the guide publishes, by the `what` of their rows, each with a label
+ * and its method. The other rows serve to compare two versions.
+ * @type {Record<string, [label: string, method: string]>}
+ */
+const PUBLISHED = {
+  'First visit with a link, until the stage is drawn': [
+    'Open a link to seven generals',
+    'first visit',
+  ],
+  [`${SLOW}: a link to the generals`]: ['The same on a slow connection', 'slow visit'],
+  [`${SLOW}: embed.html`]: [
+    'The same with `embed.html`, which loads everything at once',
+    'slow visit',
+  ],
+  [`${SLOW}: a link to Raft`]: ['Open a link to Raft on a slow connection', 'slow visit'],
+  'Open 13 generals with OM(4)': [
+    'Open 13 generals with OM(4), which send 108,384 messages',
+    'link',
+  ],
+  'From the link of a grid of 100 by 100 to its first picture': [
+    'Open a vote on a grid of 10,000 nodes',
+    'link',
+  ],
+  'From the link of a network of 1,000 nodes to its first picture': [
+    'Open an edge list of 1,000 nodes and 4,000 edges',
+    'link',
+  ],
+  'Open Many runs of the lottery': [
+    'Finish the default chart of a double spend in *Many runs*',
+    'link',
+  ],
+  'From a control to its run, median of the examples of up to 25 nodes': [
+    'Change a setting, in the examples with up to 25 nodes',
+    'click',
+  ],
+  'Seek in a run of a million events, from the click to the frame, p95': [
+    'Seek in a run of a million events, p95',
+    'click',
+  ],
+  'A frame of a grid of 100 by 100, p95': ['Animate a grid of 10,000 nodes, p95', 'frame'],
+  'A frame with 2,000 messengers of generals, p95': [
+    'Animate 2,000 messengers at once, p95',
+    'frame',
+  ],
+};
+
+const published = Object.entries(PUBLISHED).map(([what, [label, method]]) => {
+  const row = waits.find((it) => it.what === what);
+  assert.ok(row, `no bench has measured "${what}"`);
+  const { ms, goal } = row;
+  return [label, method, time(ms), goal ? `${time(goal)}${ms > goal ? ', **missed**' : ''}` : ''];
+});
+
 const page = `# Speed
 
 This page shows how long runs, sweeps and checks take, so that you can estimate what is feasible. \`cargo xtask bench\` measures all
@@ -89,7 +145,7 @@ because on our shared virtual machine they can vary by a factor of two.
 
 ![How many times faster or slower Bivouac is than each tool of the table below](pictures/speed.svg)
 
-Each tool runs on a single thread, and the scale of the chart is logarithmic. Builds of CPython can differ in speed by a factor of 1.5,
+Each tool runs on a single thread, in turns with Bivouac. The scale of the chart is logarithmic. Builds of CPython can differ in speed by a factor of 1.5,
 so treat smaller differences as a tie.
 
 | work | against | Bivouac | the other | Bivouac is |
@@ -101,7 +157,7 @@ The other tools usually do less work than Bivouac, so keep these differences in 
 * **OM(4)** is run with 12 generals and 4 traitors. The other tools and Bivouac's [sweeps](sweeps.md) only compute the decisions, whereas
   a run with a trace also simulates and records every message.
 * **Blocks and lotteries** in the other tools only pass messages on. Bivouac also maintains each node's chain and checks the properties,
-  so the plain loop is a lower bound.
+  so the plain loop shows only the least time that such a simulation could take.
 * **Handlers** are the same Python programs in both tools. Bivouac also counts their steps and memory, and simulates the network.
 * **Votes** in the other tools are written for one rule, while Bivouac supports all its rules and graphs.
 
@@ -131,11 +187,18 @@ ${lines(
   )
   .join('\n')}
 
-This table shows by what factor a run grows if one size is multiplied by ten. Its work is the number of messages, or of turns in 3-majority.
+The next table shows what happens if you multiply one size by ten. Each of the last four columns gives the factor by which that quantity
+grows. *Work* is the number of messages, except that it counts turns in 3-majority, and functions in the last row.
 
 | size | from | work | time of \`run\` | time in \`sweep\` | memory |
 |---|--:|--:|--:|--:|--:|
 ${lines(tenfold.map(({ what, size, work, run, sweep, memory }) => [what, short(size), ...[work, run, sweep, memory].map((it) => short(it, 2))]))}
+
+In some rows, time grows faster than the work:
+
+* **Sweeps of OM(m)** compute the decisions directly for up to 64 generals, but simulate every message for more.
+* **Random graphs** of up to 10,000 nodes draw a random number for every pair of nodes.
+* **Large votes, gossip and Ben-Or** probably slow down because their data no longer fits into the processor's caches.
 
 ## The checker
 
@@ -147,24 +210,29 @@ ${lines(checks.map(({ program, rate }) => [`\`${program}\``, short(rate, 2)]))}
 
 ## In the browser
 
-These times were measured in Chromium without a graphics card, with the site served from the same machine. We aim to draw 60 frames per
-second, to respond to a click within 100 ms, and to finish longer tasks within a second.
+We aim to draw 60 frames per second, to respond to a click within 100 ms, and to open a run within a second. These times were measured in
+Chromium without a graphics card, in a window of 1440 by 900 pixels, with the site served from the same machine.
 
-| what | measured | goal | |
-|---|--:|--:|---|
-${lines(
-  waits.map(({ what, ms, goal }) => [
-    what,
-    time(ms),
-    ...(goal ? [time(goal), ms <= goal ? 'met' : '**missed**'] : ['', '']),
-  ]),
-)}
+| task | method | time | goal |
+|---|---|--:|--:|
+${lines(published)}
+
+| method | what is timed |
+|---|---|
+| first visit | A new browser with an empty cache opens the link, until it has drawn the run. |
+| slow visit | The same, but the server sends only 1.6 Mbit/s, compressed with gzip, and delays each request by 150 ms. |
+| link | A running browser opens the link in a new tab with an empty cache, until the run or the whole chart is shown. |
+| click | The time from a click until the result has been drawn. |
+| frame | The time between two frames during playback. It is always a multiple of 16.7 ms, because the display sets the pace. |
 
 ## Threads, WebAssembly and programs
 
+This table shows how many times as long a sweep takes if you run it in another way. The two ways take turns, and we compare their elapsed
+times unless the row says otherwise. The browser's time includes loading the page, and Python's time excludes importing the package.
+
 | what | ratio |
 |---|--:|
-${lines(ratios.map(({ what, ratio }) => [what, short(ratio)]))}
+${lines(ratios.map(({ what, ratio }) => [what, short(ratio, 2)]))}
 
 ## The machine
 

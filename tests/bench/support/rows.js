@@ -38,12 +38,12 @@ export const median = (numbers) => quantile(numbers, 0.5);
  * Measures several things in turns, so that other programs on the machine slow all of them.
  * @template T
  * @param {(() => T | Promise<T>)[]} ways
- * @param {number} rounds
+ * @param {number} rounds  unless the variable BENCH_ROUNDS sets another number
  * @returns {Promise<T[][]>} for each way, the result of each round
  */
 export async function inTurns(ways, rounds) {
   const results = ways.map(() => /** @type {T[]} */ ([]));
-  for (let round = 0; round < rounds; round++) {
+  for (let round = 0; round < Number(process.env.BENCH_ROUNDS ?? rounds); round++) {
     for (const [index, way] of ways.entries()) results[index].push(await way());
   }
   return results;
@@ -51,7 +51,7 @@ export async function inTurns(ways, rounds) {
 
 /**
  * The median time of each way, in turns.
- * @param {(() => number)[]} ways
+ * @param {(() => number | Promise<number>)[]} ways
  */
 export const race = async (...ways) => (await inTurns(ways, 5)).map(median);
 

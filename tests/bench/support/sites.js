@@ -1,10 +1,10 @@
 // Measures the built site. If AGAINST names the folder of another built site, both take turns, and
-// the ratio of their times is printed.
+// the ratio of their median times is printed with the quartiles of each.
 
 import { resolve } from 'node:path';
 import { serve } from '../../browser/support/site.js';
 import { inBrowser, newPage } from './browser.js';
-import { add, inTurns, median } from './rows.js';
+import { add, inTurns, median, quantile } from './rows.js';
 
 /** @import { Browser, Page } from '@playwright/test' */
 
@@ -13,6 +13,10 @@ export const FOLDERS = [
   resolve(import.meta.dirname, '../../../dist'),
   ...(AGAINST ? [resolve(AGAINST)] : []),
 ];
+
+/** @param {number[]} times */
+const quartiles = (times) =>
+  `${[0.25, 0.75].map((share) => quantile(times, share).toFixed(1)).join(' to ')} ms`;
 
 /**
  * @param {{ what: string, goal?: number }[]} rows
@@ -27,10 +31,11 @@ export async function measure(rows, visit, rounds, host = serve) {
     Promise.all(sites.map((site) => site.close())),
   );
   for (const [index, row] of rows.entries()) {
-    const [ms, other] = visits.map((times) => median(times.map((time) => time[index])));
-    add({ table: 'page', ...row, ms });
-    if (AGAINST)
-      console.log(`  ${(ms / other).toFixed(2)} of ${other.toFixed(1)} ms in ${AGAINST}`);
+    const [ours, theirs] = visits.map((times) => times.map((time) => time[index]));
+    add({ table: 'page', ...row, ms: median(ours) });
+    if (!AGAINST) continue;
+    const ratio = (median(ours) / median(theirs)).toFixed(2);
+    console.log(`  ${ratio} times as long: ${quartiles(ours)}, against ${quartiles(theirs)}`);
   }
 }
 
