@@ -1,5 +1,6 @@
 // How fast sweeps are with two threads, in the page, from Python, and with an algorithm in Python.
 
+import assert from 'node:assert/strict';
 import { dirname } from 'node:path';
 import { serve } from '../browser/support/site.js';
 import { inBrowser, newPage } from './support/browser.js';
@@ -44,6 +45,13 @@ await inBrowser(async (browser) => {
   async function inPage() {
     const page = await newPage(browser);
     await page.goto(link);
+    // A chart from a link asks before it takes more than ten seconds.
+    await page.locator('[data-sweep=asking], [data-sweep=done]').waitFor();
+    await page.evaluate(() => {
+      /** @type {HTMLElement | null} */ (
+        document.querySelector('[data-sweep=asking] button')
+      )?.click();
+    });
     const time = await page.waitForFunction(
       () => document.querySelector('[data-sweep=done]') && performance.now(),
     );

@@ -145,8 +145,8 @@ because on our shared virtual machine they can vary by a factor of two.
 
 ![How many times faster or slower Bivouac is than each tool of the table below](pictures/speed.svg)
 
-Each tool runs on a single thread, in turns with Bivouac. The scale of the chart is logarithmic. Builds of CPython can differ in speed by a factor of 1.5,
-so treat smaller differences as a tie.
+Each tool runs on a single thread, in turns with Bivouac. The scale of the chart is logarithmic. Builds of CPython can differ in
+speed by a factor of 1.5, so treat smaller differences as a tie.
 
 | work | against | Bivouac | the other | Bivouac is |
 |---|---|--:|--:|--:|
@@ -210,8 +210,8 @@ ${lines(checks.map(({ program, rate }) => [`\`${program}\``, short(rate, 2)]))}
 
 ## In the browser
 
-We aim to draw 60 frames per second, to respond to a click within 100 ms, and to open a run within a second. These times were measured in
-Chromium without a graphics card, in a window of 1440 by 900 pixels, with the site served from the same machine.
+These times were measured in Chromium without a graphics card, in a window of 1440 by 900 pixels, with the site served from the same
+machine. We aim to draw 60 frames per second and to respond to a click within 100 ms. For some links, we also aim to show the run within a second.
 
 | task | method | time | goal |
 |---|---|--:|--:|
