@@ -6,6 +6,7 @@ Each column has a single type, so that the tables can be saved as Parquet.
 import ast
 import io
 import json
+from functools import cache
 
 import pandas
 
@@ -17,9 +18,10 @@ def trace(scenario):
     ids = dict.fromkeys(["node", "peer", "message", "cause"], "Int64")
     texts = ["message_kind", "value", "fields", "held", "path", "subject", "parent"]
     events = _read_csv(scenario, "csv", ids | dict.fromkeys(texts, "string"))
+    # A trace repeats a few texts many times, so parse each of them only once.
     for column in ("value", "held"):
-        events[column] = _column([parse_value(name) for name in events[column]])
-    fields = [json.loads(text) for text in events.fields.fillna("{}")]
+        events[column] = _column(list(map(cache(parse_value), events[column].tolist())))
+    fields = list(map(cache(json.loads), events.fields.fillna("{}").tolist()))
     return _with_fields(events, fields, "message_")
 
 
@@ -51,6 +53,8 @@ def parse_value(name):
     """Converts the name of a value, a letter or a Python literal, to the value itself."""
     if not isinstance(name, str):
         return None
+    if len(name) == 1 and name.isalpha():
+        return name
     try:
         return ast.literal_eval(name)
     except (ValueError, SyntaxError):
