@@ -373,12 +373,12 @@ test('an axis says which value is wrong, or that its setting has no effect', () 
   const problems = (...keys) =>
     planOf('v=2&alg=neighbours&n=9', { keys }).axes.map(({ problem }) => problem);
   assert.match(problems('loss=0,2,0.5')[0], /^The value 2 cannot be used\. loss/);
-  assert.match(problems('tie=own,coin')[0], /^The runs for coin .*first, own/);
+  assert.match(problems('tie=own,coin')[0], /^The value coin .*first, own/);
   assert.match(problems('p=0.1..0.5:0.1')[0], /no effect without .*graph=random/);
   assert.match(problems('nosie=0,0.1')[0], /Did you mean noise/);
   // Eight liars are too many only among four nodes.
   assert.deepEqual(problems('n=4,9', 't=1,8'), ['', '']);
-  assert.match(problems('n=4,9', 't=1,10')[1], /^The runs for 10 /);
+  assert.match(problems('n=4,9', 't=1,10')[1], /^The value 10 /);
 });
 
 test('a heat map shows a property against two counts, and other charts have curves', () => {

@@ -66,7 +66,7 @@ fn every_input_that_is_not_unicode_text_is_refused_with_its_cause() {
         let line = text.lines().position(|it| it.contains('ä')).expect("an umlaut") + 1;
         let windows_1252 = text.chars().map(|it| it as u8).collect();
         for (bytes, cause) in [
-            (windows_1252, &*format!("Line {line} is not valid UTF-8, so the file probably has")),
+            (windows_1252, &*format!("Line {line} is not valid UTF-8, so the file probably uses")),
             (b"PK\x03\x04\x14\0\x06\0\xff".to_vec(), "not plain text"),
             (format!("{{\\rtf1\\ansi {text}}}").into(), "not plain text"),
         ] {
@@ -218,7 +218,7 @@ fn names_that_look_the_same_are_one_node_and_similar_ones_get_a_notice() {
     for (composed, decomposed) in [("Zoë", "Zoe\u{308}"), ("한", "\u{1112}\u{1161}\u{11ab}")] {
         let plain = network_of(&folder, &list(composed, composed));
         assert_eq!(network_of(&folder, &list(composed, decomposed)), plain);
-        assert!(!plain.1.contains("almost"), "{}", plain.1);
+        assert!(!plain.1.contains("differ only slightly"), "{}", plain.1);
     }
     for (one, other) in [
         ("Ann", "ann"),
@@ -230,7 +230,7 @@ fn names_that_look_the_same_are_one_node_and_similar_ones_get_a_notice() {
     ] {
         let (_, notice) = network_of(&folder, &list(one, other));
         assert!(notice.contains("4 nodes"), "{notice}");
-        assert!(notice.contains(&format!("“{one}” and “{other}”, are almost")), "{notice}");
+        assert!(notice.contains(&format!("“{one}” and “{other}”, differ only")), "{notice}");
     }
 }
 

@@ -294,7 +294,7 @@ test('a saved figure follows the selection and the form, but an exam figure does
   const matrix = { stage: { form: 'matrix' } };
   const focused = await figureWith(selecting(2), true);
   assert.deepEqual(messagesIn(focused), messagesFor(scenario, 2));
-  assert.ok(focused.some(({ text }) => text?.endsWith('the decision of General 2.')));
+  assert.ok(focused.some(({ text }) => text?.endsWith('General 2’s decision are shown.')));
   assert.equal(formIn(await figureWith(matrix, true)), 'matrix');
   for (const state of [selecting(2), matrix])
     assert.deepEqual(messagesIn(await figureWith(state, false)), range(25));
