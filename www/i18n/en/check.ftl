@@ -3,8 +3,8 @@
 check-find = Find a run that fails
 check-others =
     { $count ->
-        [0] The search first tried runs without faulty nodes and found no failure, so it made one
-            node faulty.
+        [0] The search began with runs without faulty nodes and found no failure, so it tried
+            again with one faulty node.
        *[other] The search found no failure with the same faulty nodes as in your run, so it tried
             making other nodes faulty.
     }
