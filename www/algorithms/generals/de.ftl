@@ -40,8 +40,8 @@ generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit d
     gleich bleibt.
 generals-check-others =
     { $count ->
-        [0] In Läufen ohne Verräter hat die Suche keine Verletzung gefunden. Deshalb hat sie einen
-            Verräter hinzugenommen.
+        [0] In Läufen ohne Verräter hat die Suche keine Verletzung gefunden. Deshalb hat sie es
+            mit einem Verräter versucht.
        *[other] Mit denselben Verrätern wie in deinem Lauf ließ sich keine Verletzung finden. Deshalb
             hat die Suche andere Generäle zu Verrätern gemacht.
     }

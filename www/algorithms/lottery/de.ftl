@@ -93,8 +93,8 @@ exam-forks = Welche Blöcke sind verwaist?
         welchem Zweig jeder Miner folgt. Wähle einen anderen Zeitpunkt.
 lottery-check-others =
     { $count ->
-        [0] In Läufen ohne Angreifer hat die Suche keine Verletzung gefunden. Deshalb hat sie einen
-            Angreifer hinzugenommen.
+        [0] In Läufen ohne Angreifer hat die Suche keine Verletzung gefunden. Deshalb hat sie es
+            mit einem Angreifer versucht.
        *[other] Mit denselben Angreifern wie in deinem Lauf ließ sich keine Verletzung finden.
             Deshalb hat die Suche andere Miner zu Angreifern gemacht.
     }

@@ -4,7 +4,7 @@ check-find = Fehlschlag suchen
 check-others =
     { $count ->
         [0] Die Suche hat zuerst Läufe ohne fehlerhafte Knoten ausprobiert, aber keiner schlug fehl.
-            Deshalb hat sie einen Knoten fehlerhaft gemacht.
+            Deshalb hat sie es mit einem fehlerhaften Knoten versucht.
        *[other] Mit denselben fehlerhaften Knoten wie in deinem Lauf schlug kein Lauf fehl. Deshalb
             hat die Suche andere Knoten fehlerhaft gemacht.
     }
