@@ -66,5 +66,7 @@ test('a number of an author is read if it is unambiguous, and is reported otherw
     ['6.72E+03', '6720'],
   ])
     assert.equal(Object(lessonWith(text).steps[1].task).authorAnswer, answer, text);
-  assert.throws(() => lessonWith('3,609'), { message: /^9: .*“3,609” for answer could mean 3609 or 3\.609/ });
+  assert.throws(() => lessonWith('3,609'), {
+    message: /^9: .*“3,609” for answer could mean 3609 or 3\.609/,
+  });
 });
