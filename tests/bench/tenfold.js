@@ -94,7 +94,7 @@ for (const [what, size, scenarioOf, workOf] of SIZES) {
       };
     };
   });
-  const [small, large] = await inTurns(ways, 5);
+  const [small, large] = await inTurns(ways, 9);
   /** @param {'work' | 'sweep' | 'run' | 'memory'} key */
   const factor = (key) => median(large.map((it) => it[key])) / median(small.map((it) => it[key]));
   add({
