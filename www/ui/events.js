@@ -47,12 +47,14 @@ export function readEvent({ trace, index }, event) {
   const messageCell = (/** @type {'value' | 'held' | 'about'} */ column) =>
     message === null ? null : readCell(messages[column], message);
   const deviates = message !== null && index.deviates(message);
+  const kind = eventKind(trace, event);
   // For a lie, take the value from the message, because the schedule may alter the message after
-  // its send event was recorded.
-  const value = (deviates ? null : readCell(events.value, event)) ?? messageCell('value');
+  // its send event was recorded. Each such change keeps its own value.
+  const usesFinalValue = deviates && kind !== 'alter';
+  const value = (usesFinalValue ? null : readCell(events.value, event)) ?? messageCell('value');
   return {
     id: event,
-    kind: eventKind(trace, event),
+    kind,
     tick: events.time[event],
     node: events.node[event],
     peer: readCell(events.peer, event),

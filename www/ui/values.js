@@ -109,6 +109,9 @@ export function countValues(header, values) {
     .filter(({ count }) => count > 0);
 }
 
+/** The counts of more values than this do not fit in a headline. */
+export const HEADLINE_VALUES_MAX = 3;
+
 /**
  * Lists how often each value occurs, such as "A ×3 · B ×2", with markup for `coloredText`.
  * @param {Header} header

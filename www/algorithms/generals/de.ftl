@@ -593,6 +593,11 @@ story-vote =
         [true] {" "}({ story-vote.tie })
        *[false] {""}
     } und entschied sich daher für { $value }.
+    .many-values =
+        { CAPITALIZE($node) } fand { $isTie ->
+            [true] keine
+           *[false] eine
+        } Mehrheit und entschied sich daher für { $value }. Er zählte { $counts }.
     .tie =
         { $hasNames ->
             [true] keine Mehrheit

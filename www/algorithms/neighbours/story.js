@@ -5,7 +5,7 @@ import { percentText } from '../../store/controls.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { runningHonestNodes, valueChanges } from '../../trace/votes.js';
 import { joinSentences } from '../../ui/events.js';
-import { countsText } from '../../ui/values.js';
+import { countsText, HEADLINE_VALUES_MAX } from '../../ui/values.js';
 import {
   agreementText,
   decisionEntries,
@@ -28,8 +28,6 @@ import { countFinishedRounds } from './turns.js';
  * plus the last.
  */
 const REPORTED_CHANGES = [1, 2, 3, 10, 100, 1000];
-/** The counts of more values than this do not fit in a headline. */
-const HEADLINE_VALUES_MAX = 3;
 
 /** The Story of a majority vote or of Ben-Or. */
 export const story = defineStory((run) => {
@@ -104,7 +102,7 @@ export function status(run, tick) {
   if (nodes.length === 0) return '';
   // If all vote at once, they keep the values of the previous round until the current one ends.
   const isSync = run.trace.header.turn_ticks === undefined;
-  if (isSync) args.round = countFinishedRounds(run, tick);
+  if (isSync && tick > 0) args.round = countFinishedRounds(run, tick);
   if (args.size > HEADLINE_VALUES_MAX) args.counts = t('story-values', args);
   return tFor(run.trace.header, 'story-votes', { ...args, isSync });
 }

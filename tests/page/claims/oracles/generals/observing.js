@@ -205,6 +205,10 @@ const story = [
   }),
 ];
 
+/** @type {(run: RunRecord) => number[]} */
+const neverCrashing = (run) =>
+  run.correct.filter((id) => !run.all('crash').some(({ node }) => node === id));
+
 /** A green or a red badge must be true by its own definition. */
 const definitions = [
   sentence('Any two loyal generals that decide have the same vector.', (context) =>
@@ -217,22 +221,17 @@ const definitions = [
     (context) =>
       context.verdict === 'violated'
         ? hasWrongEntry(context)
-        : haveObservations(
-            context.run,
-            correctVectors(context),
-            context.run.correct.filter(
-              (id) => !context.run.all('crash').some(({ node }) => node === id),
-            ),
-          ),
+        : haveObservations(context.run, correctVectors(context), neverCrashing(context.run)),
   ),
   sentence(
     'In this run, either no loyal general has decided or all loyal generals have crashed.',
-    (context) => correctVectors(context).length === 0,
+    (context) => correctVectors(context).length === 0 || neverCrashing(context.run).length === 0,
   ),
   sentence(
     'Every loyal general completes its vector, unless it crashes permanently.',
-    (context) =>
-      context.verdict !== 'held' || correctVectors(context).length === context.run.correct.length,
+    ({ run, tick, verdict }) =>
+      verdict !== 'held' ||
+      run.correct.every((id) => decisionOf(run, run.isCrashed(tick, id) ? run.end : tick, id)),
   ),
 ];
 

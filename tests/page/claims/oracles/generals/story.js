@@ -273,6 +273,13 @@ const rounds = [
       isCountedDecision(context, node, Boolean(tie), value),
   ),
   sentence(
+    '{node} found [a|{no}] majority, so it decided {decision}.',
+    (context, node, tie, value) => isCountedDecision(context, node, Boolean(tie), value),
+  ),
+  sentence('It counted {counts}.', ({ run, tick, node = -1 }, counts) =>
+    areCounts(counts, reportsOf(run, tick, node).votes),
+  ),
+  sentence(
     '{number} of {number} loyal lieutenant[s|] [has|have] decided.',
     ({ run, tick }, count, all) => {
       const loyal = loyalLieutenants(run, tick);

@@ -267,9 +267,9 @@ function read(run) {
      * that publishes adds its blocks one by one, but in a single step.
      */
     switches: run.all('reorganise').map(({ tick, row, node, subject, cause }) => {
-      const added = run.at(tick, 'head').filter((one) => one.node === node && one.row > row);
-      const last = added.findLast((one) => one.cause === cause);
-      const [old, next] = [headBefore(row, node), block(last?.subject ?? subject)];
+      const step = run.at(tick, 'head').filter((one) => one.node === node && one.cause === cause);
+      const old = headBefore(Math.min(row, step[0]?.row ?? row), node);
+      const next = block(step.findLast((one) => one.row > row)?.subject ?? subject);
       return { tick, node, old, next, depth: old.height - forkOf(old, next).height };
     }),
   };
