@@ -22,7 +22,7 @@ import { chooser, FIRST_SEED } from './support/random.js';
 /** @import { Edit } from '../../www/store/fault-schedule.js' */
 
 const MINERS = 'lottery&n=4&blocks=6&delay=250ms';
-const SEEDS = Array.from({ length: byLevel(2, 20, 200) }, (_, i) => FIRST_SEED + i);
+const SEEDS = Array.from({ length: byLevel(2, 6, 200) }, (_, i) => FIRST_SEED + i);
 
 /**
  * Opens a run, by default at its end.

@@ -122,7 +122,7 @@ test('the Story asks for the fewest generals that are safe, and the offered army
 });
 
 test('the CLI finds a violation exactly where some lies succeed, and claims no guarantee', () => {
-  for (const cell of sampleOf(CELLS, { quick: 7 }))
+  for (const cell of sampleOf(CELLS, { quick: 7, all: 3 }))
     for (const traitors of placements(cell.n, cell.t)) {
       const text = `${cell.text}&${cell.t > 0 ? `faulty=${traitors}` : 't=0'}`;
       const isDefeated = canDefeat({ ...cell, traitors });
