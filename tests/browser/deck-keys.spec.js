@@ -83,10 +83,25 @@ test('S opens the speaker view from a run, and the view follows a run and a less
   }
 });
 
+/**
+ * Runs in the deck and in its frames, and counts in the deck the keys that the frames have handled.
+ * Messages keep their order, so a key is counted after the frame's request to turn the slide.
+ */
+function countHandledKeys() {
+  const report = () => setTimeout(() => parent.postMessage('key:handled', '*'));
+  window.handledKeys = 0;
+  if (parent !== window) addEventListener('keydown', report, { capture: true });
+  addEventListener('message', ({ data }) => {
+    if (data === 'PageDown') report();
+    if (data === 'key:handled') window.handledKeys += 1;
+  });
+}
+
 for (const { file, slides } of IS_LONG ? DECKS : [])
   for (const key of ['ArrowRight', 'PageDown'])
     test(`${key} alone gives ${file} in full screen, with the speaker view`, async ({ page }) => {
       test.setTimeout(900_000);
+      await page.addInitScript(countHandledKeys);
       await page.goto(`./${file}`);
       await page.locator('.reveal.ready').waitFor();
       const { speaker } = await openSpeakerView(page);
@@ -98,9 +113,12 @@ for (const { file, slides } of IS_LONG ? DECKS : [])
         if (fragment) await hasStarted(page.frameLocator(FRAME));
         const { keyboard } = i % 3 === 2 ? speaker : page;
         const press = async () => {
-          const number = await slideNumber(page);
-          if (number === i) await keyboard.press(key);
-          return number;
+          const before = await page.evaluate('handledKeys');
+          await keyboard.press(key);
+          await page.waitForFunction(
+            fragment ? `handledKeys > ${before}` : `Reveal.getIndices().h > ${i}`,
+          );
+          return slideNumber(page);
         };
         await expect.poll(press, { message: title, intervals: [400], timeout: 0 }).not.toBe(i);
         expect(await slideNumber(page), title).toBe(i + 1);
