@@ -383,7 +383,7 @@ test('a completion that is lost at the last moment is never reported as sent', a
   await second.lesson.owner().page().close();
 });
 
-for (const status of byLevel([303], [303, 403], [302, 303, 401, 403, 404]))
+for (const status of byLevel([303], [303], [302, 303, 401, 403, 404]))
   test(`after the login has expired (${status}), the student is told to log in, and loses nothing`, async ({
     page,
   }) => {
