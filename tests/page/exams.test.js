@@ -80,6 +80,8 @@ function gradeVote({ run, question, solution }) {
         letterOf(run, heldValue(roundEndTick(round), id)),
         `node ${id}, round ${round}`,
       );
+  // If every node is stubborn, the solution has nothing to add.
+  if (correctNodes.length === 0) return;
   const worked = rows.map((row) => correctNodes.map((id) => row[id]).join(''));
   const printed = voteTable(solution).map((row) => correctNodes.map((id) => row[id]).join(''));
   const mayStop = (/** @type {string} */ row, /** @type {number} */ round) =>
