@@ -84,8 +84,8 @@ test('S opens the speaker view from a run, and the view follows a run and a less
 });
 
 /**
- * Runs in the deck and in its frames, and counts in the deck the keys that the frames have handled.
- * Messages keep their order, so a key is counted after the frame's request to turn the slide.
+ * Makes each frame tell the deck when it has handled a key, and the deck count these reports.
+ * Messages arrive in order, so the deck gets any request to turn the slide before the report.
  */
 function countHandledKeys() {
   const report = () => setTimeout(() => parent.postMessage('key:handled', '*'));

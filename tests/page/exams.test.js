@@ -80,7 +80,7 @@ function gradeVote({ run, question, solution }) {
         letterOf(run, heldValue(roundEndTick(round), id)),
         `node ${id}, round ${round}`,
       );
-  // If every node is stubborn, the solution has nothing to add.
+  // If every node is stubborn, no value can change, so there is nothing to compare.
   if (correctNodes.length === 0) return;
   const worked = rows.map((row) => correctNodes.map((id) => row[id]).join(''));
   const printed = voteTable(solution).map((row) => correctNodes.map((id) => row[id]).join(''));

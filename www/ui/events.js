@@ -49,7 +49,7 @@ export function readEvent({ trace, index }, event) {
   const deviates = message !== null && index.deviates(message);
   const kind = eventKind(trace, event);
   // For a lie, take the value from the message, because the schedule may alter the message after
-  // its send event was recorded. Each such change keeps its own value.
+  // its send event was recorded. An `alter` event shows the value that it set.
   const usesFinalValue = deviates && kind !== 'alter';
   const value = (usesFinalValue ? null : readCell(events.value, event)) ?? messageCell('value');
   return {
