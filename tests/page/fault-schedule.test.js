@@ -206,6 +206,20 @@ test('a toggle first says another value, then steps through every value and sile
   }
 });
 
+test('a toggle has an effect on a message that was changed on its way', () => {
+  for (const [text, node, value] of [
+    [SEVEN, 5, 'a'],
+    [VOTES, 6, 'c'],
+  ]) {
+    const original = at(text, 0);
+    const first = ({ run }) => faultyMessageGroups(run, node)[0].messages[0];
+    const { id, target } = first(original);
+    const altered = at(addFault(original, { kind: 'alter', message: id, value }).text, 0);
+    for (const edit of [cycleLies(altered, node, [target]), flipLie(altered, id)])
+      assert.notEqual(first(at(edit.text, 0)).says, first(altered).says, edit.text);
+  }
+});
+
 test('from round 3 on a lie names its path, and it stays when a fault is added earlier', () => {
   const now = at(SEVEN, 0);
   const group = faultyMessageGroups(now.run, 5).find(({ path }) => path.join() === '0,1,5');

@@ -411,20 +411,33 @@ export const lieEntry = (header, target, value) =>
   value === null ? `drop-${target}` : `alter-${target}-says-${scheduleValueCode(header, value)}`;
 
 /**
+ * Returns the texts of the schedule entries that do not decide what some messages say. This leaves
+ * out their lies, and any entry that alters one on its way, which would override a new lie.
+ * @param {Pick<RunAtPlayhead, 'run' | 'parsed'>} moment
+ * @param {FaultyMessage[]} messages
+ */
+function entriesWithoutLies({ run, parsed }, messages) {
+  const decides = (/** @type {ParsedEntry} */ { lie, kind, target }) =>
+    lie
+      ? messages.some((message) => message.target === target)
+      : kind === 'alter' && messages.some(({ id }) => messageScheduleName(run, id) === target);
+  return entryTexts(parsed.schedule.filter((entry) => !decides(entry)));
+}
+
+/**
  * Sets what a Byzantine node says in some of its messages.
- * @param {Pick<RunAtPlayhead, 'run' | 'scenario'>} moment
+ * @param {Omit<RunAtPlayhead, 'now'>} moment
  * @param {number} node
  * @param {string[]} targets the names of those messages in the schedule
  * @param {string | null} value the name of the value that the node says, or null if it stays silent
  * @returns {EditedRun}
  */
-export function setLies({ run, scenario }, node, targets, value) {
-  const others = (run.report.schedule ?? []).filter(
-    ({ lie }) => !targets.includes(lie?.target ?? ''),
-  );
+export function setLies({ run, scenario, parsed }, node, targets, value) {
+  const messages = faultyMessages(run, node).filter(({ target }) => targets.includes(target));
+  const others = entriesWithoutLies({ run, parsed }, messages);
   const lies = targets.map((target) => lieEntry(run.trace.header, target, value));
   return {
-    text: withParams(scenario, { schedule: [...entryTexts(others), ...lies] }),
+    text: withParams(scenario, { schedule: [...others, ...lies] }),
     edit: { kind: 'say', node, tick: 0 },
   };
 }
@@ -447,20 +460,15 @@ export const nextLie = ({ header, messages }, message) =>
 export function flipLie({ run, scenario, parsed }, message) {
   const { header, messages } = run.trace;
   const node = messages.from[message];
-  const listed = faultyMessageGroups(run, node).flatMap((group) => group.messages);
-  const target = listed.find(({ id }) => id === message)?.target;
-  if (!target) return null;
+  const listed = faultyMessages(run, node).find(({ id }) => id === message);
+  if (!listed) return null;
   const next = nextLie(run.trace, message);
   const value = String(valueName(header, next));
-  // An entry that alters the message on its way would override the lie, so it is removed too.
-  const name = messageScheduleName(run, message);
-  const others = parsed.schedule.filter(
-    (entry) => entry.lie?.target !== target && !(entry.kind === 'alter' && entry.target === name),
-  );
+  const others = entriesWithoutLies({ run, parsed }, [listed]);
   const needsEntry = parsed.values.strategy !== 'honest' || next !== messages.held[message];
-  const lies = needsEntry ? [lieEntry(header, target, value)] : [];
+  const lies = needsEntry ? [lieEntry(header, listed.target, value)] : [];
   return {
-    text: withParams(scenario, { schedule: [...entryTexts(others), ...lies] }),
+    text: withParams(scenario, { schedule: [...others, ...lies] }),
     edit: { kind: 'alter', node, peer: messages.to[message], value, tick: 0 },
   };
 }
@@ -535,3 +543,11 @@ export function faultyMessageGroups({ trace, index, report }, node) {
     (group) => group.phase,
   );
 }
+
+/**
+ * Returns the messages of all groups of `faultyMessageGroups`.
+ * @param {Run} run
+ * @param {number} node
+ */
+export const faultyMessages = (run, node) =>
+  faultyMessageGroups(run, node).flatMap(({ messages }) => messages);

@@ -5,7 +5,7 @@
 import { group, sum } from 'd3-array';
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../i18n/index.js';
-import { faultyMessageGroups, setLies } from '../store/fault-schedule.js';
+import { faultyMessageGroups, faultyMessages, setLies } from '../store/fault-schedule.js';
 import { messagesCarryValues } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
 import { valueNames } from '../trace/votes.js';
@@ -96,8 +96,9 @@ export function lieToggles(run, legend, { messages }, toggle) {
  * @param {string[]} targets the names of the messages in the schedule
  */
 export function cycleLies(moment, node, targets) {
-  const all = faultyMessageGroups(moment.run, node).flatMap(({ messages }) => messages);
-  const messages = all.filter(({ target }) => targets.includes(target));
+  const messages = faultyMessages(moment.run, node).filter(({ target }) =>
+    targets.includes(target),
+  );
   if (messages.length === 0) return null;
   const isChosen = messages.every((line) => line.isChosen);
   const choices = [...sendableValues(moment), ...(isChosen ? [null] : [])];

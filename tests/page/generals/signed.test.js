@@ -7,6 +7,7 @@ import { eventsByKind } from '../../../www/trace/events-by-kind.js';
 import { eventText } from '../../../www/ui/events.js';
 import { availableFigures } from '../../../www/views/figures.js';
 import { marksOf } from '../claims/observe.js';
+import { parse } from '../support/core.js';
 import { troublesOf } from '../support/placed.js';
 import { slowTest } from '../support/slow-test.js';
 import { load, storeAt } from '../support/store.js';
@@ -55,7 +56,8 @@ test('the toggles follow the chains that exist, and a chosen lie returns with it
   let scenario = 'v=2&alg=sm&n=4&faulty=0,3&strategy=honest';
   /** @type {(target: string, value: string) => string[]} General 3's new toggles of round 3 */
   function choose(target, value) {
-    scenario = setLies({ run: load(scenario), scenario }, parseInt(target), [target], value).text;
+    const moment = { run: load(scenario), scenario, parsed: parse(scenario).parsed };
+    scenario = setLies(moment, parseInt(target), [target], value).text;
     return faultyMessageGroups(load(scenario), 3)
       .flatMap(({ round, messages }) => (round === 3 ? messages : []))
       .map((line) => `${line.target} ${line.says}`);
