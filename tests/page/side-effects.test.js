@@ -87,6 +87,8 @@ const STEPS = {
     return ['graph'];
   },
   async search(page) {
+    // The page then offers no search.
+    if (page.state().ui?.search?.isPointless?.(page.parsed())) return [];
     const experiment = () =>
       /** @type {const} */ ([page.parsed().faulty, page.parsed().m, page.parsed().values.power]);
     const before = experiment();
@@ -212,6 +214,9 @@ test('a change leaves alone what was useless before it, and names what it has ma
   for (const [keys, name, choice, kept, notice] of [
     ['neighbours&n=9&p=0.2&colour=red', 'tie', 'own', 'p=0.2&colour=red', ''],
     ['neighbours&n=9&rule=two_thirds', 'asked', 'three-majority', '', 'Votes needed'],
+    ['om&n=4&t=1&messengers=each', 'commander', 'none', 't=1', 'Messengers'],
+    ['lottery&n=3&t=1&strategy=selfish&power=0.3', 'draw', 'manual', 't=1', 'Hash power'],
+    ['lottery&n=3&t=1&strategy=selfish&power=0.3', 'attacker', 'none', 'n=3', ''],
     [
       'lottery&n=3&t=1&strategy=selfish&gamma=0.5&blocks=9',
       'attacker',

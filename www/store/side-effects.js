@@ -53,9 +53,10 @@ function changedKeys(ui, { before, after, touched, history }) {
     .filter(({ name }) => oldNames.includes(name))
     .flatMap(({ name, otherKeys = [] }) => [name, ...otherKeys]);
   const skippedKeys = [...UNCOMPARED_KEYS, ...LIST_KEYS, ...controlKeys, ...touched];
-  // `power` can also be one number, which belongs to the attacker.
+  // `power` can also be one number, which belongs to the attacker and is expected to go with it.
+  const hasLostAttacker = !isNaN(+oldParams.power) && after.faulty.length === 0;
   const isRemovedList = (/** @type {string} */ key) =>
-    LIST_KEYS.includes(key) && isNaN(+oldParams[key]) && !newParams[key];
+    LIST_KEYS.includes(key) && !newParams[key] && !(key === 'power' && hasLostAttacker);
   const keys = Object.keys({ ...oldParams, ...newParams })
     .filter((key) => before.values[key] !== after.values[key])
     .filter((key) => isRemovedList(key) || !skippedKeys.includes(key));
