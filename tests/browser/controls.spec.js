@@ -1,6 +1,7 @@
 // The header, the controls above the stage, and the examples. tests/page/controls.test.js tries
 // many more sequences of changes.
 
+import { sampleOf } from '../page/support/level.js';
 import { expect, test } from './support/test.js';
 import { addressHas, openAlgorithm, openExample } from './support/header.js';
 
@@ -48,7 +49,7 @@ async function moveTo(field, end) {
   return field.press('Enter');
 }
 
-for (const algorithm of BUILT_IN) {
+for (const algorithm of sampleOf(BUILT_IN, { quick: 2, all: 2 })) {
   test(`each end of each control of ${algorithm} gives a run without an error`, async ({
     page,
   }) => {

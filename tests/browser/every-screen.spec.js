@@ -33,7 +33,7 @@ const SCREENS = {
   projector: PROJECTOR,
 };
 /** The screens and languages that are tried below the long level. */
-const USUAL_SCREENS = /^(phone|laptop, en|Moodle frame of 367 px, de|projector, en)/;
+const USUAL_SCREENS = /^(phone, de|laptop, en|Moodle frame of 367 px, de|projector, en)/;
 /** @type {Record<string, string>} */
 const SUBJECT_BY_VIEW = {
   stage: '.stage-canvas',

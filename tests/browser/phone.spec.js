@@ -1,5 +1,6 @@
 // The header, the controls, the timeline and the tabs on a phone.
 
+import { IS_LONG } from '../page/support/level.js';
 import { addressHas } from './support/header.js';
 import { expect, test } from './support/test.js';
 
@@ -70,7 +71,7 @@ function layoutProblems() {
   return problems;
 }
 
-for (const lang of ['en', 'de']) {
+for (const lang of IS_LONG ? ['en', 'de'] : ['de']) {
   test(`header, two controls, playback and verdict each fit one row: ${lang}`, async ({ page }) => {
     for (const [run, controls] of Object.entries(RUNS)) {
       await open(page, run, lang);

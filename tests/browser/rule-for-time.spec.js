@@ -1,6 +1,7 @@
 // The one rule for time: after any change, the run plays from the moment at which the change takes
 // effect. The test finds the controls and actions on the page, so a new one cannot be forgotten.
 
+import { sampleOf } from '../page/support/level.js';
 import { expect, test } from './support/test.js';
 
 /** @import { Locator, Page } from '@playwright/test' */
@@ -63,7 +64,7 @@ async function move(control) {
   return (await button.count()) ? button.click() : control.locator('input').press('ArrowRight');
 }
 
-for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
+for (const [name, { text, node, tick }] of sampleOf(Object.entries(RUNS), { quick: 3, all: 3 })) {
   test(`every control and action of ${name} follows the rule for time`, async ({ page }) => {
     const track = page.locator('.track');
     let visits = 0;

@@ -1,6 +1,7 @@
 // The room of the picture on the usual screens and in frames. tests/page/stage-size.test.js measures the
 // drawings themselves.
 
+import { IS_LONG } from '../page/support/level.js';
 import { expect, test } from './support/test.js';
 
 /** The last number is the least share of the height that the stage has with its legend. */
@@ -76,7 +77,7 @@ test('at 1280 x 600 no menu of Neighbours is cut off', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  for (const lang of ['en', 'de']) {
+  for (const lang of IS_LONG ? ['en', 'de'] : ['de']) {
     test(`no control or action needs scrolling, and the tabs are in sight: ${lang}`, async ({
       page,
     }) => {

@@ -13,6 +13,7 @@ import { call, parse } from './support/core.js';
 import { byLevel, IS_QUICK } from './support/level.js';
 import { chooser } from './support/random.js';
 import { storeAt } from './support/store.js';
+import { slowTest } from './support/slow-test.js';
 
 /** @import { Store } from '../../www/store/store.js' */
 /** @import { Mark } from './claims/observe.js' */
@@ -80,7 +81,7 @@ function* randomMoments() {
   }
 }
 
-test('no figure has an instruction, and without answers none has an answer', async () => {
+slowTest('no figure has an instruction, and without answers none has an answer', async () => {
   const seen = new Set();
   for (const { store, where } of randomMoments()) {
     for (const hasAnswers of [true, false]) {

@@ -18,6 +18,7 @@ import { lessonPage } from './support/lesson-page.js';
 import { byLevel } from './support/level.js';
 import { troublesOf } from './support/placed.js';
 import { chooser, FIRST_SEED } from './support/random.js';
+import { slowTest } from './support/slow-test.js';
 
 /** @import { Edit } from '../../www/store/fault-schedule.js' */
 
@@ -334,21 +335,24 @@ test('during the quick replay, an action and its undoing mean what they mean at 
     }
 });
 
-test('at the end of a lottery, a split or a crash keeps all blocks and continues the run', async () => {
-  for (const keys of ['', '&t=1&strategy=selfish', '&t=1&strategy=private', '&until=3s'])
-    for (const act of [ACTIONS.split, ACTIONS.crash]) {
-      const page = await open(MINERS + keys);
-      const blocks = () =>
-        recordOf(page.state().scenario)
-          .all('mine')
-          .map(({ node, tick }) => [node, tick]);
-      const [before, end] = [blocks(), page.state().ticks];
-      await act(page);
-      const { scenario, now, ticks } = page.state();
-      assert.ok(end <= now && now < ticks, scenario);
-      assert.deepEqual(blocks().slice(0, before.length), before, scenario);
-    }
-});
+slowTest(
+  'at the end of a lottery, a split or a crash keeps all blocks and continues the run',
+  async () => {
+    for (const keys of ['', '&t=1&strategy=selfish', '&t=1&strategy=private', '&until=3s'])
+      for (const act of [ACTIONS.split, ACTIONS.crash]) {
+        const page = await open(MINERS + keys);
+        const blocks = () =>
+          recordOf(page.state().scenario)
+            .all('mine')
+            .map(({ node, tick }) => [node, tick]);
+        const [before, end] = [blocks(), page.state().ticks];
+        await act(page);
+        const { scenario, now, ticks } = page.state();
+        assert.ok(end <= now && now < ticks, scenario);
+        assert.deepEqual(blocks().slice(0, before.length), before, scenario);
+      }
+  },
+);
 
 test('in a lesson, Undo takes back the moves of this step and nothing else', async () => {
   const { store, control, commands, watch } = lessonPage();

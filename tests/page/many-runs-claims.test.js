@@ -167,7 +167,7 @@ function assertTrueScale(axis) {
 for (const [alg, generate] of Object.entries(GENERATORS)) {
   if (!isInArea(alg)) continue;
   test(`the charts of ${alg} name their settings, and have true numbers and scales`, async () => {
-    const scenarios = SCENARIOS[alg] * byLevel(1 / 8, 1, 10);
+    const scenarios = SCENARIOS[alg] * byLevel(1 / 8, 1 / 2, 10);
     let checked = 0;
     for (let seed = 1; seed <= scenarios; seed++) {
       const pick = chooser(seed);

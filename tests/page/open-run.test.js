@@ -13,6 +13,7 @@ import { withParams } from '../../www/trace/scenario.js';
 import { pageWith } from './support/commands.js';
 import { parse, run } from './support/core.js';
 import { lessonAction } from './support/lesson-state.js';
+import { slowTest } from './support/slow-test.js';
 
 /** @import { Opened } from '../../www/store/state.js' */
 /** @import { Changes } from '../../www/trace/scenario.js' */
@@ -86,7 +87,7 @@ const earlierLinks = (name) =>
     .map((line) => line.split('\t'))
     .map(([digest, scenario, ...codes]) => ({ digest, scenario, codes }));
 
-test('links of earlier versions open with their digests', async () => {
+slowTest('links of earlier versions open with their digests', async () => {
   const links = earlierLinks('unchanged');
   assert.equal(links.length, 317);
   for (const { digest, scenario, codes } of links) {

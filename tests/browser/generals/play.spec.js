@@ -27,7 +27,7 @@ async function open(page, query = '') {
 const playhead = async (page) =>
   Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
 
-test('nine generals play, pause, step back, and end in the known counts @firefox', async ({
+test('nine generals play, pause, step back, and end in the known counts @main @firefox', async ({
   page,
 }) => {
   const button = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true });
@@ -90,7 +90,7 @@ test('the stage shows the messages that are in transit in the trace', async ({ p
   }
 });
 
-test('in lockstep, Page Down plays one round on the stage and in the execution graph @main', async ({
+test('in lockstep, Page Down plays one round on the stage and in the execution graph', async ({
   page,
 }) => {
   await page.goto('./?view=diagram#v=2&alg=om&n=4&t=1&m=2&messengers=lockstep&at=1ms');

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import { pack } from '../../../www/platform/packed-text.js';
 import { goal, prose, question } from '../../page/support/lesson-texts.js';
-import { byLevel } from '../../page/support/level.js';
+import { byLevel, IS_LONG } from '../../page/support/level.js';
 import { saved } from '../support/downloads.js';
 import { launch, LESSON_FRAMES } from '../support/lms.js';
 import { outOfView } from '../support/out-of-view.js';
@@ -92,7 +92,7 @@ async function goToLastTask(page, runtime, options) {
  */
 const LESSONS = {
   'a built-in lesson': ['lesson=gossip', [null, answer, null, answer]],
-  Practice: [PRACTICE, Array(7).fill(fillWorksheet)],
+  ...(IS_LONG && { Practice: [PRACTICE, Array(7).fill(fillWorksheet)] }),
   'an author’s lesson': [OWN, [answer, reachGoal, null]],
 };
 
@@ -311,7 +311,7 @@ test('in Moodle, a preview or a review changes nothing, whatever was recorded', 
 }) => {
   const files = await packageOf(page, OWN);
   for (const mode of ['browse', 'review'])
-    for (const status of ['not attempted', 'incomplete', 'completed']) {
+    for (const status of IS_LONG ? ['not attempted', 'incomplete', 'completed'] : ['incomplete']) {
       const before = { [STATUS]: status, 'cmi.core.lesson_mode': mode };
       const visit = await launch(page, files, 'moodle', { record: before });
       await answer(visit.lesson);

@@ -65,7 +65,7 @@ test('on a phone that is held sideways, the run stands beside the lesson', async
   await expect(page).toHaveURL(/three-generals\.3$/);
 });
 
-for (const screen of PHONES) {
+for (const screen of IS_LONG ? PHONES : [PHONES[0]]) {
   test(`at ${screen.width} x ${screen.height} a lesson shows one large picture at a time, with its timeline`, async ({
     page,
   }) => {
@@ -113,7 +113,9 @@ const SCROLL_SAMPLE = [
   'own-rule.3',
 ];
 
-for (const screen of [PHONES[0], { width: 360, height: 560 }, { width: 844, height: 390 }]) {
+const SCROLL_SCREENS = [{ width: 844, height: 390 }, { width: 360, height: 560 }, PHONES[0]];
+
+for (const screen of IS_LONG ? SCROLL_SCREENS : [SCROLL_SCREENS[0]]) {
   test(`at ${screen.width} x ${screen.height} a step shows that there is more, and all of it can be reached`, async ({
     page,
   }) => {

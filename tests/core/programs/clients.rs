@@ -360,7 +360,7 @@ fn results(assignment: &Assignment, program: &str) -> Vec<GradeResult> {
     assignment.cases.iter().map(result).collect()
 }
 
-/// An ordinary run of the tests has a tenth of the runs of each case.
+/// Only the long test has all runs of each case.
 #[test]
 #[ignore = "slow"]
 fn three_solutions_of_the_replicated_store_get_full_marks() {

@@ -21,9 +21,9 @@ pub(crate) fn is_long() -> bool {
     choose(false, false, true)
 }
 
-/// How many of `count` cases to try: a hundredth, a tenth or all.
+/// How many of `count` cases to try: a hundredth, a twentieth or all.
 pub(crate) fn cases(count: u32) -> u32 {
-    count.div_ceil(choose(100, 10, 1))
+    count.div_ceil(choose(100, 20, 1))
 }
 
 /// The seeds of [`cases`] of `count` random scenarios. They begin at the variable `FIRST_SEED`, which

@@ -23,6 +23,7 @@ import { STAGE_SIZES, stageOf } from '../support/gestures.js';
 import { sceneAt } from '../support/stage.js';
 import { inspect, load, storeAt, textOf } from '../support/store.js';
 import { inLesson } from '../support/lesson-state.js';
+import { slowTest } from '../support/slow-test.js';
 
 /** @import { Mark } from '../claims/observe.js' */
 /** @import { Message } from '../claims/record.js' */
@@ -235,7 +236,7 @@ test('both sides of a comparison follow the lieutenant that the user chooses', a
   }
 });
 
-test('a press on a traitor’s cell flips its own message and no other', async () => {
+slowTest('a press on a traitor’s cell flips its own message and no other', async () => {
   // For each depth, the path of the message in each cell that can be pressed.
   const direct = { 'lie-0-about-0': [0], 'lie-5-about-5': [0, 5] };
   const relayed = [1, 3, 4].map((column) => [`lie-5-about-${column}`, [0, column, 5]]);
@@ -303,7 +304,7 @@ function riderAt(run, now, { id }) {
 const horseX = (run, now, message) =>
   riderAt(run, now, message)?.horse.x ?? assert.fail(`no rider for ${message.id} at tick ${now}`);
 
-test('a rider never moves backwards', () => {
+slowTest('a rider never moves backwards', () => {
   for (const keys of [
     'n=7&m=2&messengers=lockstep',
     'n=7&m=2&messengers=own',

@@ -17,6 +17,7 @@ import { parse, sample } from '../support/core.js';
 import { sampleOf } from '../support/level.js';
 import { endingOf, load, sentenceAt } from '../support/store.js';
 import { markupOf } from '../support/template.js';
+import { slowTest } from '../support/slow-test.js';
 import { canDefeat, placements, tolerates } from './all-lies.js';
 
 const RULES = {
@@ -77,7 +78,7 @@ test('How it works and Many runs claim a guarantee exactly where no lies succeed
     }
 });
 
-test('a search without a finding gets a tick only where no lies succeed', async () => {
+slowTest('a search without a finding gets a tick only where no lies succeed', async () => {
   const page = await pageWithPrograms('v=2&alg=om&n=4');
   const report = JSON.parse(
     String(cli('check', 'om', 'n=4', '--runs', '1', '--format', 'json').stdout),
@@ -93,7 +94,7 @@ test('a search without a finding gets a tick only where no lies succeed', async 
   }
 });
 
-test('the headline and the Story deny a guarantee exactly where some lies succeed', () => {
+slowTest('the headline and the Story deny a guarantee exactly where some lies succeed', () => {
   for (const cell of CELLS)
     for (const text of scenariosOf(cell)) {
       const run = load(text);
@@ -121,22 +122,25 @@ test('the Story asks for the fewest generals that are safe, and the offered army
   }
 });
 
-test('the CLI finds a violation exactly where some lies succeed, and claims no guarantee', () => {
-  for (const cell of sampleOf(CELLS, { quick: 7, all: 3 }))
-    for (const traitors of placements(cell.n, cell.t)) {
-      const text = `${cell.text}&${cell.t > 0 ? `faulty=${traitors}` : 't=0'}`;
-      const isDefeated = canDefeat({ ...cell, traitors });
-      const check = cli('check', text, '--runs', isDefeated ? '20000' : '50', '--threads', '1');
-      assert.match(
-        String(check.stdout),
-        isDefeated ? /^A violation/ : /This is not a proof of correctness/,
-        text,
-      );
-      const report = String(cli('run', text).stdout);
-      assert.match(report, isDefeated ? /digest/ : /^agreement (?!.*violated)/m, text);
-      assert.doesNotMatch(report + check.stdout, GUARANTEE_WORDS, text);
-    }
-});
+slowTest(
+  'the CLI finds a violation exactly where some lies succeed, and claims no guarantee',
+  () => {
+    for (const cell of sampleOf(CELLS, { quick: 7, all: 3 }))
+      for (const traitors of placements(cell.n, cell.t)) {
+        const text = `${cell.text}&${cell.t > 0 ? `faulty=${traitors}` : 't=0'}`;
+        const isDefeated = canDefeat({ ...cell, traitors });
+        const check = cli('check', text, '--runs', isDefeated ? '20000' : '50', '--threads', '1');
+        assert.match(
+          String(check.stdout),
+          isDefeated ? /^A violation/ : /This is not a proof of correctness/,
+          text,
+        );
+        const report = String(cli('run', text).stdout);
+        assert.match(report, isDefeated ? /digest/ : /^agreement (?!.*violated)/m, text);
+        assert.doesNotMatch(report + check.stdout, GUARANTEE_WORDS, text);
+      }
+  },
+);
 
 test('a trace from the CLI lists a broken bound exactly where some lies succeed', () => {
   for (const cell of sampleOf(CELLS, { quick: 7 }).filter(({ n, t }) => n - t >= 2)) {

@@ -86,7 +86,7 @@ test('a lesson that another run has closed stays closed, even before the next fr
   assert.deepEqual([store.state().lesson, store.state().rules, opened], [null, FREE_PLAY, []]);
 });
 
-test('a lesson leads to the exercise of "Practice" on its topic', async () => {
+slowTest('a lesson leads to the exercise of "Practice" on its topic', async () => {
   const headings = {};
   for (const [name, blank] of Object.entries(PRACTISED_BLANKS)) {
     const { control } = lessonPage();

@@ -74,7 +74,7 @@ test('the task and the explanation of each goal have predicates', () => {
     );
 });
 
-for (const goal of sampleOf(GOALS, { quick: 4 })) {
+for (const goal of sampleOf(GOALS, { quick: 7 })) {
   test(`${goal.id}: the explanation is true of every run that the goal accepts`, async (context) => {
     // A list of settings allows only a few runs, but each of them takes a search.
     const games = goal.task.settings.length > 0 ? byLevel(0, 0, 4) : byLevel(1, 2, 60);

@@ -3,7 +3,6 @@
 // this test reads both, and looks for each term in the texts of that step and of the earlier ones.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { trial } from '../../../www/lessons/tasks/trial.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
@@ -12,6 +11,7 @@ import { lessonOf, lessonText, MAIN_LESSONS } from '../support/lessons.js';
 import { IS_LONG } from '../support/level.js';
 import { draw } from '../support/stage.js';
 import { sentenceIn } from '../support/store.js';
+import { slowTest } from '../support/slow-test.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
 /** @import { State } from '../../../www/store/state.js' */
@@ -103,7 +103,7 @@ const stepTexts = (name) =>
     .slice(1);
 
 for (const course of [MAIN_LESSONS.slice(0, 3), MAIN_LESSONS.slice(3, 4), MAIN_LESSONS.slice(4)])
-  test(`${course.join(', ')}: nothing is shown before it is introduced`, async () => {
+  slowTest(`${course.join(', ')}: nothing is shown before it is introduced`, async () => {
     const early = [];
     let read = '';
     for (const name of course) {

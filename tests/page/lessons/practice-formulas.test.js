@@ -12,6 +12,7 @@ import { resultsOf, sample } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { byLevel } from '../support/level.js';
 import { load } from '../support/store.js';
+import { slowTest } from '../support/slow-test.js';
 
 const SEEDS = range(byLevel(2, 4, 20));
 const SECOND = Number(parseTime('1s'));
@@ -54,20 +55,23 @@ test('in the voter model, A wins as often as the exercise says', async () => {
   }
 });
 
-test('miner 0 waits as long for a block, and meets a rival as often, as the exercise says', async () => {
-  for (const seed of SEEDS) {
-    const exercise = await draw(6, seed);
-    const delay = Number(parseTime(parseParams(exercise.scenario).delay));
-    const { blocks } = chainOf(load(withParams(exercise.scenario, { blocks: '10000' })));
-    const [own, rivals] = [0, 1].map((id) =>
-      blocks.flatMap(({ miner, tick }) => (miner === id ? tick : [])),
-    );
-    assertMean(
-      pairs(own, (a, b) => (b - a) / SECOND),
-      exercise,
-      'mean wait of 0',
-    );
-    const forks = own.map((tick) => Number(rivals.some((it) => it > tick && it < tick + delay)));
-    assertMean(forks, exercise, 'chance of fork for 0');
-  }
-});
+slowTest(
+  'miner 0 waits as long for a block, and meets a rival as often, as the exercise says',
+  async () => {
+    for (const seed of SEEDS) {
+      const exercise = await draw(6, seed);
+      const delay = Number(parseTime(parseParams(exercise.scenario).delay));
+      const { blocks } = chainOf(load(withParams(exercise.scenario, { blocks: '10000' })));
+      const [own, rivals] = [0, 1].map((id) =>
+        blocks.flatMap(({ miner, tick }) => (miner === id ? tick : [])),
+      );
+      assertMean(
+        pairs(own, (a, b) => (b - a) / SECOND),
+        exercise,
+        'mean wait of 0',
+      );
+      const forks = own.map((tick) => Number(rivals.some((it) => it > tick && it < tick + delay)));
+      assertMean(forks, exercise, 'chance of fork for 0');
+    }
+  },
+);

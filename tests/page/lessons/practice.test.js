@@ -23,6 +23,7 @@ import { load, sentenceIn } from '../support/store.js';
 import { count, hearGraph, numbersIn, seeGraph } from '../support/student.js';
 import { markupOf } from '../support/template.js';
 import * as sheet from '../support/worksheet.js';
+import { slowTest } from '../support/slow-test.js';
 
 /** @import { Solution } from '../../../www/pkg/types.js' */
 /** @import { Run } from '../../../www/trace/run.js' */
@@ -30,7 +31,7 @@ import * as sheet from '../support/worksheet.js';
 /** @import { Page } from '../support/worksheet.js' */
 
 const { steps: STEPS } = lessonOf('practice');
-const DRAWS = byLevel(10, 50, 200);
+const DRAWS = byLevel(5, 25, 200);
 const SIZES = [
   { width: 390, height: 340 },
   { width: 900, height: 640 },
@@ -470,26 +471,29 @@ function draw(step, seed) {
 }
 
 for (const [index, step] of STEPS.entries())
-  test(`${step.heading}: no fixed answer and no shortcut solves more than 15 % of the draws`, (t) => {
-    const draws = range(400).map((seed) => draw(step, seed));
-    /** @param {(facts: Facts) => (string | number)[]} guess */
-    const shareSolvedBy = (guess) =>
-      draws.filter(({ facts, solutions }) => {
-        const answers = guess(facts);
-        assert.equal(answers.length, solutions.length);
-        return solutions.every((solution, i) => isRight(solution, String(answers[i])));
-      }).length / draws.length;
-    const answers = draws.map(({ solutions }) => solutions.map(({ answer }) => answer));
-    const distinct = rollup(answers, ([first]) => first, String).values();
-    const shares = [
-      ['the commonest answer', max(distinct, (fixed) => shareSolvedBy(() => fixed))],
-      ...Object.entries(SHORTCUTS[index]).map(([name, guess]) => [name, shareSolvedBy(guess)]),
-    ];
-    t.diagnostic(
-      shares.map(([name, share]) => `${name}: ${(100 * Number(share)).toFixed(1)} %`).join('; '),
-    );
-    assert.deepEqual(
-      shares.filter(([, share]) => Number(share) > 0.15),
-      [],
-    );
-  });
+  slowTest(
+    `${step.heading}: no fixed answer and no shortcut solves more than 15 % of the draws`,
+    (t) => {
+      const draws = range(400).map((seed) => draw(step, seed));
+      /** @param {(facts: Facts) => (string | number)[]} guess */
+      const shareSolvedBy = (guess) =>
+        draws.filter(({ facts, solutions }) => {
+          const answers = guess(facts);
+          assert.equal(answers.length, solutions.length);
+          return solutions.every((solution, i) => isRight(solution, String(answers[i])));
+        }).length / draws.length;
+      const answers = draws.map(({ solutions }) => solutions.map(({ answer }) => answer));
+      const distinct = rollup(answers, ([first]) => first, String).values();
+      const shares = [
+        ['the commonest answer', max(distinct, (fixed) => shareSolvedBy(() => fixed))],
+        ...Object.entries(SHORTCUTS[index]).map(([name, guess]) => [name, shareSolvedBy(guess)]),
+      ];
+      t.diagnostic(
+        shares.map(([name, share]) => `${name}: ${(100 * Number(share)).toFixed(1)} %`).join('; '),
+      );
+      assert.deepEqual(
+        shares.filter(([, share]) => Number(share) > 0.15),
+        [],
+      );
+    },
+  );

@@ -19,6 +19,7 @@ import { AT_REST, troublesOf } from '../support/placed.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
 import { inLesson } from '../support/lesson-state.js';
+import { slowTest } from '../support/slow-test.js';
 
 /** @import { Edit } from '../../../www/store/fault-schedule.js' */
 
@@ -260,25 +261,28 @@ test('faces show no expression while a question or a puzzle is open', async () =
   }
 });
 
-test('on a phone, the first five steps show every vote and number, whichever edges are added', () => {
-  const edited = subsetsOf(PAIRS, 3).map((moves) =>
-    withParams(steps[GROUPS].scenario, { edges: edgesAfter(moves) }),
-  );
-  for (const scenario of [...steps.slice(0, 5).map((step) => step.scenario), ...edited]) {
-    const frame = draw(sceneAt(load(scenario), { now: 15_000 }), PHONE);
-    /** @type {import('../../../www/ui/picture.js').Picture} */
-    const picture = { size: PHONE, draw: (pen) => drawFrame(pen, frame) };
-    const marks = marksOf(picture.draw);
-    const { n, edges } = frame.trace.header;
-    assert.equal(
-      marks.filter(({ data, text }) => data.vote && text).length,
-      2 * edges.length,
-      scenario,
+slowTest(
+  'on a phone, the first five steps show every vote and number, whichever edges are added',
+  () => {
+    const edited = subsetsOf(PAIRS, 3).map((moves) =>
+      withParams(steps[GROUPS].scenario, { edges: edgesAfter(moves) }),
     );
-    assert.equal(marks.filter(({ style }) => style.startsWith('disc-name')).length, n, scenario);
-    assert.deepEqual(troublesOf(picture, AT_REST), [], scenario);
-  }
-});
+    for (const scenario of [...steps.slice(0, 5).map((step) => step.scenario), ...edited]) {
+      const frame = draw(sceneAt(load(scenario), { now: 15_000 }), PHONE);
+      /** @type {import('../../../www/ui/picture.js').Picture} */
+      const picture = { size: PHONE, draw: (pen) => drawFrame(pen, frame) };
+      const marks = marksOf(picture.draw);
+      const { n, edges } = frame.trace.header;
+      assert.equal(
+        marks.filter(({ data, text }) => data.vote && text).length,
+        2 * edges.length,
+        scenario,
+      );
+      assert.equal(marks.filter(({ style }) => style.startsWith('disc-name')).length, n, scenario);
+      assert.deepEqual(troublesOf(picture, AT_REST), [], scenario);
+    }
+  },
+);
 
 for (const [right, wrong, problem] of /** @type {const} */ ([
   ['"inputs" moves="3"', '"inputs" moves="2"', /allowed by moves="2"/],

@@ -151,7 +151,7 @@ const PROGRAMS = [
 ];
 const CASES = PROGRAMS.flatMap((program) => PRESSES.map((presses) => [...program, presses]));
 
-for (const [name, program, presses] of sampleOf(CASES, { quick: 23, all: 13 })) {
+for (const [name, program, presses] of sampleOf(CASES, { quick: 47, all: 23 })) {
   const title = `${name}, after the presses ${JSON.stringify(presses)}`;
   if (LIBRARY.some((algorithm) => algorithm.name === name))
     test(`the controls override the first line: ${title}`, async () => {

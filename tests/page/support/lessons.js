@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { withPrograms } from '../../../www/lessons/programs.js';
+import { memoize } from '../../../www/trace/memoize.js';
 import { emptyPage } from './commands.js';
 import { ask, parse } from './core.js';
 import { namesIn } from './folders.js';
@@ -31,8 +32,10 @@ export const lessonText = (name, language = 'en') =>
  * @typedef {Omit<import('../../../www/lessons/parse.js').Step, 'task'> & { task: any }} Step
  */
 
+const parseOnce = memoize(parseLesson);
+
 /** @type {(name: string, language?: string) => Omit<Lesson, 'steps'> & { steps: Step[] }} */
-export const lessonOf = (name, language) => parseLesson(lessonText(name, language));
+export const lessonOf = (name, language) => parseOnce(lessonText(name, language));
 
 /** The lessons on the generals, the neighbours and the lottery, and their comparison. */
 export const MAIN_LESSONS = [
