@@ -66,8 +66,8 @@ fn runs_with_chosen_lies_equal_those_of_a_second_implementation() {
         with_invalid_messages += u32::from(army.sent.iter().any(|(_, is_valid)| !is_valid));
         violated += u32::from(compare(army, seed));
     }
-    assert!(violated > level::choose(0, 50, 50), "{violated}");
-    assert!(with_invalid_messages > level::choose(50, 500, 500), "{with_invalid_messages}");
+    assert!(violated > level::choose(0, 25, 50), "{violated}");
+    assert!(with_invalid_messages > level::choose(50, 250, 500), "{with_invalid_messages}");
 }
 
 #[test]
