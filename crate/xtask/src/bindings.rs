@@ -38,7 +38,7 @@ const WASM_OPT_FLAGS: &[&str] = &[
 
 /// Writes a compiled module and its JavaScript into `www/pkg`.
 pub(crate) fn generate(compiled: &Path, profile: Profile, name: &str) -> Result<()> {
-    bind(compiled, &shell::root().join("www/pkg"), name)?;
+    bind(compiled, &shell::root().join("www/pkg"), name, profile)?;
     if matches!(profile, Profile::Full) {
         let module = format!("www/pkg/{name}_bg.wasm");
         let shrink = ["node", "node_modules/binaryen/bin/wasm-opt", &module, "-o", &module];
@@ -60,7 +60,7 @@ pub(crate) fn types() -> Result<()> {
 /// normal bindings load it, so it must not differ from the real module in any other way.
 pub(crate) fn sabotaged() -> Result<()> {
     let compiled = compile(Profile::Preview, &["--features", "sabotage"])?;
-    bind(&compiled, &shell::target_dir()?.join("sabotage"), WHOLE)
+    bind(&compiled, &shell::target_dir()?.join("sabotage"), WHOLE, Profile::Preview)
 }
 
 /// Compiles the core to WebAssembly, passing `features` as extra arguments to Cargo. Returns the
@@ -89,12 +89,15 @@ pub(crate) fn remaps() -> Vec<String> {
 }
 
 /// Writes a compiled module, and its JavaScript, into `folder`.
-fn bind(compiled: &Path, folder: &Path, name: &str) -> Result<()> {
+fn bind(compiled: &Path, folder: &Path, name: &str, profile: Profile) -> Result<()> {
     Bindgen::new()
         .input_path(compiled)
         .out_name(name)
         .web(true)?
         .typescript(true)
+        // The names of functions would double the size of a preview, which each browser test loads.
+        // A full build keeps them until wasm-opt has sorted its functions.
+        .remove_name_section(matches!(profile, Profile::Preview))
         // Generate no default URL for the `.wasm` file. The page passes the module explicitly,
         // because a worker that is created from a Blob cannot resolve relative paths.
         .omit_default_module_path(true)
