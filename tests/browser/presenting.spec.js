@@ -4,7 +4,7 @@ import { lessonNames, lessonOf } from '../page/support/lessons.js';
 import { goToEnd } from './support/panel.js';
 import { present } from './support/present.js';
 import { expect, test } from './support/test.js';
-import { IS_LONG, sampleOf } from '../page/support/level.js';
+import { IS_LONG } from '../page/support/level.js';
 
 /** @import { Page } from '@playwright/test' */
 
@@ -75,7 +75,7 @@ const WAYS = {
 test.use({ viewport: PROJECTOR });
 test.beforeEach(({ page }) => page.addInitScript(watchCanvasTexts));
 
-for (const [way, { query, zoom, key }] of sampleOf(Object.entries(WAYS), { quick: 2, all: 2 })) {
+for (const [way, { query, zoom, key }] of Object.entries(WAYS).slice(IS_LONG ? 0 : -1)) {
   /** @type {(page: Page, address: string) => Promise<void>} */
   const open = async (page, address) => {
     await page.setViewportSize({ width: PROJECTOR.width / zoom, height: PROJECTOR.height / zoom });

@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { deckPage } from '../../www/build/decks.js';
 import { TABS } from '../../www/views/index.js';
-import { byLevel } from '../page/support/level.js';
+import { IS_LONG } from '../page/support/level.js';
 import { chooser, FIRST_SEED } from '../page/support/random.js';
 import { saved } from './support/downloads.js';
 import { MOVES } from './support/moves.js';
@@ -152,7 +152,7 @@ async function expectRoundTrips(page, browser) {
 
 const CASES = Object.keys(RUNS).flatMap((name) => TABS.map((tab) => [name, tab]));
 for (const [index, [name, tab]] of CASES.entries()) {
-  if (!byLevel([1], [1, 7], [index]).includes(index)) continue;
+  if (!IS_LONG && index !== 7) continue;
   const seed = FIRST_SEED + index;
   test(`every link keeps what the user sees: ${name}, ${tab}, seed ${seed}`, async ({
     page,

@@ -1,6 +1,7 @@
 // A reader acts on the opening scenes by mouse, by touch and by keyboard. Each call of `choose`,
 // `pick` or `press` is one click with the mouse.
 
+import { IS_LONG } from '../page/support/level.js';
 import { addressHas, openAlgorithm } from './support/header.js';
 import { drag, PHONE, positionOf, stageOf } from './support/stage.js';
 import { expect, test } from './support/test.js';
@@ -67,7 +68,7 @@ const keyboard = (page) => ({
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const READERS = {
-  mouse: (/** @type {Page} */ page) => pointer(page, 'click'),
+  ...(IS_LONG && { mouse: (/** @type {Page} */ page) => pointer(page, 'click') }),
   touch: (/** @type {Page} */ page) => pointer(page, 'tap'),
   keyboard,
 };

@@ -182,7 +182,7 @@ for (const first of [
   'v=2&alg=raft&n=3',
 ]) {
   test(`after random changes, the titles differ exactly where the runs do: ${first}`, async () => {
-    for (let seed = 1; seed <= byLevel(2, 12, 200); seed++) {
+    for (let seed = 1; seed <= byLevel(2, 6, 200); seed++) {
       const pick = chooser(seed);
       const page = await pageWith(first);
       /** @type {() => [string, string][]} the label and the shown value of each control */

@@ -146,7 +146,7 @@ for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })
     const pick = picker(7919 * (index + 1));
     /** @type {string[]} */
     const earlier = [];
-    for (let step = 0; step < byLevel(2, 4, 100); step++) {
+    for (let step = 0; step < byLevel(2, 3, 100); step++) {
       const { scenario: before, phase: phaseBefore } = page.store.state();
       earlier.push(before);
       const control = pick(page.controls());

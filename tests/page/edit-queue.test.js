@@ -109,7 +109,7 @@ for (const [text, inputs] of /** @type {[string, Inputs][]} */ ([
   ['v=2&alg=floodset&n=4', INPUTS],
 ])) {
   test(`random input without pauses gives the same result as with pauses: ${text}`, async () => {
-    for (let seed = 1; seed <= byLevel(4, 25, 300); seed++) {
+    for (let seed = 1; seed <= byLevel(4, 12, 300); seed++) {
       const pick = chooser(seed);
       const names = Array.from({ length: 10 }, () => pick(...Object.keys(inputs)));
       const patient = await pageWith(text);

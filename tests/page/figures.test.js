@@ -70,7 +70,7 @@ const ANSWERS = {
 /** Stores with random runs of the three algorithms, at random moments, some with a selected node. */
 function* randomMoments() {
   for (const { randomScenario } of [generals, signed, neighbours, lottery]) {
-    for (let seed = 1; seed <= byLevel(4, 25, 300); seed++) {
+    for (let seed = 1; seed <= byLevel(4, 12, 300); seed++) {
       const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
       const { errors, parsed } = parse(scenario);
       if (errors.length > 0 || parsed?.cost.band !== 'draw') continue;

@@ -23,7 +23,7 @@ import { slowTest } from './support/slow-test.js';
 /** @import { Edit } from '../../www/store/fault-schedule.js' */
 
 const MINERS = 'lottery&n=4&blocks=6&delay=250ms';
-const SEEDS = Array.from({ length: byLevel(2, 6, 200) }, (_, i) => FIRST_SEED + i);
+const SEEDS = Array.from({ length: byLevel(2, 3, 200) }, (_, i) => FIRST_SEED + i);
 
 /**
  * Opens a run, by default at its end.

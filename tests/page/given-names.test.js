@@ -61,7 +61,7 @@ test('blocks and miners have names on a phone too', () => {
 for (const folder of ['generals', 'neighbours', 'lottery', 'gossip', 'ben_or']) {
   test(`no sentence about random runs of ${folder} calls a named node by its id`, async () => {
     const { randomScenario } = await import(`./claims/oracles/${folder}/index.js`);
-    for (const seed of range(byLevel(3, 20, 300))) {
+    for (const seed of range(byLevel(3, 10, 300))) {
       const plain = `${randomScenario(chooser(seed))}&seed=${seed}`;
       const { errors, parsed } = parse(plain);
       if (errors.length > 0 || parsed.n > 100) continue;

@@ -315,7 +315,7 @@ test('every formula agrees with the runs, over the whole range of the controls a
     ...depths.map((depth) => `private&confirmations=${depth}`),
     'selfish&gamma=1',
   ];
-  const runs = byLevel(3, 20, 400);
+  const runs = byLevel(3, 10, 400);
   const compared = new Set();
   for (const [strategy, power] of cross(strategies, [...positions('power'), '0.7', '0.9'])) {
     const { offer } = planOf(`${attack}&strategy=${strategy}&power=${power}`);

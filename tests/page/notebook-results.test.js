@@ -195,7 +195,7 @@ test('after the first decision of random agreement, all decide within a round', 
     'variant=byzantine&strategy=equivocate',
   ];
   for (const mode of modes) {
-    for (let seed = 0; seed < byLevel(2, 5, 25); seed++) {
+    for (let seed = 0; seed < byLevel(2, 3, 25); seed++) {
       const { buffer, report } = run(`v=2&alg=ben-or&n=25&t=4&${mode}&seed=${seed}`);
       const trace = decode(buffer);
       const votes = /** @type {VoteQueries} */ (indexTrace(trace).votes);

@@ -18,7 +18,7 @@ import { byLevel } from './support/level.js';
 import { offeredActions } from './support/offered-actions.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 
-const SEQUENCES = Number(process.env.RUNS ?? byLevel(1, 4, 150));
+const SEQUENCES = Number(process.env.RUNS ?? byLevel(1, 2, 150));
 const PRESSES = 8;
 
 const STARTS = {

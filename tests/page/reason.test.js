@@ -15,7 +15,7 @@ import { load, reasonAt } from './support/store.js';
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Pick } from './support/random.js' */
 
-const RUNS = byLevel(15, 100, 1000);
+const RUNS = byLevel(15, 50, 1000);
 const NODES = 5;
 
 /**

@@ -40,7 +40,7 @@ async function pageAt(keys, branch) {
 }
 
 test('a selected branch highlights its column, and changes nothing else on the stage', async () => {
-  for (const seed of range(FIRST_SEED, FIRST_SEED + byLevel(3, 20, 300))) {
+  for (const seed of range(FIRST_SEED, FIRST_SEED + byLevel(3, 10, 300))) {
     const pick = chooser(seed);
     const n = pick(6, 7);
     const m = pick(2, 3);

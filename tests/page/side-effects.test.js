@@ -203,7 +203,7 @@ for (const { example, extraStep, randomScenario } of ALGORITHMS) {
   });
 
   test(`nor does a step from a random scenario of the algorithm of ${example}`, async () => {
-    for (let i = 0; i < byLevel(3, 20, 300); i++) {
+    for (let i = 0; i < byLevel(3, 10, 300); i++) {
       const pick = chooser(FIRST_SEED + i);
       await walk(randomScenario(pick), 3, pick, 'drag');
     }

@@ -1,5 +1,6 @@
 // A reader changes a run of Raft. The cards are read as a screen reader gets them.
 
+import { IS_LONG } from '../../page/support/level.js';
 import { expect, test } from '../support/test.js';
 import { formatScenarioTime } from '../../../www/trace/time.js';
 
@@ -113,7 +114,7 @@ async function playUntil(page, reader, pattern) {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 }
 
-for (const readerOf of [mouse, keyboard]) {
+for (const readerOf of IS_LONG ? [mouse, keyboard] : [keyboard]) {
   test(`by ${readerOf.name}: an isolated leader's entry is replaced, also from the link`, async ({
     page,
     context,

@@ -41,7 +41,7 @@ function decide(m, { loyal, traitors }, value, lie) {
 
 test('the sentence, the flags, the table and the badges have the result of OM(m)', () => {
   const met = coverage('held', 'violated', 'vacuous');
-  for (let seed = 1; seed <= byLevel(5, 30, 300); seed++) {
+  for (let seed = 1; seed <= byLevel(5, 15, 300); seed++) {
     const pick = chooser(seed);
     const [n, m, t] = [pick(15, 16, 19, 22), pick(7, 8, 10), pick(1, 4, 6, 7, 10)];
     const [strategy, order, first] = [

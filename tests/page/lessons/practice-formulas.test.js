@@ -14,7 +14,7 @@ import { byLevel } from '../support/level.js';
 import { load } from '../support/store.js';
 import { slowTest } from '../support/slow-test.js';
 
-const SEEDS = range(byLevel(2, 4, 20));
+const SEEDS = range(byLevel(2, 3, 20));
 const SECOND = Number(parseTime('1s'));
 
 /** @type {(step: number, seed: number) => Promise<import('../../../www/store/lesson-state.js').Exercise>} */

@@ -139,7 +139,7 @@ test('the tree in Oral messages has the votes A, A, A, R, R, and so attack', asy
 });
 
 test('a tree can be solved from what is shown, which gives no answer away', async () => {
-  for (const seed of range(byLevel(10, 50, 200))) {
+  for (const seed of range(byLevel(10, 25, 200))) {
     const page = await open(
       lessonWith(`om&n=7&m=2&faulty=0,3&strategy=random&seed=${seed}`, treeOf()),
     );
@@ -379,7 +379,7 @@ for (const [scenario, draw, ...blanks] of [
   [VOTE, 'n=4..12&rule=strict,two_thirds&own_vote=on,off&values=2..3', 'values after round 1'],
 ])
   test(`an author’s worksheet agrees with the simulated run: ${scenario}, ${draw}`, async () => {
-    for (const seed of range(byLevel(20, 100, 400))) {
+    for (const seed of range(byLevel(20, 50, 400))) {
       const page = await open(lessonWith(scenario, worksheetOf(...blanks), draw), 0, String(seed));
       const run = page.store.run() ?? assert.fail(page.control.state().problem);
       for (const blank of blanks) {

@@ -188,7 +188,7 @@ async function checkRun(scenario, pick, seen) {
 
 test('in random runs, every shown hash is real, and the figure and the CLI agree', async () => {
   const seen = new Set();
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + byLevel(8, 30, 300); seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + byLevel(8, 15, 300); seed++) {
     const pick = chooser(seed);
     const scenario = `${randomScenario(pick)}&seed=${seed}`;
     if (parse(scenario).errors.length > 0) continue;

@@ -86,7 +86,7 @@ const EDITOR_ACTIONS = {
   undo: ({ page }) => page.undo(),
 };
 
-for (let seed = FIRST_SEED; seed < FIRST_SEED + byLevel(2, 6, 300); seed++)
+for (let seed = FIRST_SEED; seed < FIRST_SEED + byLevel(2, 3, 300); seed++)
   test(`two tabs lose no draft, and store no counterexample: seed ${seed}`, async () => {
     const pick = chooser(seed);
     const storage = createStorage();

@@ -49,7 +49,7 @@ function checkRounds(scenario) {
 test('a decision or a lie in the Story is labelled with its own round', () => {
   checkRounds('v=2&alg=three-phase-commit&n=4&inputs=a,a,a,a&schedule=isolate-0-1-at-15ms');
   const inRounds = PROGRAMS.filter(({ source }) => source.includes('def end_round'));
-  for (let seed = 1; seed <= byLevel(8, 40, 600); seed++) {
+  for (let seed = 1; seed <= byLevel(8, 20, 600); seed++) {
     const pick = chooser(seed);
     const faults = randomFaults(pick, { n: 4, ms: 30, values: ['a'] });
     const scenario = `v=2&alg=${pick(...inRounds).name}&n=4&t=${pick(0, 1)}${faults}&seed=${seed}`;

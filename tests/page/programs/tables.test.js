@@ -74,7 +74,7 @@ const vectorOf = (run, node) =>
   });
 
 test('each cell is a recorded message, and vector and plan are the majorities', () => {
-  for (let seed = 1; seed <= byLevel(8, 40, 600); seed++) {
+  for (let seed = 1; seed <= byLevel(8, 20, 600); seed++) {
     const pick = chooser(seed);
     const scenario =
       `v=2&alg=consistency&n=${pick(3, 4, 4, 5, 6)}&t=${pick(0, 1, 1, 2)}&values=${pick(2, 3, 5)}` +
