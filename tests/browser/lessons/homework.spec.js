@@ -151,7 +151,7 @@ test('a package that is saved from a link with a seed has the exercises of that 
     return texts;
   }
   const files = await packageOf(page, PRACTICE);
-  // Otherwise the lesson that is still open could be read while the link replaces it.
+  // Leave the lesson first, or the test could read its text while the page reopens it.
   await page.goto('about:blank');
   await page.goto(`./#${PRACTICE}`);
   const inLink = await readExercises(page);
