@@ -121,8 +121,8 @@ impl Job {
         let mut report = self.checker.build_report(self.runs, found)?;
         if found.is_none() {
             report.unjudged = self.unjudged;
-            report.next_run =
-                self.series.last().and_then(|it| it.first_run().checked_add(SERIES_RUNS));
+            let last = self.series.last().filter(|_| !report.model.properties.is_empty());
+            report.next_run = last.and_then(|it| it.first_run().checked_add(SERIES_RUNS));
         }
         if self.is_stopped {
             report.early_end = Some("stopped");

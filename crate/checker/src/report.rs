@@ -90,7 +90,7 @@ pub struct CheckReport {
     /// up its limit on interpreter steps.
     pub early_end: Option<&'static str>,
     /// If no violation was found, the run number at which a further search can start in order to
-    /// try new runs.
+    /// try new runs. `None` if there is no property to check.
     pub next_run: Option<u32>,
     /// The fault model.
     pub model: ModelReport,

@@ -195,8 +195,10 @@ pub(crate) fn format_report(report: &CheckReport, verbose: bool) -> String {
         "property": report.heading.as_deref().map(texts::property_title),
     });
     let result = json!(report.result);
-    let mut head =
-        vec![translate("check", result.as_str().expect("a result is a word"), &placeholders)];
+    let has_nothing_to_check = report.violation.is_none() && report.model.properties.is_empty();
+    let code =
+        if has_nothing_to_check { "nothing" } else { result.as_str().expect("a result is a word") };
+    let mut head = vec![translate("check", code, &placeholders)];
     head.push(format_model(&report.model, verbose));
     let warnings = [("no_faulty", report.model.t == 0), ("unjudged", report.unjudged > 0)];
     let warnings =

@@ -730,6 +730,8 @@ core-check =
             [0] Kein Lauf konnte beurteilt werden ({ $runs } versucht).
            *[other] In { core-check.runs } wurde keine Verletzung gefunden.
         } Das ist kein Beweis für die Korrektheit.
+    .nothing = Es gab nichts zu prüfen, weil keine Eigenschaft definiert ist. Definiere bei
+        problem=custom eine Funktion invariant_NAME oder eventually_NAME.
     .violated = Nach { core-check.runs } wurde eine Verletzung von „{ $property }“ gefunden.
     .property_error = Die Eigenschaft „{ $property }“ hat nach { core-check.runs } einen Fehler
         ausgelöst.

@@ -132,6 +132,19 @@ fn a_check_that_finds_nothing_names_its_runs_and_claims_no_proof() {
     assert!(answer.code == 0 && answer.out.contains(headline), "{answer:?}");
 }
 
+#[test]
+fn a_check_without_a_property_says_so_but_still_finds_errors() {
+    let check = |body: &str| {
+        let program = escape(&format!("{MODEL} problem=custom\n{body}\n"));
+        call(&["check", &format!("v=2&alg=program&py={program}"), "--runs=5"], "")
+    };
+    let empty = check("def start(me): pass");
+    assert!(empty.code == 0 && empty.out.starts_with("There was nothing to check"), "{empty:?}");
+    assert!(!empty.out.contains("No violation") && !empty.out.contains("--from"), "{empty:?}");
+    assert!(check("def invariant_true(nodes): return True").out.starts_with("No violation"));
+    assert_eq!(check("def start(me): 1 // 0").code, 1);
+}
+
 /// Two of these three traitors would be enough, and so would other generals.
 #[test]
 #[ignore = "slow"]
