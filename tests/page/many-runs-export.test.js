@@ -73,7 +73,7 @@ function randomState(name, seed) {
   const text = scenarioWith({
     ...SCENARIOS[name](pick),
     seed: pick(null, 7),
-    title: pick(null, 'A & B'),
+    title: pick(null, 'A & B', 'Ann’s "run" costs $1!'),
   });
   const { parsed, offer, chart } = shownChart(chartState(text));
   // Large values would only take time.
@@ -140,6 +140,21 @@ for (const name of Object.keys(SCENARIOS))
       assert.equal(linked.stdout, csv, `${link}\n${linked.stderr}`);
     }
   });
+
+test('no text of a link can end the quotes of the command, or act between them', () => {
+  // What POSIX shells, fish, PowerShell or cmd interpret between double quotes.
+  const special = /["“”„$`\\!\p{Cc}]/u;
+  const characters = Array.from({ length: 0x2100 }, (_, code) => String.fromCodePoint(code));
+  for (const character of characters) {
+    const value = `request-0-at-60ms('x${character}y')`;
+    const given = [`v=2&alg=raft&schedule=${value}`, `schedule=[${value}]`];
+    const command = sweepCommand({ text: given[0], axes: [given[1]], runs: 3 });
+    const [, ...words] =
+      /^bivouac sweep "(.*)" --vary "(.*)" --seeds 3 --format csv$/.exec(command) ?? [];
+    assert.ok(!words.some((word) => special.test(word)), command);
+    assert.deepEqual(words.map(character === '%' ? String : decodeURIComponent), given, command);
+  }
+});
 
 test('the link of an opening chart opens one that goes on following the scenario', () => {
   const state = opened('#v=2&alg=lottery&n=3&t=1&strategy=selfish&seed=4&view=many-runs');

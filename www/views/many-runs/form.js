@@ -21,20 +21,19 @@ import { quantityName } from './texts.js';
 /** @typedef {(change: Partial<Chart>) => void} ChangeChart */
 
 /**
- * Quotes a word so that a POSIX shell or PowerShell reads it as one argument.
+ * Quotes a scenario or an axis, which may come from a stranger's link. Shells disagree about
+ * escapes, so everything that one of them interprets between double quotes is percent-encoded.
  * @param {string} word
  */
-const quoted = (word) => (/^[\w=.:%-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+const quoted = (word) =>
+  `"${word.replace(/[^\p{L}\w .,:%=&~()'[\]-]/gu, encodeURIComponent).replaceAll('!', '%21')}"`;
 
 /**
  * Returns the command that computes a sweep, and prints its table.
  * @param {Sweep} sweep
  */
 export const sweepCommand = ({ text, axes, runs }) =>
-  ['bivouac', 'sweep', text, ...axes.flatMap((axis) => ['--vary', axis])]
-    .concat('--seeds', String(runs), '--format', 'csv')
-    .map(quoted)
-    .join(' ');
+  `bivouac sweep ${[text, ...axes].map(quoted).join(' --vary ')} --seeds ${runs} --format csv`;
 
 /**
  * Writes the rows of a sweep as `bivouac sweep` does.
