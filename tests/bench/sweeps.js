@@ -45,11 +45,11 @@ await inBrowser(async (browser) => {
   async function inPage() {
     const page = await newPage(browser);
     await page.goto(link);
-    // A chart from a link asks before it takes more than ten seconds.
-    await page.locator('[data-sweep=asking], [data-sweep=done]').waitFor();
+    // A chart from a link stops after ten seconds.
+    await page.locator('[data-sweep=stopped], [data-sweep=done]').waitFor();
     await page.evaluate(() => {
       /** @type {HTMLElement | null} */ (
-        document.querySelector('[data-sweep=asking] button')
+        document.querySelector('[data-sweep=stopped] button')
       )?.click();
     });
     const time = await page.waitForFunction(

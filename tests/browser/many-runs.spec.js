@@ -1,8 +1,10 @@
 // Many runs with the real workers of the browser: it starts by itself and can be stopped, and its
 // squares and bars open runs, also by keyboard and on a phone.
 
+import { t } from '../../www/i18n/index.js';
 import { expect, test } from './support/test.js';
 import { saved } from './support/downloads.js';
+import { openShare } from './support/header.js';
 import { openView } from './support/panel.js';
 
 /** @import { Page } from '@playwright/test' */
@@ -39,23 +41,18 @@ test('by keyboard a cell shows its runs, and one opens while the chart stays @ma
   await expect(six).toBeChecked();
   await page.goBack();
   await expect(page).toHaveURL(/n=4&t=1/);
-  await expect(radio(page, 'Generals: 4, traitors: 1.')).toBeChecked();
+  await expect(six).toBeChecked();
 });
 
-test('a chart without the scenario on the stage frames nothing, and measures it separately', async ({
-  page,
-}) => {
-  // Among three generals, a lying lieutenant breaks OM(1), but a lying commander does not.
+test('a chart without the scenario on the stage frames nothing', async ({ page }) => {
   await page.goto('./?view=many-runs#v=2&alg=om&n=3&faulty=0');
   await isIn(page, 'done');
-  await expect(page.locator('[data-figure=stage]')).toContainText('100 of 100 runs');
   await expect(page.locator('.many-runs :checked[type=radio]')).toHaveCount(0);
   const cell = radio(page, 'Generals: 3, traitors: 1');
   await cell.click();
   await radio(page, 'Run 1:').click();
   await expect(page).toHaveURL(/faulty=random/);
   await expect(cell).toBeChecked();
-  await expect(page.locator('[data-figure=stage]')).toHaveCount(0);
 });
 
 test('embed.html draws the formula within its policy, and a bar opens a run @firefox', async ({
@@ -73,21 +70,8 @@ test('embed.html draws the formula within its policy, and a bar opens a run @fir
   expect(await page.evaluate(() => Reflect.get(window, 'isViolated'))).toBeUndefined();
 });
 
-test('the sweep can be stopped, started again, and changed', async ({ page }) => {
-  await page.addInitScript(() => {
-    const { postMessage } = Worker.prototype;
-    Worker.prototype.postMessage = function (message) {
-      if (!message.request?.chart_runs || Reflect.get(window, 'isReleased'))
-        postMessage.call(this, message);
-    };
-  });
+test('the chart can be changed', async ({ page }) => {
   await page.goto(`./${GENERALS}`);
-  await expect(page.locator('.many-runs').getByRole('progressbar')).toBeVisible();
-  await page.locator('.many-runs').getByRole('button', { name: 'Stop' }).click();
-  await isIn(page, 'stopped');
-  await page.evaluate(() => Reflect.set(window, 'isReleased', true));
-  await page.getByRole('button', { name: 'Start again' }).click();
-  await isIn(page, 'done');
   await page.locator('select[name=show]').selectOption('messages');
   await page.locator('select[name=and]').selectOption('–');
   // OM(1) among four sends 3 + 3 · 2 messages.
@@ -149,31 +133,101 @@ test('a lecturer draws curves with values of their own, and takes the chart alon
   await expect(radio(page, /power: 40\s%.* 56.7 according to the formula/)).toBeChecked();
   const save = () => saved(page, () => page.getByRole('button', { name: 'Save as CSV' }).click());
   const csv = String((await save()).bytes);
-  expect(csv).toMatch(/^gamma,power,runs,.*\n0,0.2,5,(.*\n){9}$/);
+  expect(csv).toMatch(/^gamma,power,chart,.*\n0,0.2,faulty_blocks,(.*\n){9}$/);
 
   await page.reload();
   await isIn(page, 'done');
+  await expect(radio(page, /power: 40\s%.* 56.7 according to the formula/)).toBeChecked();
   await page.getByText('Values, runs and export').click();
   await expect(powers).toHaveValue('0.2..0.4:0.1');
   expect(String((await save()).bytes)).toBe(csv);
 });
 
-test('a link asks before a long chart, which then fills in and can be stopped', async ({
+test('an example opens with its own chart, and a link says if its chart does not apply', async ({
   page,
 }) => {
-  const chart = 'show=stale&against=delay%3D1ms..50ms:1ms&runs=100000&with=blocks%3D200';
-  await page.goto(`./#v=2&alg=lottery&n=8&view=many-runs&${chart}`);
-  await isIn(page, 'asking');
-  await expect(page.locator('.runs-status')).toContainText(
-    /will take about [\d.]+ (minute|hour|day)s/,
-  );
-  await page.getByRole('button', { name: 'Compute all runs' }).click();
-  await expect(page.locator('.runs-figure circle').nth(49)).toBeAttached();
-  // It goes on after a look at another tab, without asking again.
-  await openView(page, 'story');
-  await openView(page, 'many-runs');
-  const progress = () => page.locator('.runs-status progress').evaluate(({ value }) => value);
-  await expect.poll(progress).toBeGreaterThan(await progress());
-  await page.locator('.many-runs').getByRole('button', { name: 'Stop' }).click();
-  await isIn(page, 'stopped');
+  await page.goto(`./${GENERALS}&show=messages&against=loss%3D0,0.1`);
+  await expect(page.locator('select[name=against]')).toHaveValue('loss');
+  await page.locator('[data-action=examples]').click();
+  await page.locator('[data-example=seven-generals]').click();
+  await expect(page.locator('select[name=against]')).toHaveValue('n');
+  await page.goto(`./${GENERALS}&show=stale`);
+  await expect(page.locator('.many-runs .notice')).toHaveText(t('runs-unfit', { name: 'stale' }));
+});
+
+/** Saves the chart as an SVG file, and returns its text. */
+async function savedFigure(page) {
+  await openShare(page, 'export');
+  await page.locator('[data-export-figure]').selectOption('many-runs');
+  const file = await saved(page, () => page.locator('[data-take=svg]').last().click());
+  await page.keyboard.press('Escape');
+  return String(file.bytes);
+}
+
+test('a saved chart gives each of eight curves its own colour and shape, also in the legend', async ({
+  page,
+}) => {
+  await page.goto(`./${GENERALS}&show=messages&against=loss%3D0&and=n%3D4..11&runs=1`);
+  await isIn(page, 'done');
+  const svg = await savedFigure(page);
+  // Each text also has a white halo.
+  const signs = [...svg.matchAll(/<text[^>]* fill="(#(?!ffffff)\w+)"[^>]*>([■-➿])</g)];
+  const dots = svg.split('aria-label="dot"').at(-1);
+  const points = [...dots.matchAll(/<path(?=[^>]* fill="(#\w+)")(?=[^>]* d="(.*?)")/g)];
+  const distinct = (matches, group) => [...new Set(matches.map((match) => match[group]))];
+  expect(distinct(signs, 1)).toEqual(distinct(points, 1));
+  expect(
+    [distinct(signs, 1), distinct(signs, 2), distinct(points, 2)].map((all) => all.length),
+  ).toEqual([8, 8, 8]);
+});
+
+test.describe('a chart that takes long', () => {
+  test.use({ keepsChartsStopped: true });
+
+  /** Lets only the first run of each point reach a worker, until `isReleased` is set. */
+  function holdBackRuns() {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      if (!message.request?.chart_runs?.from || Reflect.get(window, 'isReleased'))
+        postMessage.call(this, message);
+    };
+  }
+  const release = (page) => page.evaluate(() => Reflect.set(window, 'isReleased', true));
+  const toggle = (page) => page.locator('[data-action=toggle-sweep]').click();
+  test.beforeEach(({ page }) => page.addInitScript(holdBackRuns));
+
+  test('can be stopped, saved and continued', async ({ page }) => {
+    await page.clock.install();
+    await page.goto(`./${GENERALS}&show=messages&against=n%3D4,5&runs=9`);
+    await expect(page.locator('.runs-figure circle')).toHaveCount(2);
+    await page.clock.fastForward(10_000);
+    await isIn(page, 'stopped');
+    await page.getByText('Values, runs and export').click();
+    const save = () => page.locator('[data-action=save-table]').click();
+    const runCounts = async () =>
+      String((await saved(page, save)).bytes)
+        .trim()
+        .split('\n')
+        .map((line) => line.split(',')[5]);
+    expect(await runCounts()).toEqual(['runs', '1', '1']);
+    expect(await savedFigure(page)).toContain(t('runs-shortfall', { count: 2, all: 18 }));
+    await toggle(page);
+    await isIn(page, 'running');
+    await toggle(page);
+    await isIn(page, 'stopped');
+    await release(page);
+    await toggle(page);
+    await isIn(page, 'done');
+    expect(await runCounts()).toEqual(['runs', '9', '9']);
+  });
+
+  test('stops after ten seconds in a lesson, which keeps its figure', async ({ page }) => {
+    await page.clock.install();
+    await page.goto('./#lesson=selfish-mining.6');
+    await page.locator('.runs-figure circle').first().waitFor();
+    await page.clock.fastForward(10_000);
+    await isIn(page, 'stopped');
+    await expect(page.locator('.runs-figure circle').first()).toBeVisible();
+    await expect(page.locator('[data-action=toggle-sweep]')).toHaveText(t('runs-continue'));
+  });
 });

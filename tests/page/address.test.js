@@ -111,6 +111,7 @@ test('a link says how the run is shown, and invalid values are ignored', () => {
     const link = linkTo(`${PAGE}&node=3&view=events`, { ...READY, ...look });
     assert.deepEqual(readLook(readLink(link).options), {
       ...look,
+      stage: { ...stage, point: undefined },
       headline: null,
       isCounterexample: false,
       chart: {},

@@ -272,13 +272,11 @@ function chartsOf(text) {
 }
 
 /**
- * Returns the scenario that a chart presents as the one on the stage: that of its framed point, or
- * the one that it measures separately.
+ * Returns the scenario of a chart's framed point, which it presents as the one on the stage.
  * @param {Plan} plan
- * @returns {string}
+ * @returns {string | never[]} an empty list if no point is framed
  */
-const presentedScenario = ({ points, stageCell, stageSweep }) =>
-  stageSweep?.text ?? points[stageCell].text;
+const presentedScenario = ({ points, stageCell }) => points[stageCell]?.text ?? [];
 
 /** A chart may watch the runs for a different time than the stage does. It names these settings. */
 const DURATIONS = ['until', 'rounds', 'blocks', 'stable', 'deadline'];
@@ -295,7 +293,7 @@ function assertPresentsStage(text) {
       const { verdict, measures, messages, nodes } = run(withParams(scenario, { seed })).report;
       return { verdict, measures, messages, nodes };
     });
-  for (const scenario of new Set(chartsOf(text).map(presentedScenario))) {
+  for (const scenario of new Set(chartsOf(text).flatMap(presentedScenario))) {
     const durations = DURATIONS.map((key) => [key, parseParams(scenario)[key]]);
     const expected = resultsOf(withParams(text, Object.fromEntries(durations)));
     assert.deepEqual(resultsOf(scenario), expected, `${scenario} is presented as ${text}`);
@@ -327,7 +325,7 @@ const HAND_MADE = {
 
 for (const [alg, generate] of Object.entries(HAND_MADE)) {
   if (!isInArea(alg)) continue;
-  test(`a chart of ${alg} frames only the scenario on the stage, or measures it separately`, () => {
+  test(`a chart of ${alg} frames only the scenario on the stage`, () => {
     const texts = range(byLevel(4, 16, 160))
       .map((seed) => chooser(seed + 1))
       .map((pick) => withParams('v=2', { alg, ...faultsOf(pick), ...generate(pick) }))

@@ -12,14 +12,15 @@ import { reduce } from '../../www/store/reducer.js';
 import { sealScenario } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { parseParams, scenarioWith } from '../../www/trace/scenario.js';
+import { finishedCells } from '../../www/views/many-runs/chart.js';
 import { sweepCommand, tableCsv } from '../../www/views/many-runs/form.js';
-import { runSweep } from '../../www/worker/sweep.js';
 import { built } from '../browser/support/site.js';
-import { axesOf, chartState, planOfState, pool } from './support/charts.js';
+import { axesOf, chartState, finishedSweep, planOfState } from './support/charts.js';
 import { byLevel } from './support/level.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 
 const PROGRAM = `# bivouac: problem=consensus
+LOWEST = 1
 def start(me):
     me.broadcast(me.value)  # it's "all" & $HOME
 def receive(me, message):
@@ -27,7 +28,7 @@ def receive(me, message):
 def end_round(me, round):
     me.decide(me.value)
 def measure_lowest(nodes):
-    return 1
+    return LOWEST
 `;
 
 const SCENARIOS = {
@@ -97,23 +98,22 @@ function randomState(name, seed) {
   };
 }
 
-/** The state after a link has been opened. */
-function opened(link) {
-  const { text, options } = readLink(link);
+/** The state after a scenario has been opened and parsed. */
+function afterOpening(state, text, from, look) {
   const { preview, ui } = chartState(text);
-  const opening = reduce(INITIAL_STATE, {
-    type: 'open',
-    text,
-    from: 'link',
-    look: readLook(options),
-  });
-  return reduce(opening, {
+  return reduce(reduce(state, { type: 'open', text, from, look }), {
     type: 'parsed',
     preview,
     ui,
     scenario: preview.parsed.scenario,
     notices: [],
   });
+}
+
+/** The state after a link has been opened. */
+function opened(link) {
+  const { text, options } = readLink(link);
+  return afterOpening(INITIAL_STATE, text, 'link', readLook(options));
 }
 
 const linkOf = (state) => writeLink('https://example.org/', linkFragment(state, sealScenario));
@@ -128,13 +128,16 @@ for (const name of Object.keys(SCENARIOS))
     for (let seed = FIRST_SEED; seed < FIRST_SEED + byLevel(1, 3, 60); seed++) {
       const state = randomState(name, seed);
       const link = linkOf(state);
-      const { sweep, points } = planOfState(state);
+      const { sweep, points, chart } = planOfState(state);
       assert.deepEqual(sweepIn(opened(link)), sweepIn(state), link);
       if (points.every(({ error }) => error)) continue;
 
-      const csv = tableCsv(await (await runSweep(pool, sweep)).table());
+      const csv = tableCsv(await (await finishedSweep(sweep)).table(chart.show));
       assert.equal(csv.split('\n').length, points.length + 2, link);
-      const typed = spawnSync('sh', ['-c', sweepCommand(sweep)], { env, encoding: 'utf8' });
+      const typed = spawnSync('sh', ['-c', sweepCommand(sweep, chart.show)], {
+        env,
+        encoding: 'utf8',
+      });
       assert.equal(typed.stdout, csv, `${link}\n${typed.stderr}`);
       const linked = spawnSync('bivouac', ['sweep', link], { env, encoding: 'utf8' });
       assert.equal(linked.stdout, csv, `${link}\n${linked.stderr}`);
@@ -148,12 +151,61 @@ test('no text of a link can end the quotes of the command, or act between them',
   for (const character of characters) {
     const value = `request-0-at-60ms('x${character}y')`;
     const given = [`v=2&alg=raft&schedule=${value}`, `schedule=[${value}]`];
-    const command = sweepCommand({ text: given[0], axes: [given[1]], runs: 3 });
+    const command = sweepCommand({ text: given[0], axes: [given[1]], runs: 3 }, 'rounds');
     const [, ...words] =
-      /^bivouac sweep "(.*)" --vary "(.*)" --seeds 3 --format csv$/.exec(command) ?? [];
+      /^bivouac sweep "(.*)" --vary "(.*)" --seeds 3 --show "?rounds"? --format csv$/.exec(
+        command,
+      ) ?? [];
     assert.ok(!words.some((word) => special.test(word)), command);
     assert.deepEqual(words.map(character === '%' ? String : decodeURIComponent), given, command);
   }
+});
+
+test('the CSV begins with the points and intervals that the chart draws', async () => {
+  for (const [keys, show, against] of [
+    ['om&n=4&t=1&faulty=random', 'all=held', 't=1,2'],
+    ['om&n=4&t=1', 'duration_ms', 'n=4,5'],
+    ['lottery&n=3&t=1&strategy=private&confirmations=1', 'shipped_lost=1', 'power=0.2,0.4'],
+    ['neighbours&n=9&sample=1&rounds=4', 'winner=a', 'counts=3,6'],
+    ['neighbours&n=9', 'rounds', 'loss=0,0.2'],
+  ]) {
+    const plan = planOfState(chartState(`v=2&alg=${keys}`, { show, against, and: '', runs: '12' }));
+    const { results, table } = await finishedSweep(plan.sweep);
+    const [header, ...rows] = await table(show);
+    assert.deepEqual(header.slice(1, 5), ['chart', 'chart_value', 'chart_low', 'chart_high']);
+    for (const { x, value, runs } of finishedCells(plan, results.cells)) {
+      const interval = runs.share ? [runs.share.low, runs.share.high] : runs.interval;
+      const expected = [value, ...interval].map((number) => number.toFixed(6));
+      assert.deepEqual(rows[x].slice(1, 5), [show, ...expected], keys);
+    }
+  }
+});
+
+test('a link keeps the selected point, but an edit forgets it', () => {
+  for (const chart of ['', '&show=messages&against=n=4..6&and=t=0,1']) {
+    const state = opened(`#v=2&alg=om&n=4&view=many-runs${chart}`);
+    const selected = reduce(state, { type: 'stage', options: { point: '4' } });
+    assert.equal(opened(linkOf(selected)).stage.point, '4');
+    assert.equal(afterOpening(selected, 'v=2&alg=om&n=5', 'controls').stage.point, undefined);
+  }
+});
+
+test('each parameter of a link’s chart applies, or is named as unfit', () => {
+  const shown = (keys) => shownChart(opened(`#v=2&alg=lottery&n=3&view=many-runs&${keys}`));
+  const usual = shown('').chart;
+  for (const [keys, change] of [
+    ['show=height', { show: 'height' }],
+    ['runs=7', { runs: '7' }],
+    ['and=n=3,4', { and: 'n=3,4' }],
+  ])
+    assert.deepEqual(shown(keys).chart, { ...usual, ...change }, keys);
+  for (const [keys, unfit] of [
+    ['show=tosses&against=n=3,4', 'tosses'],
+    ['show=nothing', 'nothing'],
+    ['show=stale&against=power=0.1,0.2', 'power'],
+    ['show=stale&against=n=3,4', undefined],
+  ])
+    assert.equal(shown(keys).unfit, unfit, keys);
 });
 
 test('the link of an opening chart opens one that goes on following the scenario', () => {

@@ -2,18 +2,27 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Line } from '@observablehq/plot';
 import { cross, deviation } from 'd3-array';
 import { controls } from '../../www/algorithms/lottery/controls.js';
 import { loadUi } from '../../www/app/algorithms.js';
-import { hasTranslation } from '../../www/i18n/index.js';
-import { parseParams, withParams } from '../../www/trace/scenario.js';
+import { errorText } from '../../www/i18n/core-texts.js';
+import { hasTranslation, t } from '../../www/i18n/index.js';
+import { chartableFacts } from '../../www/store/chart.js';
+import { parseParams, scenarioWith, withParams } from '../../www/trace/scenario.js';
 import { optionLabel } from '../../www/store/setting-labels.js';
-import { resultScale, cellSymbol } from '../../www/views/many-runs/chart.js';
+import {
+  cellSymbol,
+  finishedCells,
+  legendEntries,
+  pointChartOptions,
+  resultScale,
+} from '../../www/views/many-runs/chart.js';
 import { settingsText } from '../../www/views/many-runs/caption.js';
 import { histogramBars, chooseRunDisplay } from '../../www/views/many-runs/runs.js';
 import { cellName, cellText, expectedText } from '../../www/views/many-runs/texts.js';
-import { axesOf, cellsOf, planOf } from './support/charts.js';
-import { describe, parse, resultsOf, sample } from './support/core.js';
+import { axesOf, cellsOf, chartState, planOf, planOfState } from './support/charts.js';
+import { call, describe, parse, resultsOf, run, sample } from './support/core.js';
 import { byLevel, IS_LONG } from './support/level.js';
 import { slowTest } from './support/slow-test.js';
 
@@ -158,7 +167,7 @@ test('a cell says why it has no figure', () => {
     cellText('A', sample(text, fact, 4));
   assert.equal(cellText('A', undefined), 'A. Not computed yet.');
   assert.match(says('v=2&alg=om&n=3&t=4'), /impossible/);
-  assert.equal(says('v=2&alg=om&n=4&faulty=0'), 'A. the property does not apply.');
+  assert.equal(says('v=2&alg=om&n=4&faulty=0'), 'A. “validity” does not apply.');
   const ring = 'v=2&alg=neighbours&n=4&graph=ring&inputs=a,b,a,b&update=sync';
   assert.equal(says(ring, 'rounds'), 'A. no end.');
 });
@@ -236,11 +245,106 @@ test('a tiny risk is not shown as none', async () => {
   assert.match(expectedText(runs), /^< 0\.1\s%$/);
 });
 
+/** The signs in the cells of a chart, by their names. */
+async function signsOf(plan, runs) {
+  const cells = finishedCells(plan, await cellsOf(plan.sweep, runs));
+  return new Map(cells.map((cell) => [cellName(plan.axes, [cell.x, cell.y]), cellSymbol(cell)]));
+}
+
 test('three generals with two traitors get no tick', async () => {
-  const cells = await cellsFor('v=2&alg=om&n=4&faulty=0', null, 10);
-  const sign = (/** @type {string} */ name) =>
-    cellSymbol({ runs: cells[name], value: cells[name].share?.share ?? null });
-  assert.deepEqual(['Generals: 3, traitors: 2', 'Generals: 7, traitors: 2'].map(sign), ['?', '✓']);
+  const signs = await signsOf(planOf('v=2&alg=om&n=4&faulty=0'), 10);
+  assert.equal(signs.get('Generals: 3, traitors: 2'), '?');
+  assert.equal(signs.get('Generals: 7, traitors: 2'), '✓');
+});
+
+/** The first program of the tutorial, which a crash during its broadcast breaks. */
+const MINIMUM = `def start(me):
+    me.broadcast(me.value)
+def receive(me, message):
+    me.value = min(me.value, message.value)
+def end_round(me, round):
+    me.decide(me.value)
+`;
+
+test('a program gets no ticks, and its chart says which faults it does not search for', async () => {
+  const plan = planOf(scenarioWith({ alg: 'program', n: 3, problem: 'consensus', py: MINIMUM }));
+  const signs = new Set((await signsOf(plan, 2)).values());
+  assert.deepEqual([signs.has('?'), signs.has('✓')], [true, false]);
+  assert.ok(settingsText(plan).includes(t('runs-program.faults')));
+});
+
+test('no line passes through a point without a result or a formula', async () => {
+  const votes = 'neighbours&n=9&graph=complete&update=sync&counts=3';
+  const attack = 'lottery&n=3&t=1&strategy=selfish&blocks=100';
+  // Three against three nodes never agree, and there is no formula above 40 %.
+  for (const [settings, chosen, gap] of [
+    [votes, { show: 'rounds', against: 'n=5..7', and: 'tie=own,lowest' }, 1],
+    [attack, { show: 'faulty_pm', against: 'power=0.3,0.4,0.45', and: '' }, 2],
+  ]) {
+    const text = `v=2&alg=${settings}`;
+    const plan = planOfState(chartState(text, { ...chosen, runs: '2', text }));
+    const { marks } = pointChartOptions(plan, finishedCells(plan, await cellsOf(plan.sweep, 2)));
+    const hasValue = ({ value }) => Number.isFinite(value);
+    const [line] = marks.filter((mark) => mark instanceof Line && mark.data.some(hasValue));
+    // Observable Plot breaks a line at a point without a value, but bridges one that is left out.
+    const firstCurve = line.data.filter(({ y }) => y === 0).map(hasValue);
+    assert.deepEqual(
+      firstCurve,
+      [0, 1, 2].map((x) => x !== gap),
+      settings,
+    );
+  }
+});
+
+test('the legend says that Eyal and Sirer assume an endless chain', async () => {
+  const plan = planOf('v=2&alg=lottery&n=3&t=1&strategy=selfish', { keys: ['power=0.4'] });
+  const entries = legendEntries(plan, finishedCells(plan, await cellsOf(plan.sweep, 1)));
+  assert.ok(entries.some(({ text }) => text === t('runs-formula-eyal-sirer.assumption')));
+});
+
+test('a chart can show every measure that a run reports, and each has a name', async () => {
+  for (const keys of [
+    'om&n=4&t=1',
+    'neighbours&n=4&graph=ring&inputs=a,b,a,b&update=sync',
+    'majority&n=5&stop=decided',
+    'ben-or&n=6&t=1',
+    'gossip&n=4',
+    'lottery&n=3&t=1&strategy=private&blocks=8',
+  ]) {
+    const text = `v=2&alg=${keys}`;
+    const { parsed, offer } = planOf(text);
+    const facts = chartableFacts(parsed, offer).map((show) => show.split('=')[0]);
+    for (const name of [...Object.keys(run(text).report.measures), 'rounds', 'duration_ms'])
+      assert.ok(facts.includes(name), `${keys}: ${name}`);
+    assert.ok(sample(text, 'duration_ms', 1).mean > 0, keys);
+  }
+  for (const { name } of describe().measures) assert.ok(hasTranslation(`runs-fact-${name}`), name);
+});
+
+test('a program’s measures can be charted against its constants', async () => {
+  const py = `STEP = 6\nSHARE = 0.5\n${MINIMUM}def measure_two_steps(nodes):\n    return 2 * STEP\n`;
+  const text = scenarioWith({ alg: 'program', n: 3, constants: 'STEP:8', py });
+  assert.equal(axesOf(text).get('SHARE'), 'SHARE=0.125,0.25,0.5,1,2');
+  const plan = planOf(text, { show: 'measure_two_steps', keys: ['STEP'] });
+  const cells = await cellsOf(plan.sweep, 1);
+  assert.deepEqual(plan.axes[0].amounts, [2, 4, 8, 16, 32]);
+  assert.deepEqual(
+    cells.map(({ mean }) => mean),
+    [4, 8, 16, 32, 64],
+  );
+  assert.equal(cellText('A', cells[0]), 'A. 4: two steps, on average.');
+  assert.equal(plan.stageCell, 2);
+  assert.doesNotMatch(settingsText(plan), /STEP/);
+  // The run of a point belongs to that point.
+  const ofPoint = { ...plan.chart, text: plan.sweep.text };
+  assert.equal(planOfState(chartState(plan.points[4].text, ofPoint)).stageCell, 4);
+});
+
+test('a chart with too many points names that limit, and how many values would fit', () => {
+  const refusal = (...axes) =>
+    errorText(call({ chart_grid: { text: 'v=2&alg=om', axes } }).Err.error);
+  assert.match(refusal('n=1..101', 't=0..100'), /11 values .* 101 on the other .* 1,?111 points/s);
+  assert.match(refusal('n=1..102'), /at most 101 values/);
 });
 
 test('runs that all have the same number get no histogram', () => {

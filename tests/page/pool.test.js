@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { workerCountFor, Pool } from '../../www/worker/pool.js';
 import { runCount } from '../../www/trace/run-count.js';
-import { runSweep } from '../../www/worker/sweep.js';
+import { createSweep } from '../../www/worker/sweep.js';
 import { codeOf, controlledWorkers, settle } from './support/controlled-workers.js';
 import { threads } from './support/workers.js';
 
@@ -30,8 +30,9 @@ async function sampled(size, prepare = () => {}) {
     return worker;
   };
   try {
-    const { cells } = await runSweep(new Pool({ ...environment, spawn }, size), SWEEP);
-    return { text: JSON.stringify(cells), workers: started.length };
+    const { results, run } = createSweep(new Pool({ ...environment, spawn }, size), SWEEP);
+    await run();
+    return { text: JSON.stringify(results.cells), workers: started.length };
   } finally {
     end();
   }

@@ -57,7 +57,7 @@ export function canvasPen(context, palette) {
       const font = cssFont(style, palette, overrides);
       // Setting the font costs as much as drawing the text, so this sets it only when it changes.
       if (font !== currentFont) context.font = currentFont = font;
-      drawText(context, palette, style, { text, x, y });
+      drawText(context, palette, overrides ? { ...style, ...overrides } : style, { text, x, y });
     },
     group: ({ x = 0, y = 0, scale = 1, flip = false, opacity = 1 }, body) => {
       context.save();

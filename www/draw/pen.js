@@ -18,6 +18,7 @@ import { memoize } from '../trace/memoize.js';
  * @typedef {Object} StyleOverrides overrides of a style for one call
  * @property {number} [size]   the size of text, instead of the style's
  * @property {number} [width]  the width of the stroke, instead of the style's
+ * @property {string} [fill]   the colour token of text, instead of the style's
  */
 /** @typedef {{x: number, y: number}} Point */
 /** @typedef {{width: number, height: number}} Size */

@@ -150,7 +150,7 @@ function pathAttributes(style, palette, overrides) {
 function textAttributes(style, palette, overrides) {
   /** @type {Record<string, string>} */
   const attributes = {
-    fill: palette[style.fill ?? 'ink'],
+    fill: palette[overrides?.fill ?? style.fill ?? 'ink'],
     'font-family': palette[style.face ?? 'sans'],
     'font-size': formatCoordinate(overrides?.size ?? style.size ?? 12),
     'text-anchor': style.anchor ?? 'start',

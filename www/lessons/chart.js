@@ -30,13 +30,14 @@ export const mount = defineView(({ update }, control) => {
   /** @param {SweepState} shown */
   function stepChart({ plan, job }) {
     if (!plan || !job) return nothing;
+    const { cells } = job.results;
     const { key, values } = plan.axes[0];
-    if (key !== goalKey()) return chart(plan, job.cells, -1, null);
+    if (key !== goalKey()) return chart(plan, cells, -1, null);
     const pick = (/** @type {number} */ index) =>
       changeSettings(goal(), control, { [key]: values[index] });
-    const runs = job.cells[plan.stageCell];
+    const runs = cells[plan.stageCell];
     return html`<p class="small">${runs && summaryTexts(runs).join(': ')}</p>
-    ${chart(plan, job.cells, plan.stageCell, pick)}`;
+    ${chart(plan, cells, plan.stageCell, pick)}`;
   }
 
   return sweepView(control.commands, update, {

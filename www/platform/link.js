@@ -36,6 +36,7 @@ export const PAGE_PARAMETERS = [
   'and',
   'runs',
   'with',
+  'point',
 ];
 const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);
 /** Matches the tracking parameters that mail and chat tools append to links. */

@@ -16,12 +16,22 @@ import { statedStrategy } from './settings.js';
 const HARDER_STRATEGIES = { crash: 'silent', random: 'equivocate' };
 
 /**
+ * Suggests values around that of a program's constant. An integer stays an integer.
+ * @param {string} current
+ */
+function constantAxis(current) {
+  const round = current.includes('.') ? Number : Math.ceil;
+  const values = [0.25, 0.5, 1, 2, 4].map((factor) => round(factor * (Number(current) || 1)));
+  return { current, values: [...new Set(values)] };
+}
+
+/**
  * Returns the charts that the "Many runs" tab offers for a Python program.
  * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */
 export function manyRuns(parsed) {
-  const { properties, values, given } = parsed;
+  const { properties, measures, constants = [], values, given } = parsed;
   const stated = statedStrategy(parsed);
   const strategy = (!given.includes('strategy') && HARDER_STRATEGIES[stated]) || stated;
   const hasProperties = properties.length > 0;
@@ -29,10 +39,11 @@ export function manyRuns(parsed) {
     question: hasProperties ? t('runs-question-programs') : '',
     show: hasProperties ? 'all=held' : 'messages',
     keys: hasProperties ? ['n', 't'] : ['n'],
-    measures: ['rounds', 'messages'],
+    measures: [...measures.filter((name) => name.startsWith('measure_')), 'rounds', 'messages'],
     axes: {
       n: { values: [3, 4, 5, 6, 7] },
       t: { values: [0, 1, 2], changes: { faulty: 'random', strategy } },
+      ...Object.fromEntries(constants.map(([name, value]) => [name, constantAxis(value)])),
     },
     // If the program implements a replicated log, the sweep must send it requests, or the log stays
     // empty, and must set a deadline, or a late commit would not count as a violation.

@@ -53,7 +53,7 @@ function lookOptions(state) {
     entry: headline === 'event' ? headline : entry,
     // The counterexample of a built-in algorithm looks like any other run.
     counterexample: preview?.parsed?.has_program && shownCounterexample(state) ? 'on' : null,
-    ...(view === 'many-runs' && chartOptions(state)),
+    ...(view === 'many-runs' && { ...chartOptions(state), point: stage.point }),
   };
 }
 
@@ -68,7 +68,7 @@ export function readLook(options) {
     /^\d+$/.test(word(key) ?? '') ? Number(word(key)) : null;
   const kind = number('node') === null ? 'message' : 'node';
   const id = number(kind);
-  const stageKeys = ['layout', 'follow', 'around', 'branch', 'form'];
+  const stageKeys = ['layout', 'follow', 'around', 'branch', 'form', 'point'];
   return {
     view: word('view') ?? INITIAL_STATE.view,
     stage: Object.fromEntries(stageKeys.map((key) => [key, word(key)])),

@@ -170,7 +170,7 @@
  * @property {string} show what the opening chart shows: one of `measures`, or `NAME=held`
  * @property {string[]} keys the one or two `axes` of the opening chart
  * @property {number} runs the number of runs for each of its points
- * @property {string[]} measures the measurements of a run that can be charted: `name` charts the
+ * @property {string[]} measures the measures that are offered first: `name` charts the
  *   mean, and `name=1` the fraction of runs in which the measurement is 1
  * @property {Record<string, Axis>} axes the settings that are offered first, by key. Joined keys, as
  *   in `m-n-t`, vary together

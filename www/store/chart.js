@@ -101,13 +101,20 @@ export function openingChart(parsed, offer) {
 }
 
 /**
- * Lists what a chart can show: how often each property holds, and the algorithm's measures.
+ * Lists what a chart can show: how often each property holds, the algorithm's usual measures, and
+ * then all others that the core reports.
  * @param {ParsedScenario} parsed
  * @param {ManyRuns} offer
  */
-export const chartableFacts = ({ properties }, { measures }) => [
-  ...['all', ...properties.map(({ name }) => name)].map((name) => `${name}=held`),
-  ...measures,
+export const chartableFacts = ({ properties, measures }, offer) => [
+  ...new Set([
+    ...['all', ...properties.map(({ name }) => name)].map((name) => `${name}=held`),
+    ...offer.measures,
+    'rounds',
+    'messages',
+    'duration_ms',
+    ...measures,
+  ]),
 ];
 
 /**
@@ -152,10 +159,11 @@ export function sweptScenario(parsed, offer, chart) {
 }
 
 /**
- * Returns the chart of a state: the user's, unless an edit has made it meaningless.
+ * Returns the chart of a state: that of the user or the link, unless it does not apply to the
+ * scenario. Then `unfit` names the quantity or setting that is to blame.
  * @param {Pick<State, 'preview' | 'ui' | 'chart'>} state
- * @returns {{ parsed: ParsedScenario, offer: ManyRuns, chart: Chart } | null} null if the scenario
- *   has no charts
+ * @returns {{ parsed: ParsedScenario, offer: ManyRuns, chart: Chart, unfit?: string } | null} null if
+ *   the scenario has no charts
  */
 export function shownChart({ preview, ui, chart }) {
   const parsed = preview?.parsed;
@@ -163,9 +171,10 @@ export function shownChart({ preview, ui, chart }) {
   if (!parsed || !offer) return null;
   // Weights make an axis only where the algorithm says so, as the power of an attacker does.
   const isAxis = (/** @type {string} */ key) => key in offer.axes || paramType(key) !== 'weights';
-  const applies =
-    chart && chartableFacts(parsed, offer).includes(chart.show) && variedKeys(chart).every(isAxis);
-  return { parsed, offer, chart: applies ? chart : openingChart(parsed, offer) };
+  if (!chart) return { parsed, offer, chart: openingChart(parsed, offer) };
+  const canShow = chartableFacts(parsed, offer).includes(chart.show);
+  const unfit = canShow ? variedKeys(chart).find((key) => !isAxis(key)) : chart.show;
+  return { parsed, offer, unfit, chart: unfit === undefined ? chart : openingChart(parsed, offer) };
 }
 
 /**
@@ -196,13 +205,15 @@ export function chartOptions(state) {
  * @returns {Chart | null} null for the opening chart, which goes on following the scenario
  */
 export function readChart(state, options) {
-  const opening = options.against && chartOptions({ ...state, chart: null });
-  const parsed = state.preview?.parsed;
-  if (!opening || !parsed) return null;
+  const shown = shownChart({ ...state, chart: null });
+  if (!shown || Object.keys(options).length === 0) return null;
+  const { parsed, chart: usual } = shown;
+  const { show = usual.show, against, and, runs } = options;
+  if (!against) return { ...usual, show, and: and ?? usual.and, runs: runs ?? usual.runs };
+  const opening = chartOptions({ ...state, chart: null });
   if (Object.entries(opening).every(([key, value]) => value === (options[key] ?? null)))
     return null;
-  const { show = String(opening.show), against, and = '', runs = '100' } = options;
-  const chart = { show, against, and, runs };
+  const chart = { show, against, and: and ?? '', runs: runs ?? '100' };
   const changes = Object.entries(parseParams(options.with ?? ''));
   const text = withParams(
     withoutParams(parsed.scenario, ['at', 'c', 'd', ...variedKeys(chart)]),

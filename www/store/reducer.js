@@ -69,7 +69,7 @@ function lookAtNewRun(state, next) {
  */
 function chartOfNewRun({ opened, chart, preview }, next) {
   if (opened?.look) return readChart(next, opened.look.chart);
-  if (opened?.chart) return opened.chart;
+  if (opened?.chart !== undefined) return opened.chart;
   if (next.preview?.parsed?.algorithm !== preview?.parsed?.algorithm) return null;
   return chart?.text ? { ...chart, text: undefined } : chart;
 }

@@ -55,6 +55,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {string} [excerpt] set by a view that shows something other than the run, such as an edited
  *   copy. While playback is paused, the UI text with this key replaces the headline and the badges
  * @property {string} [branch] the selected branch of a general's tree, such as `0-6`
+ * @property {string} [point] the index of the point that is selected in the chart of "Many runs"
  */
 /**
  * An edit that the stage shows before it is made.
@@ -95,7 +96,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {History} [baseHistory] the undo history to add the scenario to, in place of the
  *   current one
  * @property {import('./address.js').Look} [look] how a link wants its run to be shown
- * @property {State['chart']} [chart] the chart to which the run belongs, and which stays as it is
+ * @property {State['chart']} [chart] the chart to which the run belongs, and which stays as it is;
+ *   null for the opening chart
  * @property {string | null} [compare] the scenario to show beside this one; null ends a comparison
  * @property {boolean} [prefersReducedMotion] true if the user has asked the operating system for
  *   less animation

@@ -132,7 +132,7 @@ function examplesMenu({ preview, scenario }, { openRun }) {
     algorithmExamples.map(
       (example) => html`<button data-example=${example.name}
         aria-current=${example === findExample(scenario)}
-        @click=${() => openRun(example.text)}>${example.title}</button>`,
+        @click=${() => openRun(example.text, { chart: null })}>${example.title}</button>`,
     ),
   );
 }

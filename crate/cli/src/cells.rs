@@ -4,7 +4,7 @@
 use crate::style::{BOLD, DIM, paint, write_aligned};
 use crate::texts::{static_text, translate};
 use bivouac::rounding::{format_decimal, scaled_ratio};
-use bivouac::sweep::{Columns, Row, Share, Summary};
+use bivouac::sweep::{Columns, Estimate, Row, Share, Summary};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -43,11 +43,13 @@ pub(crate) fn write(
     let refused = rows.iter().any(|row| row.refused > 0).then(|| "refused".to_owned());
     let errors = rows.iter().any(|row| row.errors > 0).then(|| "errors".to_owned());
     let at_limit = rows.iter().any(|row| !row.limits.is_empty()).then(|| "at_limit".to_owned());
-    let head = keys.iter().cloned().chain([String::from("runs")]).chain(refused.clone());
+    let head = keys.iter().cloned().chain(columns.shown().map(ToString::to_string));
+    let head = head.chain([String::from("runs")]).chain(refused.clone());
     let head = head.chain(errors.clone()).chain(at_limit.clone()).chain(names.iter().cloned());
     let mut lines = vec![head.map(|name| paint(BOLD, name)).collect::<Vec<_>>()];
     for row in rows {
         let mut line: Vec<String> = keys.iter().map(|key| row.cell[key].clone()).collect();
+        line.extend(row.chart.map(format_estimate));
         line.push(row.runs.to_string());
         line.extend(refused.as_ref().map(|_| row.refused.to_string()));
         line.extend(errors.as_ref().map(|_| row.errors.to_string()));
@@ -70,6 +72,14 @@ pub(crate) fn write(
     notes
         .into_iter()
         .try_for_each(|note| writeln!(out, "{}", paint(DIM, static_text("sweep", note))))
+}
+
+/// Formats the point of a chart, followed by its confidence interval in parentheses.
+fn format_estimate(Estimate { value, low, high }: Estimate) -> String {
+    match [value, low, high].map(|number| number.map(|it| format_decimal(it, 3, &[0.0, 1.0]))) {
+        [Some(value), Some(low), Some(high)] => format!("{value} ({low} to {high})"),
+        [value, ..] => value.unwrap_or_else(|| MISSING_PLACEHOLDER.into()),
+    }
 }
 
 /// Numbers of runs by name, such as `a: 52, b: 48`.

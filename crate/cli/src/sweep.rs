@@ -10,7 +10,7 @@ use crate::threads::Threads;
 use crate::{progress, texts};
 use bivouac::scenario::{Allowed, Pairs, ParamType, unescape};
 use bivouac::sweep::{
-    Cell, Columns, DURATION_MEASURE, Grid, SEEDS_MAX, SeedBlock, Share, run_block,
+    Cell, Columns, DURATION_MEASURE, Grid, Quantity, SEEDS_MAX, SeedBlock, Share, run_block,
     run_block_in_engine,
 };
 use bivouac::{InputError, Notice, REGISTRY, Scenario, Source, plain_text, preview};
@@ -63,6 +63,10 @@ pub(crate) struct SweepArguments {
     /// default. To include this measure in any output format, list it in `--measures`.
     #[arg(long, value_delimiter = ',')]
     measures: Vec<String>,
+    /// Begin each row with what a chart would show, and its 95 % confidence interval. This is the
+    /// mean of a measure such as `rounds`, or the share of runs with a result such as `all=held`.
+    #[arg(long, value_name = "QUANTITY", conflicts_with_all = ["each", "shard"])]
+    show: Option<String>,
     /// Simulate every message, even if there is a faster way to the same result.
     #[arg(long, hide = true)]
     by_engine: bool,
@@ -103,6 +107,8 @@ struct Sweep {
     text: String,
     axes: Vec<String>,
     seeds: u64,
+    /// What its chart shows.
+    show: Option<String>,
 }
 
 impl Sweep {
@@ -125,7 +131,9 @@ impl Sweep {
             .without(|key, _| arguments.input.sets(key));
         let text = input::with_settings(&text, &changes.to_string());
         let is_removed = |key: &str, _: &str| changes.get(key) == Some("");
+        let has_all_columns = arguments.each == Each::Cell && arguments.measures.is_empty();
         Ok(Self {
+            show: arguments.show.clone().or(value("show").filter(|_| has_all_columns)),
             text: Pairs::of(&text).without(is_removed).to_string(),
             axes: arguments.vary.iter().cloned().chain(linked_axes).collect(),
             seeds: arguments.seeds.map(Ok).or(runs).unwrap_or(Ok(DEFAULT_SEEDS))?,
@@ -135,7 +143,7 @@ impl Sweep {
 
 /// Runs the sweep. Returns the exit code.
 pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
-    let Sweep { text, axes, seeds } = Sweep::read(arguments)?;
+    let Sweep { text, axes, seeds, show } = Sweep::read(arguments)?;
     let is_duration = |name: &String| name == DURATION_MEASURE.name;
     if arguments.each == Each::Run && !arguments.measures.iter().all(is_duration) {
         return Err(Error::Usage(texts::static_text("sweep", "measures_of_runs").into()));
@@ -152,6 +160,18 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
         let shares: Vec<_> = grid.property_names().flat_map(Share::share_names).collect();
         let placeholders = json!({ "got": unknown, "shares": shares });
         return Err(Error::Usage(texts::translate("sweep", "unknown_measure", &placeholders)));
+    }
+    if let Some(show) = show {
+        let quantity = Quantity::read(&show);
+        let problem = || texts::translate("sweep", "unknown_quantity", &json!({ "got": show }));
+        if Columns::can_show(&grid, &quantity) {
+            grid = grid.showing(quantity);
+        } else if arguments.show.is_some() {
+            return Err(Error::Usage(problem()));
+        } else {
+            // The axes of the link still give a table.
+            eprintln!("bivouac: {}", problem());
+        }
     }
     let shard = arguments.shard.unwrap_or(Shard::ALL);
     let inputs = arguments.input.input_files();

@@ -111,12 +111,13 @@ impl<'a> TableWriter<'a> {
     ) -> impl Fn(&SeedBlock, &[Option<RunResult>]) -> io::Result<Formatted> + Sync + use<'a> {
         let schema = (self.each == Each::Run).then(|| Schema::of(self.grid));
         let as_json = self.format == TableFormat::Json;
+        let grid = self.grid;
         move |block, results| {
             let mut lines = Vec::new();
             if let Some(schema) = &schema {
                 schema.write(block, results, as_json, &mut lines)?;
             }
-            Ok((Sums::of(block.seeds.start, results), lines))
+            Ok((Sums::of(grid, block.seeds.start, results), lines))
         }
     }
 

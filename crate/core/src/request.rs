@@ -58,8 +58,9 @@ pub enum Request {
     /// Adds up the `totals` of different runs of a point. Returns their sum and a summary: the share
     /// of runs with the result `marked`, or else their mean.
     ChartPoint { text: String, fact: String, marked: Option<String>, totals: Vec<String> },
-    /// The table that `bivouac sweep` writes as CSV, from the `totals` of each point.
-    ChartTable { text: String, axes: Vec<String>, totals: Vec<String> },
+    /// The table that `bivouac sweep` writes as CSV for a chart of the quantity `show`, from the
+    /// `totals` of each point's finished runs.
+    ChartTable { text: String, axes: Vec<String>, show: String, totals: Vec<Vec<String>> },
     /// Computes the answer to a lesson's question about a scenario.
     Question { question: String, text: String },
     /// Draws the settings of a scenario from `ranges`, and solves a worksheet's `blanks` for it.

@@ -269,6 +269,9 @@ core-allowed =
     .all_links = graph=complete, weil in diesem Algorithmus jeder Knoten an alle anderen sendet
     .utf8 = UTF-8-Text mit %25 für jedes Prozentzeichen
     .entries = höchstens { $max } Einträge
+    .chart_axis = höchstens { $max } Werte, oder berechne eine größere Tabelle mit „bivouac sweep“
+    .chart_points = hier höchstens { $max } Werte oder auf der anderen Achse weniger als { $others },
+        denn ein Diagramm kann höchstens { $points } Punkte haben
     .unknown_keys = höchstens { $max } unbekannte Schlüssel
     .bytes = höchstens { $max } Byte
     .whole_link = die gesamten komprimierten Daten
@@ -712,6 +715,8 @@ core-sweep =
     .spreads = Messwerte werden als Mittelwert angegeben, mit dem 90. Perzentil in Klammern.
     .more = Mit „--measures“ wählst du andere Spalten, mit „--format csv“ werden alle ausgegeben.
     .judged = von { $count }
+    .unknown_quantity = Ein Diagramm dieser Läufe kann „{ $got }“ nicht zeigen. Verwende einen
+        Messwert wie „rounds“ oder ein Ergebnis wie „all=held“.
     .unknown_measure = --measures: „{ $got }“ ist kein bekannter Messwert. Verwende „rounds“,
         „messages“, einen Messwert aus „bivouac describe“ oder eines dieser Ergebnisse: { $shares }.
     .measures_of_runs = Mit „--each run“ lassen sich keine Spalten auswählen. Für „--measures“ ist

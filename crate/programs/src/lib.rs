@@ -166,6 +166,8 @@ pub struct ProgramPreview {
     pub uncalled: Vec<String>,
     /// Whether the program reads `me.f`, so that its runs can depend on the setting `f`.
     pub reads_f: bool,
+    /// The name and the current value of each constant that a scenario can override.
+    pub constants: Vec<(String, String)>,
 }
 
 impl Protocol for InPython {
@@ -234,7 +236,10 @@ impl Protocol for InPython {
     fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
         let config: &ProgramConfig = scenario.config();
         let uncalled = config.uncalled_functions();
-        let extension = Extension::new(ProgramPreview { uncalled, reads_f: config.mentions_f() });
+        let constants = config.program.named_constants();
+        let constants = constants.map(|(name, value)| (name.into(), value.to_string())).collect();
+        let reads_f = config.mentions_f();
+        let extension = Extension::new(ProgramPreview { uncalled, reads_f, constants });
         ProtocolPreview { extension, ..Default::default() }
     }
 

@@ -2,7 +2,7 @@
 //! its settings, its cost, and which conditions of the algorithm's theorem hold.
 
 use crate::cost::{Band, Cost, count_text};
-use crate::monitor::PropertyInfo;
+use crate::monitor::{Name, PropertyInfo};
 use crate::run::too_many_messages_error;
 use crate::scenario::ParseResult;
 use crate::theorem::{Condition, conditions};
@@ -52,6 +52,9 @@ pub struct ParsedScenario {
     pub proposals: bool,
     /// The properties by which the run will be judged.
     pub properties: Vec<PropertyInfo>,
+    /// The measures that the run may report, except those that are letters, such as `winner`.
+    #[cfg_attr(feature = "types", ts(as = "Vec<String>"))]
+    pub measures: Vec<Name>,
     /// The number of nodes, not counting clients.
     pub n: u32,
     /// The number of clients.
@@ -141,12 +144,20 @@ pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Previ
             notices.extend(shared_notices(&scenario).chain(protocol_preview.notices));
         }
         errors.extend(too_many_messages_error(&scenario, Record::Everything));
-        describe_scenario(&scenario, protocol_preview.extension)
+        describe_scenario(registry, &scenario, protocol_preview.extension)
     });
     Preview { ok: errors.is_empty(), errors, notices, parsed }
 }
 
-fn describe_scenario(scenario: &Scenario, extension: Extension) -> ParsedScenario {
+fn describe_scenario(
+    registry: &Registry,
+    scenario: &Scenario,
+    extension: Extension,
+) -> ParsedScenario {
+    let algorithm = scenario.protocol.algorithm().name;
+    let declared =
+        registry.measures.iter().filter(|it| it.algorithms.contains(&algorithm) && !it.is_value());
+    let own = scenario.extra_measures.iter().cloned();
     ParsedScenario {
         scenario: scenario.canonical_text(),
         values: scenario.values_by_key(),
@@ -156,6 +167,7 @@ fn describe_scenario(scenario: &Scenario, extension: Extension) -> ParsedScenari
         has_program: scenario.has_program(),
         proposals: scenario.protocol.algorithm().proposals,
         properties: scenario.properties(),
+        measures: own.chain(declared.map(|it| it.name.into())).collect(),
         n: scenario.n,
         clients: scenario.client_count(),
         faulty: scenario.faulty.clone(),

@@ -182,6 +182,20 @@ pub enum Allowed {
         /// The maximum number of entries.
         max: usize,
     },
+    /// An axis of a chart with at most `max` values.
+    ChartAxis {
+        /// The maximum number of values on any axis.
+        max: usize,
+    },
+    /// An axis of a chart with at most `max` values, because the other axis leaves no more room.
+    ChartPoints {
+        /// The maximum number of values on this axis.
+        max: usize,
+        /// The number of values on the other axis.
+        others: usize,
+        /// The maximum number of points of a chart.
+        points: usize,
+    },
     /// A scenario with at most `max` keys that no algorithm has.
     UnknownKeys {
         /// The maximum number of such keys.

@@ -5,7 +5,7 @@ use crate::text::unescape;
 
 /// The keys of a link that configure the page and are not part of the scenario. The type check of
 /// the page fails if its copy in `www/platform/link.js` differs.
-pub const PAGE_KEYS: [&str; 23] = [
+pub const PAGE_KEYS: [&str; 24] = [
     "controls",
     "autoplay",
     "slide",
@@ -29,6 +29,7 @@ pub const PAGE_KEYS: [&str; 23] = [
     "and",
     "runs",
     "with",
+    "point",
 ];
 
 /// The key that holds the earlier run of a comparison.

@@ -3,8 +3,9 @@
 
 use crate::axis::Axis;
 use crate::sample::{Outcome, RunSet, charted_result, single_cell_grid};
-use crate::{Columns, Grid, Row, SeedBlock, Sums, run_block};
+use crate::{Columns, Grid, Quantity, Row, SeedBlock, Sums, run_block};
 use bivouac_protocol::preview::preview;
+use bivouac_protocol::rewriting::is_constant;
 use bivouac_protocol::run::too_many_messages_error;
 use bivouac_protocol::{Registry, Scenario};
 use bivouac_scenario::params::Role;
@@ -37,9 +38,9 @@ pub struct ChartGrid {
 pub struct ChartPoint {
     /// Its scenario. The seeds of its runs derive from that of this text.
     pub text: String,
-    /// The value of each setting except code, including defaults. Empty if there is an `error`.
-    #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, String>"))]
-    pub values: BTreeMap<&'static str, String>,
+    /// The value of each setting except code, including defaults, and of each constant of a program
+    /// that an axis varies. Empty if there is an `error`.
+    pub values: BTreeMap<String, String>,
     /// Why the scenario is invalid or too large.
     pub error: Option<InputError>,
     /// Warnings, such as that a setting has no effect.
@@ -67,27 +68,33 @@ impl ChartGrid {
         text: &str,
         axes: &[String],
     ) -> Result<Self, Box<ChartError>> {
-        let mut room = POINTS_MAX;
+        let mut others = 1;
         let mut values = Vec::new();
         for (axis, given) in axes.iter().enumerate() {
             let fail = |error| Box::new(ChartError { axis, error });
             let read = Axis::read(registry, given).map_err(fail)?;
-            let max = room.min(AXIS_VALUES_MAX);
+            let max = AXIS_VALUES_MAX.min(POINTS_MAX / others);
             if read.value_count() > max {
-                return Err(fail(InputError::bad_value("vary", given, Allowed::Entries { max })));
+                let allowed = if max == AXIS_VALUES_MAX {
+                    Allowed::ChartAxis { max }
+                } else {
+                    Allowed::ChartPoints { max, others, points: POINTS_MAX }
+                };
+                return Err(fail(InputError::bad_value("vary", given, allowed)));
             }
-            room /= read.value_count();
+            others *= read.value_count();
             values.push(read.values.into_iter().map(|mut all| all.swap_remove(0)).collect());
         }
         let grid = Grid::new(registry, text, axes, 1)
             .map_err(|error| Box::new(ChartError { axis: 0, error }))?;
-        let point = |cell: crate::Cell| ChartPoint::new(registry, grid.text_with(&cell.values));
+        let point = |cell: crate::Cell| ChartPoint::new(&grid, cell.values);
         Ok(Self { axes: values, points: grid.cells().map(point).collect() })
     }
 }
 
 impl ChartPoint {
-    fn new(registry: &'static Registry, text: String) -> Self {
+    fn new(grid: &Grid, varied: Vec<(String, String)>) -> Self {
+        let (registry, text) = (grid.registry, grid.text_with(&varied));
         let preview = preview(registry, &text, Source::File);
         // A run that is too large to trace may still be computed without a trace.
         let error = preview.errors.first().and_then(|first| {
@@ -96,8 +103,13 @@ impl ChartPoint {
                 |scenario| too_many_messages_error(&scenario, Record::Totals),
             )
         });
-        let mut values = preview.parsed.filter(|_| error.is_none()).map_or_default(|it| it.values);
-        values.retain(|key, _| registry.params.role(key) != Some(Role::Code));
+        let values = preview.parsed.filter(|_| error.is_none()).map_or_default(|parsed| {
+            let settings = parsed.values.into_iter().map(|(key, value)| (key.to_owned(), value));
+            let settings =
+                settings.filter(|(key, _)| registry.params.role(key) != Some(Role::Code));
+            let constants = varied.into_iter().filter(|(key, _)| is_constant(registry, key));
+            settings.chain(constants).collect()
+        });
         Self { text, values, error, notices: preview.notices }
     }
 }
@@ -106,8 +118,6 @@ impl ChartPoint {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Totals {
     sums: Sums,
-    /// For each charted result, how many runs have it, and the number of the first.
-    outcomes: BTreeMap<String, (u32, u64)>,
     /// The charted results of the first runs, by run number.
     listed: BTreeMap<u64, String>,
 }
@@ -115,17 +125,14 @@ pub struct Totals {
 impl Totals {
     /// Executes the runs numbered `runs` of the scenario `text`. The chart shows their result `fact`.
     pub fn of(registry: &'static Registry, text: &str, fact: &str, runs: Range<u64>) -> Self {
-        let grid = single_cell_grid(registry, text);
+        let grid = single_cell_grid(registry, text).showing(Quantity::read(fact));
         let block = SeedBlock { cell: 0, seeds: runs.clone() };
         let mut totals = Self::default();
         for (index, result) in runs.zip(run_block(&grid, &block)) {
-            totals.sums.add(index, result.as_ref());
-            let Some(result) = result else { continue };
-            let value = charted_result(registry, &result, fact);
-            if index < LISTED_RUNS {
-                totals.listed.insert(index, value.clone());
+            totals.sums.add(&grid, index, result.as_ref());
+            if let Some(result) = result.filter(|_| index < LISTED_RUNS) {
+                totals.listed.insert(index, charted_result(registry, &result, fact));
             }
-            totals.outcomes.entry(value).or_insert((0, index)).0 += 1;
         }
         totals
     }
@@ -141,10 +148,6 @@ impl Totals {
             let part: Self = serde_json::from_str(text).expect("the core wrote these totals");
             all.sums.merge(&part.sums);
             all.listed.extend(part.listed);
-            for (value, (count, first)) in part.outcomes {
-                let sum = all.outcomes.entry(value).or_insert((0, first));
-                *sum = (sum.0 + count, sum.1.min(first));
-            }
         }
         all
     }
@@ -166,14 +169,16 @@ impl Totals {
         let grid = single_cell_grid(registry, text);
         let cell = grid.cell(0);
         let seed = |index| grid.seed(&cell, index).to_string();
-        let outcome = |(value, (count, first))| Outcome { value, count, seed: seed(first) };
-        let outcomes = self.outcomes.into_iter().map(outcome).collect();
+        let outcome =
+            |(value, (count, first))| Outcome { value, count: count as u32, seed: seed(first) };
+        let outcomes = self.sums.outcomes.into_iter().map(outcome).collect();
         let listed = self.listed.into_iter().map(|(index, value)| (seed(index), value));
         RunSet::of_outcomes(registry, text, fact, marked, outcomes).listing(listed.collect())
     }
 }
 
-/// The header and the rows that `bivouac sweep` writes as CSV. `totals` has a text for each point.
+/// The header and the rows that `bivouac sweep --show` writes as CSV. For each point, `totals` has
+/// the totals of its finished runs.
 ///
 /// # Errors
 ///
@@ -182,10 +187,11 @@ pub fn chart_table(
     registry: &'static Registry,
     text: &str,
     axes: &[String],
-    totals: &[String],
+    show: &str,
+    totals: &[Vec<String>],
 ) -> Result<Vec<Vec<String>>, InputError> {
-    let grid = Grid::new(registry, text, axes, 1)?;
-    let sums: Vec<Sums> = totals.chunks(1).map(|text| Totals::from_texts(text).sums).collect();
+    let grid = Grid::new(registry, text, axes, 1)?.showing(Quantity::read(show));
+    let sums: Vec<Sums> = totals.iter().map(|parts| Totals::from_texts(parts).sums).collect();
     let rows = sums.iter().enumerate().map(|(cell, sums)| Row::new(&grid, cell, sums));
     let mut rows: Vec<Row> = rows.collect();
     // Like an interrupted sweep, a stopped chart has no rows for the points that it has not reached.

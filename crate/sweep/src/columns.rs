@@ -2,8 +2,10 @@
 
 use crate::all_measures;
 use crate::grid::Grid;
+use crate::quantity::{Estimate, Quantity};
 use crate::table::{Row, Share, Summary};
 use bivouac_protocol::Registry;
+use bivouac_protocol::monitor::Verdict;
 use bivouac_protocol::rounding;
 use std::collections::BTreeSet;
 
@@ -13,6 +15,7 @@ use std::collections::BTreeSet;
 pub struct Columns<'a> {
     registry: &'static Registry,
     keys: Vec<&'a str>,
+    shown: Option<&'a Quantity>,
     shares: Vec<String>,
     /// Which of the distributions `rounds` and `messages` are included.
     lengths: Vec<&'a str>,
@@ -27,6 +30,9 @@ pub struct Columns<'a> {
 /// The names of the two numbers that say how long a run took.
 const RUN_LENGTH_COLUMNS: [&str; 2] = ["rounds", "messages"];
 
+/// The columns of a chart's own quantity: its name, its value and the bounds of its 95 % interval.
+const CHART_COLUMNS: [&str; 4] = ["chart", "chart_value", "chart_low", "chart_high"];
+
 /// The suffixes of the five columns for a share: the number of matching runs, the number of judged
 /// runs, the share, and the bounds of its 95 % Wilson interval.
 pub const SHARE_SUFFIXES: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
@@ -38,10 +44,27 @@ impl<'a> Columns<'a> {
     /// Whether `name` is a column of the sweep `grid` that [`retain_columns`](Self::retain_columns)
     /// can select: a share of runs such as `agreement_held`, or `rounds`, `messages` or a measure.
     pub fn has(grid: &Grid, name: &str) -> bool {
+        Self::is_number(grid, name)
+            || grid.property_names().flat_map(Share::share_names).any(|share| share == name)
+    }
+
+    /// Whether a chart of the sweep `grid` can show `quantity`: a verdict on a property, the mean of a
+    /// number, or one result of a measure.
+    pub fn can_show(grid: &Grid, Quantity { fact, marked }: &Quantity) -> bool {
+        let is_named = |name: &str| name == fact;
+        if is_named("all") || grid.property_names().any(is_named) {
+            return Verdict::ALL.iter().any(|verdict| marked.as_deref() == Some(verdict.name()));
+        }
+        if all_measures(grid.registry).any(|it| is_named(it.name) && it.is_value()) {
+            return matches!(marked.as_deref().map(str::as_bytes), Some([b'a'..=b'z']));
+        }
+        Self::is_number(grid, fact) && marked.iter().all(|it| it.parse::<u64>().is_ok())
+    }
+
+    fn is_number(grid: &Grid, name: &str) -> bool {
         RUN_LENGTH_COLUMNS.contains(&name)
             || all_measures(grid.registry).any(|measure| measure.name == name)
             || grid.extra_measures().any(|measure| measure == name)
-            || grid.property_names().flat_map(Share::share_names).any(|share| share == name)
     }
 
     /// Chooses the columns for the result table of the sweep `grid`: those for all its properties,
@@ -53,6 +76,7 @@ impl<'a> Columns<'a> {
             registry: grid.registry,
             letters: letters.collect(),
             keys: grid.keys().collect(),
+            shown: grid.shown.as_ref(),
             shares: grid.property_names().flat_map(Share::share_names).collect(),
             lengths: RUN_LENGTH_COLUMNS.to_vec(),
             extra_measures: grid.extra_measures().collect(),
@@ -70,6 +94,7 @@ impl<'a> Columns<'a> {
         Self {
             registry: self.registry,
             keys: self.keys,
+            shown: self.shown,
             shares: self.shares.into_iter().filter(|share| names.contains(share)).collect(),
             lengths: RUN_LENGTH_COLUMNS.into_iter().filter(is_chosen).collect(),
             measures: declared
@@ -86,6 +111,11 @@ impl<'a> Columns<'a> {
         &self.keys
     }
 
+    /// What the sweep's chart shows, if it has one.
+    pub const fn shown(&self) -> Option<&Quantity> {
+        self.shown
+    }
+
     /// The names of the columns that give a share of the runs, such as `agreement_held`.
     pub fn share_names(&self) -> &[String] {
         &self.shares
@@ -93,7 +123,8 @@ impl<'a> Columns<'a> {
 
     /// The names of all columns, for the header of the table.
     pub fn names(&self) -> Vec<String> {
-        let first = self.keys.iter().chain(&["runs", "refused", "errors", "at_limit"]);
+        let chart = CHART_COLUMNS.iter().filter(|_| self.shown.is_some());
+        let first = self.keys.iter().chain(chart).chain(&["runs", "refused", "errors", "at_limit"]);
         let mut names: Vec<String> = first.map(ToString::to_string).collect();
         for name in &self.shares {
             names.extend(SHARE_SUFFIXES.map(|suffix| format!("{name}{suffix}")));
@@ -109,6 +140,10 @@ impl<'a> Columns<'a> {
     /// that do not apply are empty.
     pub fn fields(&self, row: &Row) -> Vec<String> {
         let mut fields: Vec<String> = self.keys.iter().map(|&key| row.cell[key].clone()).collect();
+        if let Some((shown, Estimate { value, low, high })) = self.shown.zip(row.chart) {
+            fields.push(shown.to_string());
+            fields.extend([value, low, high].map(format_real));
+        }
         let at_limit = row.limits.values().sum();
         fields.extend([row.runs, row.refused, row.errors, at_limit].map(|count| count.to_string()));
         for name in &self.shares {

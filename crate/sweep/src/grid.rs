@@ -1,7 +1,9 @@
 //! The definition of a sweep: a scenario, the settings that vary, and how many seeds are run for
 //! each combination of their values. Such a combination is called a cell.
 
+use crate::DURATION_MEASURE;
 use crate::axis::Axis;
+use crate::quantity::Quantity;
 use bivouac_protocol::Registry;
 use bivouac_protocol::monitor::Name;
 use bivouac_protocol::rewriting::{plain_text, with_constants};
@@ -29,6 +31,8 @@ pub struct Grid {
     /// If true, the sweep reports the simulated duration of every run, so no run may be computed by
     /// the faster methods that skip the engine.
     pub needs_duration: bool,
+    /// What the sweep's chart shows, if it has one. See [`Self::showing`].
+    pub(crate) shown: Option<Quantity>,
     cell_count: usize,
     /// The names of the properties and of the scenarios' own measures, once they are needed.
     names: OnceLock<(Vec<Name>, Vec<Name>)>,
@@ -88,10 +92,19 @@ impl Grid {
             axes,
             seeds,
             needs_duration: false,
+            shown: None,
             cell_count: 0,
             names: OnceLock::new(),
         }
         .validated()
+    }
+
+    /// Makes this the sweep of a chart, whose table begins with the estimate of `quantity`.
+    #[must_use]
+    pub fn showing(mut self, quantity: Quantity) -> Self {
+        self.needs_duration |= quantity.fact == DURATION_MEASURE.name;
+        self.shown = Some(quantity);
+        self
     }
 
     fn validated(mut self) -> Result<Self, InputError> {

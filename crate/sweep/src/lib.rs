@@ -9,6 +9,7 @@ mod axis;
 mod chart;
 mod columns;
 mod grid;
+mod quantity;
 mod sample;
 mod sums;
 mod table;
@@ -18,6 +19,7 @@ pub use bivouac_protocol::run_result::RunResult;
 pub use chart::{ChartError, ChartGrid, ChartPoint, Totals, chart_table};
 pub use columns::{Columns, DISTRIBUTION_SUFFIXES, SHARE_SUFFIXES};
 pub use grid::{Cell, Grid, SEEDS_MAX, SeedBlock};
+pub use quantity::{Estimate, Quantity};
 pub use sample::{
     ERROR_PLACEHOLDER, RunSet, look_up_result, missing_result, result_with, sample, sample_by,
 };

@@ -3,7 +3,8 @@
 //! question of a lesson.
 
 use crate::grid::Grid;
-use crate::table::{Share, Z_SCORE_95};
+use crate::quantity::{Quantity, mean_with_interval};
+use crate::table::Share;
 use crate::{DURATION_MEASURE, rounded_milliseconds};
 use bivouac_algorithms::lottery::formulas::{Formula, formula};
 use bivouac_protocol::Registry;
@@ -65,23 +66,6 @@ pub struct Outcome {
     pub seed: String,
 }
 
-/// The mean of the outcomes that are numbers, and its 95 % confidence interval.
-fn mean_with_interval(outcomes: &[Outcome]) -> Option<(f64, Option<(f64, f64)>)> {
-    let number = |it: &Outcome| Some((it.value.parse::<u64>().ok()? as f64, f64::from(it.count)));
-    let numbers: Vec<_> = outcomes.iter().filter_map(number).collect();
-    let sum = |term: &dyn Fn(f64) -> f64| -> f64 {
-        numbers.iter().map(|&(value, count)| count * term(value)).sum()
-    };
-    let n = Some(sum(&|_| 1.0)).filter(|&n| n > 0.0)?;
-    let mean = sum(&|value| value) / n;
-    let variance = sum(&|value| (value - mean) * (value - mean)) / (n - 1.0);
-    // The 97.5 % point of Student's distribution (Abramowitz and Stegun, 26.7.5), to within 0.3 %.
-    let freedom = n - 1.0;
-    let student = Z_SCORE_95 + (2.372_3 + (2.822_5 + 2.555_8 / freedom) / freedom) / freedom;
-    let margin = student * (variance / n).sqrt();
-    Some((mean, (n >= 5.0).then_some((mean - margin, mean + margin))))
-}
-
 impl RunSet {
     /// Summarises `runs`, which are pairs of seed and value: as the share of runs with the value
     /// `marked`, or else as their mean.
@@ -115,20 +99,15 @@ impl RunSet {
         marked: Option<String>,
         outcomes: Vec<Outcome>,
     ) -> Self {
-        let count = |wanted: &str| {
-            outcomes.iter().find(|it| it.value == wanted).map_or(0, |it| u64::from(it.count))
-        };
-        let total: u64 = outcomes.iter().map(|it| u64::from(it.count)).sum();
-        let unfinished = if fact == "winner" { count(Verdict::Open.name()) } else { 0 };
-        let judged = total - count(Verdict::Vacuous.name()) - unfinished;
-        let (mean, interval) = mean_with_interval(&outcomes).unzip();
+        let counts = Vec::from_iter(outcomes.iter().map(|it| (&*it.value, u64::from(it.count))));
+        let share = Quantity { fact: fact.into(), marked: marked.clone() }.share(&counts);
+        let (mean, interval) = mean_with_interval(&counts).unzip();
         let scenario = Scenario::parse(registry, text).ok();
         // A published formula predicts a mean. It can be compared with a share of runs only for
         // Rosenfeld's formula, because its measure is either 0 or 1 in each run.
         let applies = |formula: &Formula| {
             marked.as_ref().is_none_or(|marked| formula.name == "rosenfeld" && marked == "1")
         };
-        let share = marked.as_ref().filter(|_| judged > 0);
         let unmet = scenario
             .iter()
             .flat_map(|it| conditions(it, &it.made_faulty()))
@@ -137,7 +116,7 @@ impl RunSet {
             scenario: single_cell_grid(registry, text).cell(0).text().into(),
             fact: fact.into(),
             statistic: if marked.is_some() { "percent" } else { "mean" },
-            share: share.map(|marked| Share::with_interval(count(marked), judged)),
+            share,
             mean,
             interval: interval.flatten(),
             formula: scenario.and_then(|scenario| formula(&scenario, fact)).filter(applies),
@@ -179,7 +158,9 @@ pub(crate) fn charted_result(
     {
         return Verdict::Open.name().into();
     }
-    look_up_result(registry, result, name).unwrap_or_else(|| missing_result(result, name).into())
+    let missing =
+        if result.error.is_some() { ERROR_PLACEHOLDER } else { missing_result(result, name) };
+    look_up_result(registry, result, name).unwrap_or_else(|| missing.into())
 }
 
 /// What stands for the measure `name` in a run that lacks it: `open` for the `winner` of a vote

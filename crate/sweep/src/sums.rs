@@ -1,6 +1,8 @@
 //! Accumulates the results of a sweep's runs for one combination of settings. All totals are
 //! integers, so they do not depend on the order in which runs are added.
 
+use crate::grid::Grid;
+use crate::sample::charted_result;
 use bivouac_protocol::monitor::Verdict;
 use bivouac_protocol::run_result::RunResult;
 use serde::{Deserialize, Serialize};
@@ -34,26 +36,33 @@ pub struct Sums {
     pub messages: Histogram,
     /// For each measure, its histogram over the runs that have it.
     pub measures: BTreeMap<String, Histogram>,
+    /// If the sweep has a chart: for each charted result, how many runs have it, and the number of
+    /// the first.
+    pub outcomes: BTreeMap<String, (u64, u64)>,
 }
 
 impl Sums {
     /// Accumulates the `results` of consecutive runs, where `first` is the number of the first run.
-    pub fn of(first: u64, results: &[Option<RunResult>]) -> Self {
+    pub fn of(grid: &Grid, first: u64, results: &[Option<RunResult>]) -> Self {
         let mut sums = Self::default();
         for (index, result) in (first..).zip(results) {
-            sums.add(index, result.as_ref());
+            sums.add(grid, index, result.as_ref());
         }
         sums
     }
 
     /// Adds the result of the run numbered `index`. `None` means that the run was invalid or too
     /// large.
-    pub(crate) fn add(&mut self, index: u64, result: Option<&RunResult>) {
+    pub(crate) fn add(&mut self, grid: &Grid, index: u64, result: Option<&RunResult>) {
         let Some(result) = result else {
             self.refused += 1;
             return;
         };
         self.runs += 1;
+        if let Some(shown) = &grid.shown {
+            let outcome = charted_result(grid.registry, result, &shown.fact);
+            self.outcomes.entry(outcome).or_insert((0, index)).0 += 1;
+        }
         for (name, verdict) in &result.verdict.0 {
             entry_or_default(&mut self.verdicts, name)[*verdict as usize] += 1;
         }
@@ -87,6 +96,10 @@ impl Sums {
             for (sum, count) in entry_or_default(&mut self.verdicts, name).iter_mut().zip(counts) {
                 *sum += count;
             }
+        }
+        for (outcome, &(count, first)) in &other.outcomes {
+            let sum = self.outcomes.entry(outcome.clone()).or_insert((0, first));
+            *sum = (sum.0 + count, sum.1.min(first));
         }
         add_all(&mut self.rounds, &other.rounds);
         add_all(&mut self.messages, &other.messages);

@@ -3,6 +3,7 @@
 
 use crate::all_measures;
 use crate::grid::Grid;
+use crate::quantity::Estimate;
 use crate::sums::{Histogram, Sums};
 use bivouac_protocol::monitor::Verdict;
 use bivouac_protocol::report::Measure;
@@ -16,6 +17,9 @@ pub struct Row {
     pub cell: BTreeMap<String, String>,
     /// The scenario, without the seeds of its runs.
     pub scenario: String,
+    /// The point of the sweep's chart, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub chart: Option<Estimate>,
     /// How many runs there were.
     pub runs: u64,
     /// The number of runs that could not start, because the scenario was invalid or too large.
@@ -90,9 +94,11 @@ impl Row {
         let is_value =
             |name: &str| all_measures(grid.registry).any(|it| it.name == name && it.is_value());
         let cell = grid.cell(index);
+        let outcomes = Vec::from_iter(sums.outcomes.iter().map(|(it, &(count, _))| (&**it, count)));
         Self {
             scenario: cell.text().into(),
             cell: cell.values.into_iter().collect(),
+            chart: grid.shown.as_ref().map(|shown| shown.estimate(&outcomes)),
             runs: sums.runs,
             refused: sums.refused,
             errors: sums.errors,

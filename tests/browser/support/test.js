@@ -20,9 +20,17 @@ function removePressShields() {
   addEventListener('click', () => setTimeout(remove), { capture: true });
 }
 
+/** On a busy machine, any chart can reach the time after which it waits for the user. */
+function continueCharts() {
+  const press = () => document.querySelector('[data-sweep=stopped] button')?.click();
+  new MutationObserver(press).observe(document, { subtree: true, attributeFilter: ['data-sweep'] });
+}
+
 export const test = base.extend({
   keepsPressShields: [false, { option: true }],
-  context: async ({ context, keepsPressShields }, use) => {
+  keepsChartsStopped: [false, { option: true }],
+  context: async ({ context, keepsPressShields, keepsChartsStopped }, use) => {
+    if (!keepsChartsStopped) await context.addInitScript(continueCharts);
     if (!keepsPressShields) await context.addInitScript(removePressShields);
     const mistakes = new Set();
     context.on('console', (message) => {

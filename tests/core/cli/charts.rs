@@ -31,14 +31,14 @@ fn a_chart_has_the_table_of_the_command_however_its_runs_are_split() {
         ("alg=floodset&n=3&t=1", ["seed=1,2", "delay=5ms..1s:600ms"]),
     ] {
         let options = axes.map(|axis| format!("--vary={axis}"));
-        let csv = swept(&[text, &options[0], &options[1], "--seeds=110"]);
+        let csv = swept(&[text, &options[0], &options[1], "--seeds=110", "--show=all=held"]);
         let axes = axes.map(String::from);
         let points = ChartGrid::new(&REGISTRY, text, &axes).expect("a grid").points;
         let [whole, split] = [&[0, 110][..], &[0, 1, 1, 37, 105, 110]].map(|cuts| {
-            Vec::from_iter(points.iter().map(|it| totals(&it.text, "all", cuts).to_text()))
+            Vec::from_iter(points.iter().map(|it| vec![totals(&it.text, "all", cuts).to_text()]))
         });
         assert_eq!(whole, split, "{text}");
-        let table = chart_table(&REGISTRY, text, &axes, &split).expect("a table");
+        let table = chart_table(&REGISTRY, text, &axes, "all=held", &split).expect("a table");
         assert_eq!(
             Vec::from_iter(table.iter().map(|row| row.join(","))),
             Vec::from_iter(csv.lines())
@@ -77,9 +77,36 @@ fn a_point_has_the_share_the_mean_and_the_first_runs_of_the_command() {
 
 #[test]
 fn a_stopped_chart_has_no_rows_for_the_points_that_it_has_not_reached() {
-    let reached = [&[0, 3][..], &[]].map(|cuts| totals("alg=om&n=4", "all", cuts).to_text());
-    let table = chart_table(&REGISTRY, "alg=om", &["n=4,5".into()], &reached).expect("a table");
+    let reached = [vec![totals("alg=om&n=4", "all", &[0, 3]).to_text()], vec![]];
+    let table =
+        chart_table(&REGISTRY, "alg=om", &["n=4,5".into()], "all=held", &reached).expect("a table");
     assert_eq!(Vec::from_iter(table.iter().map(|row| &row[0])), ["n", "4"]);
+}
+
+#[test]
+fn show_adds_four_columns_and_changes_no_other() {
+    let table = |more: &[&str]| -> Vec<Vec<String>> {
+        let csv = swept(&[&["om", "n=4", "--vary=t=1,2", "--seeds=10"], more].concat());
+        csv.lines().map(|line| line.split(',').map(String::from).collect()).collect()
+    };
+    let mut shown = table(&["--show=all=held"]);
+    let added = Vec::from_iter(shown.iter_mut().map(|row| Vec::from_iter(row.drain(1..5))));
+    assert_eq!(shown, table(&[]));
+    assert_eq!(added[0], ["chart", "chart_value", "chart_low", "chart_high"]);
+    // For n of n runs, Wilson's interval begins at n / (n + 1.96²).
+    assert_eq!(added[1], ["all=held", "1.000000", "0.722467", "1.000000"]);
+    let readable = swept(&["om", "n=4", "--seeds=10", "--show=all=held", "--format=table"]);
+    assert!(readable.contains("1.000 (0.722 to 1.000)"), "{readable}");
+}
+
+#[test]
+fn a_quantity_that_cannot_be_shown_is_refused_unless_a_link_names_it() {
+    for show in ["nothing", "agreement", "agreement=yes", "rounds=held", "winner"] {
+        let typed = call(&["sweep", RUN, "--seeds=1", "--show", show], "");
+        let linked = call(&["sweep", &format!("{RUN}&against=n=4&runs=1&show={show}")], "");
+        assert_eq!((typed.code, linked.code), (2, 0), "{show}");
+        assert!(typed.err.contains(show) && linked.err.contains(show), "{}", linked.err);
+    }
 }
 
 #[test]

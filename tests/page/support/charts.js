@@ -3,7 +3,7 @@
 import { shownChart } from '../../../www/store/chart.js';
 import { offeredAxes } from '../../../www/views/many-runs/axes.js';
 import { planChart, sweepOf } from '../../../www/views/many-runs/plan.js';
-import { runSweep } from '../../../www/worker/sweep.js';
+import { createSweep } from '../../../www/worker/sweep.js';
 import { call, describe, parse } from './core.js';
 import { uiOf } from './store.js';
 
@@ -41,6 +41,13 @@ export function planOf(text, { show, keys } = {}) {
   return planOfState(chartState(text, { ...chart, show: show ?? chart.show, against, and }));
 }
 
+/** Runs a sweep to its end. */
+export async function finishedSweep(sweep, workers = pool) {
+  const created = createSweep(workers, sweep);
+  await created.run();
+  return created;
+}
+
 /** The runs of each point of a sweep. */
 export const cellsOf = async (sweep, runs = sweep.runs) =>
-  (await runSweep(pool, { ...sweep, runs })).cells;
+  (await finishedSweep({ ...sweep, runs })).results.cells;

@@ -19,7 +19,7 @@ export function manyRuns({ algorithm, n, m, faulty, values }) {
   // Unless the scenario sets a different depth, m equals the number of traitors (at most n - 2),
   // and so changes along with that number during the sweep.
   const hasOwnDepth = m !== Math.max(0, Math.min(faulty.length, n - 2));
-  // The variants have no fast evaluation, and do not count attacks and retreats.
+  // The variants have no fast evaluation.
   const isVariant = algorithm === 'om-all' || 'values' in values;
   return {
     ...common,
@@ -29,7 +29,6 @@ export function manyRuns({ algorithm, n, m, faulty, values }) {
     }),
     keys: ['n', 't'],
     settings: hasOwnDepth ? { m } : {},
-    measures: isVariant ? ['messages'] : ['messages', 'heard_attack', 'heard_retreat'],
     axes: {
       n: { values: [3, 4, 5, 6, 7, 8, 9, 10] },
       t: { values: [0, 1, 2, 3] },

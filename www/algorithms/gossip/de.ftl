@@ -1,9 +1,24 @@
 ## Many runs.
 
 runs-question-gossip = Wie lange dauert es, bis eine Zahlung den letzten Knoten erreicht?
+runs-fact-received = empfangene Nachrichten
+runs-fact-bytes = empfangene Bytes
+runs-fact-payments = geleistete Zahlungen
+runs-fact-overdraft = zu viel ausgegebene Münzen
+runs-fact-true_pm = Knoten mit der echten Version, in Promille
+runs-fact-false_pm = Knoten mit einer anderen Version, in Promille
+runs-fact-none_pm = Knoten ohne die Zahlung, in Promille
+runs-fact-full_pm = Zahlungen, die alle erreichten, in Promille
+runs-fact-unanimous_pm = Zahlungen ohne Konflikt, in Promille
+runs-fact-holders_true_pm = echte Versionen, in Promille
+runs-fact-seen_pm = empfangene Kopien je 1.000 gespeicherte
+runs-fact-delay_ms = mittlere Zeit bis zu einem Knoten (ms)
+runs-fact-delay_p95_ms = Zeit bis zu einem Knoten, 95. Perzentil (ms)
+runs-fact-contested = Zahlungen mit widersprüchlichen Versionen
+runs-fact-settled = Zahlungen, über die sich alle einig sind
 runs-fact-last_heard_ms = ms bis zum letzten Knoten
-runs-fact-coverage_pm = erhaltene Zahlungen, Promille
-runs-fact-tampered_pm = gefälschte Versionen, Promille
+runs-fact-coverage_pm = erhaltene Zahlungen, in Promille
+runs-fact-tampered_pm = gefälschte Versionen, in Promille
 ## These replace sentences of the same id without “payments-”.
 
 payments-event-send = { CAPITALIZE($node) } sendete { $message } an { $peer }.

@@ -34,6 +34,10 @@ runs-setting-block_time = Blockzeit
 runs-setting-confirmations = Bestätigungen
 runs-fact-faulty_blocks = Blöcke des Angreifers in der Kette
 runs-fact-faulty_pm = Anteil des Angreifers an der Kette, in Promille
+runs-fact-blocks = gefundene Blöcke
+runs-fact-height = Länge der längsten Kette
+runs-fact-heads = verschiedene Kettenenden
+runs-fact-shipped = Zahlungen, für die geliefert wurde
 runs-fact-stale = verwaiste Blöcke
 runs-fact-forks = Forks
 runs-fact-shipped_lost = ohne Zahlung gelieferte Ware
@@ -50,6 +54,8 @@ runs-nakamoto = Näherung von Nakamoto
 runs-formula-eyal-sirer = Formel von Eyal und Sirer
     .note = Eyal und Sirer (2014), Gleichung 8, mit derselben Rechenleistung und demselben Verhalten
         bei Gleichstand wie in diesen Läufen.
+    .assumption = Die Formel nimmt eine endlose Kette an. Diese Ketten sind endlich, deshalb kann sie
+        außerhalb der Intervalle liegen, vor allem bei einem starken Angreifer.
 runs-formula-power = sein Anteil an der Rechenleistung
     .note = Der Anteil eines ehrlichen Miners an den Blöcken entspricht seinem Anteil an der
         Rechenleistung.

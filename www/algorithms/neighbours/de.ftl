@@ -18,6 +18,10 @@ runs-fact-winner = der häufigste Wert am Ende
     .is = { $value } ist am Ende der häufigste Wert
     .is-vacuous = mehrere Werte sind am Ende gleich häufig
     .is-open = nicht beendet
+runs-fact-lost_rounds = Runden, in denen die Einigkeit wieder verloren war
+runs-fact-stuck_period = Länge des Zyklus (Runden)
+runs-fact-stuck_since = Runde, in der der Zyklus begann
+runs-fact-wrong_stops = Knoten, die gegen die Mehrheit entschieden
 runs-fact-winner_pm = Knoten mit dem häufigsten Wert, in Promille
 ## The table of nodes by rounds.
 

@@ -18,6 +18,10 @@ runs-fact-winner = the most common value at the end
     .is = { $value } is the most common value at the end
     .is-vacuous = several values are equally common at the end
     .is-open = unfinished
+runs-fact-lost_rounds = rounds in which agreement was lost again
+runs-fact-stuck_period = length of the cycle (rounds)
+runs-fact-stuck_since = round in which the cycle began
+runs-fact-wrong_stops = nodes that decided against the majority
 runs-fact-winner_pm = nodes with the most common value (per 1,000)
 ## The table of nodes by rounds.
 

@@ -5,6 +5,7 @@ runs-choose =
     .against = abhängig von
     .and = und
     .others = Weitere Einstellungen
+    .other-measures = Weitere Messwerte
 runs-details = Werte, Läufe und Export
     .values = { $setting }: Werte
     .syntax = Gib eine Liste wie 1,2,5 ein, einen Bereich wie 4..9 oder einen Bereich mit
@@ -19,12 +20,21 @@ runs-wrong-count = Gib eine ganze Zahl von 1 bis { $max } ein.
 runs-status =
     .running = Läuft …
     .left = noch etwa { $time }
-    .asking = Dieses Diagramm braucht etwa { $time }. Bisher zeigt es nur wenige Läufe.
-    .stopped = Angehalten. Das Diagramm zeigt die bisherigen Läufe.
+    .stopped =
+        Angehalten. { $shortfall }{ $isLong ->
+            [true] {" "}Der Rest würde etwa { $time } dauern.
+           *[false] {""}
+        }
     .failed = Die Läufe sind fehlgeschlagen. { $failure }
-runs-start = Alle Läufe berechnen
+runs-shortfall =
+    { $count ->
+        [0] Noch ist kein Lauf fertig.
+       *[other] Das Diagramm zeigt erst { $count } von { $all } Läufen.
+    }
 runs-stop = Anhalten
-runs-again = Neu starten
+runs-continue = Fortsetzen
+runs-unfit = „{ $name }“ lässt sich für dieses Szenario nicht darstellen. Deshalb siehst du das
+    Standarddiagramm.
 runs-adjusted =
     In jedem Lauf wird „{ $setting }“ an die Zahl der { $family ->
         [generals] Verräter
@@ -35,7 +45,6 @@ runs-varying = { $values }, je nach Punkt
 runs-own-graphs = Jeder Lauf erzeugt seinen eigenen Zufallsgraphen.
 runs-schedule = Jeder Lauf enthält die von Hand gesetzten Fehler und Züge.
 runs-settings = Diese Läufe verwenden die folgenden Einstellungen: { $settings }.
-runs-stage = Das aktuelle Szenario kommt im Diagramm nicht vor und wird deshalb gesondert gemessen
 runs-strategy = In diesen Läufen steht „{ $who }“ auf „{ $does }“. Andere Strategien können zu
     schlechteren Ergebnissen führen.
 runs-placement =
@@ -44,8 +53,17 @@ runs-placement =
 runs-chart = Ergebnisse. Wähle eines, um seine Läufe zu sehen.
 runs-logarithmic = { $label } (logarithmische Skala)
 runs-legend =
-    .held = ✓ in allen Läufen erfüllt. Die anderen Zellen zeigen, wie oft das zutraf.
-    .unproven = ? in diesen Läufen erfüllt, aber der Korrektheitsbeweis gilt nicht für diese Einstellungen
+    .held =
+        { $hasTicks ->
+            [true] ✓ in allen Läufen erfüllt. Die anderen Zellen zeigen, wie oft das zutraf.
+           *[false] Eine Prozentzahl zeigt, wie oft das erfüllt war.
+        }
+    .unproven =
+        { $isProgram ->
+            [true] ? in diesen Läufen erfüllt, kann in anderen aber verletzt sein
+           *[false] ? in diesen Läufen erfüllt, aber der Korrektheitsbeweis gilt nicht für diese
+                Einstellungen
+        }
     .interval = Senkrechte Striche zeigen das 95-%-Konfidenzintervall.
     .partial = ○ Läufe ohne Ergebnis fehlen im Mittelwert.
     .endless = ∞ kein Lauf endet
@@ -73,6 +91,9 @@ runs-fact-all = alle Eigenschaften
     .is-held = alle Eigenschaften sind erfüllt
     .is-violated = eine Eigenschaft ist verletzt
     .is-open = eine Eigenschaft ist noch offen
+    .is-vacuous = alle Eigenschaften entfallen
+runs-fact-duration_ms = Dauer des Laufs (ms)
+runs-fact-missed_entries = geplante Fehler ohne Wirkung
 runs-fact-rounds = Runden
     .is-open = kein Ende
 runs-fact-messages = Nachrichten
@@ -80,10 +101,22 @@ runs-fact-messages = Nachrichten
 ## The runs of a cell, or of a question of a lesson.
 
 runs-heading = { $count } Läufe
-    .squares = { $count } Läufe. Wähle einen, um ihn anzusehen.
+    .squares =
+        { $count ->
+            [one] Ein Lauf. Wähle ihn, um ihn anzusehen.
+           *[other] { $count } Läufe. Wähle einen, um ihn anzusehen.
+        }
     .bars = { $count } Läufe. Wähle einen Balken, um einen seiner Läufe anzusehen.
-    .same = { $count } Läufe, alle mit demselben Ergebnis.
-    .shown = Du siehst einen dieser { $count } Läufe. Wähle einen anderen, um ihn anzusehen.
+    .same =
+        { $count ->
+            [one] Ein Lauf.
+           *[other] { $count } Läufe, alle mit demselben Ergebnis.
+        }
+    .shown =
+        { $count ->
+            [one] Du siehst den einzigen Lauf.
+           *[other] Du siehst einen dieser { $count } Läufe. Wähle einen anderen, um ihn anzusehen.
+        }
 runs-watch = Einen Lauf ansehen
 runs-axis = Läufe
 runs-square = Lauf { $run }: { $result }
@@ -97,9 +130,13 @@ runs-value =
     .held = die Eigenschaft „{ $fact }“ ist erfüllt
     .violated = die Eigenschaft „{ $fact }“ ist verletzt
     .open = die Eigenschaft „{ $fact }“ ist noch offen
-    .vacuous = die Eigenschaft entfällt
+    .vacuous = „{ $fact }“ entfällt
     .error = der Lauf endete mit einem Fehler
-runs-count = { $count } von { $all } Läufen
+runs-count =
+    { $count } von { $all } { $all ->
+        [one] Lauf
+       *[other] Läufen
+    }
     .open =
         { $result } ({ $count } { $isOmitted ->
             [true] unfertig und nicht mitgezählt
@@ -116,6 +153,8 @@ runs-none =
     .error = haben einen Fehler im Programm oder in einer Eigenschaft
 runs-formula = laut Formel
 runs-program =
+    .faults = Diese Läufe suchen nicht nach dem schlimmsten Fall, etwa einem Absturz mitten in einem
+        Broadcast. Wähle dafür „Prüfen“ im Tab „Code“.
     .error = Das Programm im Editor enthält einen Fehler und kann deshalb nicht laufen. Der Tab
         „Code“ zeigt den Fehler.
     .other = Dieses Diagramm beruht auf dem angezeigten Lauf, der von deinem Programm oder deinen

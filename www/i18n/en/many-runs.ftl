@@ -5,6 +5,7 @@ runs-choose =
     .against = against
     .and = and
     .others = Other settings
+    .other-measures = Other measures
 runs-details = Values, runs and export
     .values = { $setting }: values
     .syntax = Type a list such as 1,2,5, a range such as 4..9, or a range with a step such as
@@ -19,12 +20,20 @@ runs-wrong-count = Type a whole number from 1 to { $max }.
 runs-status =
     .running = Running …
     .left = about { $time } left
-    .asking = Completing this chart will take about { $time }. So far, it shows only a few runs.
-    .stopped = Stopped. The chart shows the runs completed so far.
+    .stopped =
+        Stopped. { $shortfall }{ $isLong ->
+            [true] {" "}The rest would take about { $time }.
+           *[false] {""}
+        }
     .failed = The runs failed. { $failure }
-runs-start = Compute all runs
+runs-shortfall =
+    { $count ->
+        [0] No run has finished yet.
+       *[other] The chart shows only { $count } of its { $all } runs.
+    }
 runs-stop = Stop
-runs-again = Start again
+runs-continue = Continue
+runs-unfit = “{ $name }” cannot be charted for this scenario, so the default chart is shown instead.
 runs-adjusted =
     In each run, “{ $setting }” is adjusted to the number of { $family ->
         [generals] traitors
@@ -35,7 +44,6 @@ runs-varying = { $values }, depending on the point
 runs-own-graphs = Each run uses its own random graph.
 runs-schedule = Every run includes the faults and moves that were set by hand.
 runs-settings = These runs use the following settings: { $settings }.
-runs-stage = The current scenario is not in the chart, so it is measured separately
 runs-strategy = In these runs, “{ $who }” is set to “{ $does }”. Other strategies may give worse
     results.
 runs-placement =
@@ -44,8 +52,16 @@ runs-placement =
 runs-chart = Results. Choose one to see its runs.
 runs-logarithmic = { $label } (logarithmic scale)
 runs-legend =
-    .held = ✓ held in all runs. Other cells show how often it held.
-    .unproven = ? held in these runs, but the correctness proof does not cover these settings
+    .held =
+        { $hasTicks ->
+            [true] ✓ held in all runs. Other cells show how often it held.
+           *[false] A percentage shows how often it held.
+        }
+    .unproven =
+        { $isProgram ->
+            [true] ? held in these runs, but may still fail in others
+           *[false] ? held in these runs, but the correctness proof does not cover these settings
+        }
     .interval = Vertical lines show the 95 % confidence interval.
     .partial = ○ The average excludes runs without a result.
     .endless = ∞ no run ends
@@ -72,6 +88,9 @@ runs-fact-all = all properties
     .is-held = all properties hold
     .is-violated = a property is violated
     .is-open = a property is still open
+    .is-vacuous = no property applies
+runs-fact-duration_ms = duration of the run (ms)
+runs-fact-missed_entries = scheduled faults without an effect
 runs-fact-rounds = rounds
     .is-open = no end
 runs-fact-messages = messages
@@ -79,10 +98,22 @@ runs-fact-messages = messages
 ## The runs of a cell, or of a question of a lesson.
 
 runs-heading = { $count } runs
-    .squares = { $count } runs. Choose one to watch it.
+    .squares =
+        { $count ->
+            [one] One run. Choose it to watch it.
+           *[other] { $count } runs. Choose one to watch it.
+        }
     .bars = { $count } runs. Choose a bar to watch one of its runs.
-    .same = { $count } runs, all with the same result.
-    .shown = You are looking at one of these { $count } runs. Choose another to watch it.
+    .same =
+        { $count ->
+            [one] One run.
+           *[other] { $count } runs, all with the same result.
+        }
+    .shown =
+        { $count ->
+            [one] You are looking at the only run.
+           *[other] You are looking at one of these { $count } runs. Choose another to watch it.
+        }
 runs-watch = Watch a run
 runs-axis = runs
 runs-square = Run { $run }: { $result }
@@ -96,9 +127,13 @@ runs-value =
     .held = the property “{ $fact }” holds
     .violated = the property “{ $fact }” is violated
     .open = the property “{ $fact }” is still open
-    .vacuous = the property does not apply
+    .vacuous = “{ $fact }” does not apply
     .error = the run ended with an error
-runs-count = { $count } of { $all } runs
+runs-count =
+    { $count } of { $all } { $all ->
+        [one] run
+       *[other] runs
+    }
     .open =
         { $result } ({ $count } { $isOmitted ->
             [true] unfinished and not counted
@@ -115,6 +150,8 @@ runs-none =
     .error = have an error in the program or in a property
 runs-formula = according to the formula
 runs-program =
+    .faults = These runs do not search for the worst case, such as a crash in the middle of a
+        broadcast. To search for it, choose “Check” in the “Code” tab.
     .error = The program in the editor has an error, so it cannot be run. See the “Code” tab for
         details.
     .other = This chart is based on the displayed run, but your current program or settings are

@@ -12,7 +12,7 @@ import { createComputeRuns } from './worlds.js';
 import { parseAssignmentAddress, parseLessonAddress, readLook } from '../address.js';
 import { readLink } from '../../platform/link.js';
 import { withRetry } from '../../platform/loading.js';
-import { runSweep } from '../../worker/sweep.js';
+import { createSweep } from '../../worker/sweep.js';
 
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Pool } from '../../worker/pool.js' */
@@ -96,7 +96,7 @@ export function createCommands(dependencies) {
     ...createEditCommands(store, client, queue),
     ...createQueries(store, client),
     computeRuns: createComputeRuns(sideBySideClient, loadUi),
-    sweep: runSweep.bind(null, pool),
+    createSweep: createSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),
     /**
      * Asks the core to compute the answer to a lesson's question.

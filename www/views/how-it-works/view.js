@@ -62,7 +62,10 @@ const questions = ({ ui }, { commands }) =>
     const scenario = change ? withParams(text, { ...change, title: null }) : text;
     const answer = html`<p>${t(`question-${id}.answer`)}</p>
       <button data-see=${file} @click=${() =>
-        commands.openRun(scenario, { play: true })}>${t(`question-${id}.see`)}</button>`;
+        commands.openRun(scenario, {
+          play: true,
+          chart: null,
+        })}>${t(`question-${id}.see`)}</button>`;
     return disclosure(t(`question-${id}`), answer, 'question');
   });
 

@@ -60,6 +60,7 @@ export function settingsText({ parsed, chart, sweep, points }) {
       !varied.includes('strategy') &&
       valuesOf('strategy').length > 0 &&
       t('runs-strategy', { who: label('strategy'), does: valuesText('strategy') }),
+    parsed.has_program && sweep.marked === 'held' && t('runs-program.faults'),
     variesFaulty && t(`runs-placement.${swept.faulty === 'random' ? 'random' : 'last'}`),
     listText('runs-settings', settings.map(settingText)),
     !swept.graph_seed &&

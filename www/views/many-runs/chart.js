@@ -2,9 +2,10 @@
 // or a heat map of a property against two counts. The chart also shows the theoretical formula and the fault-tolerance bound, if the
 // core provides them.
 
+import { index } from 'd3-array';
 import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html, nothing } from 'lit';
-import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
+import { formatNumber, formatShortPercent, t, tIfDefined } from '../../i18n/index.js';
 import { paramType } from '../../trace/scenario.js';
 import { runCount } from '../../trace/run-count.js';
 import { lineSymbol, withLegend } from '../stage/legend.js';
@@ -37,9 +38,9 @@ import {
 /** @import { Plan, ShownAxis } from './plan.js' */
 
 /**
- * @typedef {{ x: number, y: number, runs: RunSet, value: number | null }} Cell the finished runs
- *   for one combination of settings in a sweep. `x` and `y` are indices into the values of the
- *   chart's axes
+ * @typedef {{ x: number, y: number, runs: RunSet, value: number | null, isProven: boolean }} Cell the
+ *   finished runs for one combination of settings in a sweep. `x` and `y` are indices into the values
+ *   of the chart's axes
  */
 
 /**
@@ -53,23 +54,58 @@ const LOG_SCALE_RATIO_MIN = 100;
  */
 const LOG_AXIS_RATIO_MIN = 16;
 
-/** The colour tokens of the curves. */
-const CURVE_COLOURS = ['accent', 'attack', 'value-c', 'retreat', 'violated', 'value-g', 'value-e'];
-/** The shapes of the curves' points, each with its sign in the legend. */
+/**
+ * The colour tokens of the curves. There is one more than there are shapes, so that a colour and a
+ * shape meet again only after 72 curves.
+ */
+const CURVE_COLOURS = [
+  'accent',
+  'attack',
+  'value-c',
+  'retreat',
+  'violated',
+  'value-g',
+  'value-e',
+  'value-f',
+  'value-d',
+];
+/**
+ * The shapes of the curves' points, by their signs in the legend.
+ * @type {Record<string, import('@observablehq/plot').SymbolType>}
+ */
 const CURVE_SHAPES = {
-  circle: '●',
-  square: '■',
-  triangle: '▲',
-  diamond: '◆',
-  cross: '✚',
-  star: '★',
+  '●': 'circle',
+  '■': 'square',
+  '▲': 'triangle',
+  '◆': 'diamond',
+  '✚': 'cross',
+  '★': 'star',
+  '▼': polygon([-5, -3], [5, -3], [0, 6]),
+  '►': polygon([-3, -5], [-3, 5], [6, 0]),
 };
 
+/**
+ * Returns a shape for Observable Plot.
+ * @param {[number, number][]} corners in px
+ * @returns {import('@observablehq/plot').SymbolType}
+ */
+function polygon(...corners) {
+  return {
+    /** @param {CanvasPath} path */
+    draw(path) {
+      path.moveTo(...corners[0]);
+      for (const corner of corners) path.lineTo(...corner);
+      path.closePath();
+    },
+  };
+}
+
 /** @param {number} curve */
-const curveColour = (curve) => `var(--${CURVE_COLOURS[curve % CURVE_COLOURS.length]})`;
+const curveToken = (curve) => CURVE_COLOURS[curve % CURVE_COLOURS.length];
 /** @param {number} curve */
-const curveShape = (curve) =>
-  Object.entries(CURVE_SHAPES)[curve % Object.keys(CURVE_SHAPES).length];
+const curveColour = (curve) => `var(--${curveToken(curve)})`;
+/** @param {number} curve */
+const curveSign = (curve) => Object.keys(CURVE_SHAPES)[curve % Object.keys(CURVE_SHAPES).length];
 
 /**
  * The bar for the runs whose result is open. It is stacked on the data point, or starts at the axis
@@ -182,7 +218,7 @@ const shownBounds = ({ axes, isHeatMap }, cells) =>
  * @param {Cell[]} cells
  * @returns {PlotOptions}
  */
-function pointChartOptions(plan, cells) {
+export function pointChartOptions(plan, cells) {
   const { axes, baseline, sweep } = plan;
   const { amounts } = axes[0];
   const hasCurves = axes.length > 1;
@@ -193,14 +229,25 @@ function pointChartOptions(plan, cells) {
   );
   const colour = (/** @type {Cell} */ cell) => curveColour(cell.y);
   const curves = { x: 'x', z: 'y', stroke: hasCurves ? colour : undefined };
+  const cellsByPlace = index(cells, ({ x, y }) => `${x} ${y}`);
+  /**
+   * Lists a number for every point of the chart. A line breaks where it is null, so that it passes
+   * through no point without a result.
+   * @param {(cell: Cell) => number | null} valueOf
+   */
+  const along = (valueOf) =>
+    plan.positions.map(([x, y]) => {
+      const cell = cellsByPlace.get(`${x} ${y}`);
+      return { x, y, value: cell ? valueOf(cell) : null };
+    });
   /** @type {(thousandths: (runs: RunSet) => number | null, options?: object) => Markish} */
   const formulaLine = (thousandths, options) =>
     // Choices have no order, so a formula gives separate marks for them.
     (amounts ? line : dot)(
-      cells.filter(({ runs }) => thousandths(runs) !== null),
+      along(({ runs }) => (thousandths(runs) ?? NaN) * PER_MILLE),
       {
         ...curves,
-        y: ({ runs }) => Number(thousandths(runs)) * PER_MILLE,
+        y: 'value',
         ...(amounts ? { curve: 'monotone-x' } : { r: 9 }),
         ...options,
       },
@@ -219,7 +266,7 @@ function pointChartOptions(plan, cells) {
     line(baselinePoints ?? [], { stroke: 'var(--ink-2)', strokeDasharray: '5 4' }),
     formulaLine(({ formula }) => formula?.mean_pm ?? null),
     formulaLine(nakamotoOf, { strokeDasharray: '1 4' }),
-    line(isJoined ? cellsWithValue : [], { ...curves, y: 'value', strokeWidth: 1 }),
+    line(isJoined ? along(({ value }) => value) : [], { ...curves, y: 'value', strokeWidth: 1 }),
     ruleX(cellsWithValue.filter(hasOpenRuns), {
       x: 'x',
       ...(omitsInconclusiveRuns(sweep) ? OPEN_BARS.separate : OPEN_BARS.stacked),
@@ -234,7 +281,7 @@ function pointChartOptions(plan, cells) {
       x: 'x',
       y: 'value',
       r: hasCurves || axes[0].values.length > 20 ? 3.5 : 5,
-      symbol: hasCurves ? (/** @type {Cell} */ cell) => curveShape(cell.y)[0] : undefined,
+      symbol: hasCurves ? (/** @type {Cell} */ cell) => CURVE_SHAPES[curveSign(cell.y)] : undefined,
       stroke: colour,
       fill: (cell) => (isPartial(cell) ? 'var(--surface)' : colour(cell)),
     }),
@@ -248,13 +295,13 @@ function pointChartOptions(plan, cells) {
 
 /**
  * Returns the symbol that replaces the number in a cell of the chart. For example, a check mark
- * means that the property held in every run. If there are more faulty nodes than the algorithm
- * tolerates, "?" is shown instead, because different lies might still violate the property.
- * @param {Pick<Cell, 'runs' | 'value'>} cell
+ * means that the property held in every run. "?" is shown instead if other faults might still violate
+ * it: beyond the algorithm's bound, and for any program, of which Bivouac knows no proof.
+ * @param {Pick<Cell, 'runs' | 'value' | 'isProven'>} cell
  * @returns {string | null} null if the cell shows its number
  */
-export function cellSymbol({ runs, value }) {
-  if (runs.marked === 'held' && value === 1) return boundText(runs) ? '?' : '✓';
+export function cellSymbol({ runs, value, isProven }) {
+  if (runs.marked === 'held' && value === 1) return isProven ? '✓' : '?';
   if (value !== null) return null;
   if (runCount(runs) === 0) return '';
   return resultCount(runs, 'error') ? '!' : resultCount(runs, 'open') ? '∞' : '–';
@@ -267,10 +314,11 @@ export function cellSymbol({ runs, value }) {
  * @param {number} max
  * @returns {[string, number]}
  */
-function cellShade({ runs, value }, max) {
+function cellShade(cell, max) {
+  const { runs, value } = cell;
   const failureCount = runCount(runs, (result) => isFailure(runs, result));
   if (failureCount > 0) return ['var(--violated)', 0.15 + (0.35 * failureCount) / runCount(runs)];
-  if (cellSymbol({ runs, value }) === '✓') return ['var(--held)', 0.25];
+  if (cellSymbol(cell) === '✓') return ['var(--held)', 0.25];
   if (runs.marked || value === null) return ['var(--ink-2)', runCount(runs) > 0 ? 0.1 : 0];
   return ['var(--accent)', 0.05 + (0.45 * value) / (max || 1)];
 }
@@ -317,16 +365,17 @@ function heatMapOptions(plan, cells) {
  * @param {Plan} plan
  * @param {Cell[]} cells
  */
-function legendEntries(plan, cells) {
+export function legendEntries(plan, cells) {
   const { isHeatMap, baseline, sweep } = plan;
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
   const bound = [...new Set(shownBounds(plan, cells).map((border) => border.bound))].join('; ');
   const isPartial = cells.some(({ runs, value }) => value !== null && nonNumericCount(runs) > 0);
   const signs = cells.map(cellSymbol);
   const isOmitted = omitsInconclusiveRuns(sweep);
+  const isProgram = plan.parsed.has_program;
   const entries = {
-    held: isHeatMap && sweep.marked === 'held' && t('runs-legend.held'),
-    unproven: isHeatMap && signs.includes('?') && t('runs-legend.unproven'),
+    held: isHeatMap && t('runs-legend.held', { hasTicks: signs.includes('✓') }),
+    unproven: isHeatMap && signs.includes('?') && t('runs-legend.unproven', { isProgram }),
     interval: !isHeatMap && cells.some(({ runs }) => intervalOf(runs)) && t('runs-legend.interval'),
     partial: !isHeatMap && !sweep.marked && isPartial && t('runs-legend.partial'),
     open:
@@ -337,6 +386,7 @@ function legendEntries(plan, cells) {
     error: signs.includes('!') && t('runs-legend.error'),
     bound: bound && t('runs-legend.bound', { bound }),
     formula: !isHeatMap && formula && t(`runs-formula-${formula.name}`),
+    assumption: formula && tIfDefined(`runs-formula-${formula.name}.assumption`),
     nakamoto: cells.some(({ runs }) => nakamotoOf(runs) !== null) && t('runs-nakamoto'),
     baseline: baseline?.label,
   };
@@ -351,12 +401,12 @@ function legendEntries(plan, cells) {
  *   while they are being computed
  * @returns {Cell[]}
  */
-const finishedCells = ({ positions }, results) =>
+export const finishedCells = ({ positions, parsed }, results) =>
   positions.flatMap(([x, y], i) => {
     const runs = results[i];
-    return runs
-      ? [{ x, y, runs, value: resultCount(runs, 'error') ? null : statisticValue(runs) }]
-      : [];
+    if (!runs) return [];
+    const value = resultCount(runs, 'error') ? null : statisticValue(runs);
+    return { x, y, runs, value, isProven: !parsed.has_program && !boundText(runs) };
   });
 
 /** @type {typeof pointChartOptions} */
@@ -386,8 +436,9 @@ const curveNames = ({ axes: [, axis], isHeatMap }) =>
  * Returns the chart of a sweep with its legend, as a figure that can be saved as a file.
  * @param {Plan} plan
  * @param {(RunSet | undefined)[]} results the runs for each combination of settings
+ * @param {string} shortfall says that runs are missing, or is empty
  */
-export function chartFigure(plan, results) {
+export function chartFigure(plan, results, shortfall) {
   const cells = finishedCells(plan, results);
   const entries = legendEntries(plan, cells).map(({ kind, text }) => ({
     text,
@@ -396,8 +447,13 @@ export function chartFigure(plan, results) {
   // The axes of a heat map do not say what its cells show, so the legend does.
   const subject = plan.isHeatMap
     ? [{ text: quantityName(plan.sweep.fact, plan.sweep.marked) }]
-    : curveNames(plan).map((name, curve) => ({ text: `${curveShape(curve)[1]} ${name}` }));
-  const settings = [{ text: settingsText(plan) }].filter(({ text }) => text);
+    : curveNames(plan).map((name, curve) => ({
+        text: name,
+        width: 10,
+        draw: (/** @type {Pen} */ pen) =>
+          pen.text(curveSign(curve), -5, 4, 'legend', { fill: curveToken(curve) }),
+      }));
+  const settings = [{ text: settingsText(plan) }, { text: shortfall }].filter(({ text }) => text);
   return withLegend(chartPicture(plotOptions(plan, cells)), [...subject, ...entries, ...settings]);
 }
 
@@ -425,7 +481,7 @@ export function chart(plan, results, selectedIndex, choose) {
   const curves = curveNames(plan).map((label, y) => {
     const choice = { ...rows[y][selectedX], label };
     return html`<label><span aria-hidden="true" .style=${`color: ${curveColour(y)}`}
-      >${curveShape(y)[1]}</span> ${axes[1].labels[y]}${radio('curves', choice)}</label>`;
+      >${curveSign(y)}</span> ${axes[1].labels[y]}${radio('curves', choice)}</label>`;
   });
   const items = legendEntries(plan, cells).map(
     ({ kind, text }) => html`<li data-line=${kind}>${text}</li>`,

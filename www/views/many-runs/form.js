@@ -11,6 +11,7 @@ import { enlargeButton } from '../../ui/enlarge.js';
 import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import { withInputValue } from '../../ui/view.js';
 import { axisLabel, offeredAxes } from './axes.js';
+import { canSave } from './job.js';
 import { runsProblem } from './plan.js';
 import { quantityName } from './texts.js';
 
@@ -31,15 +32,31 @@ const quoted = (word) =>
 /**
  * Returns the command that computes a sweep, and prints its table.
  * @param {Sweep} sweep
+ * @param {string} show the quantity of its chart
  */
-export const sweepCommand = ({ text, axes, runs }) =>
-  `bivouac sweep ${[text, ...axes].map(quoted).join(' --vary ')} --seeds ${runs} --format csv`;
+export const sweepCommand = ({ text, axes, runs }, show) =>
+  `bivouac sweep ${[text, ...axes].map(quoted).join(' --vary ')} --seeds ${runs} --show ${quoted(show)} --format csv`;
 
 /**
  * Writes the rows of a sweep as `bivouac sweep` does.
  * @param {string[][]} rows
  */
 export const tableCsv = (rows) => rows.map((row) => `${row.map(escapeCell)}\n`).join('');
+
+/**
+ * Renders the options of a list: first the usual ones, and then the others under a heading.
+ * @param {string[]} values
+ * @param {string} selected
+ * @param {(value: string) => string} nameOf
+ * @param {(value: string) => boolean} isUsual
+ * @param {string} heading
+ */
+function groupedOptions(values, selected, nameOf, isUsual, heading) {
+  const all = [...new Set([...values, selected])];
+  const others = all.filter((value) => !isUsual(value));
+  return html`${selectOptions(all.filter(isUsual), selected, nameOf)}
+    <optgroup label=${heading}>${selectOptions(others, selected, nameOf)}</optgroup>`;
+}
 
 /**
  * Renders the three drop-down lists above a chart, and its button "Enlarge".
@@ -55,12 +72,9 @@ export function chartSelectors({ state, subject: { parsed, offer, chart } }, cha
   };
   /** @type {(axis: string, keys: string[]) => unknown} */
   function axisOptions(axis, keys) {
-    const all = [...new Set([...keys, axisKey(axis)])];
     const name = (/** @type {string} */ key) => (key ? capitalize(axisLabel(parsed, key)) : '–');
-    const isMain = (/** @type {string} */ key) => !key || key in offer.axes;
-    const others = all.filter((key) => !isMain(key));
-    return html`${selectOptions(all.filter(isMain), axisKey(axis), name)}
-      <optgroup label=${t('runs-choose.others')}>${selectOptions(others, axisKey(axis), name)}</optgroup>`;
+    const isUsual = (/** @type {string} */ key) => !key || key in offer.axes;
+    return groupedOptions(keys, axisKey(axis), name, isUsual, t('runs-choose.others'));
   }
   /** @param {string} text */
   function factLabel(text) {
@@ -74,7 +88,13 @@ export function chartSelectors({ state, subject: { parsed, offer, chart } }, cha
     const show = (chart.show === offer.show && offer.axes[key]?.show) || chart.show;
     change({ show, against, and: overlap(against, chart.and) ? '' : chart.and });
   }
-  const facts = selectOptions(chartableFacts(parsed, offer), chart.show, factLabel);
+  const facts = groupedOptions(
+    chartableFacts(parsed, offer),
+    chart.show,
+    factLabel,
+    (fact) => fact.includes('=') || offer.measures.includes(fact),
+    t('runs-choose.other-measures'),
+  );
   const secondKeys = ['', ...[...axes.keys()].filter((key) => !overlap(chart.against, key))];
   /** @type {(name: string, list: unknown, choose: (value: string) => void) => unknown} */
   const select = (name, list, choose) => dropDown(name, t(`runs-choose.${name}`), list, choose);
@@ -117,9 +137,10 @@ export function createChartDetails(change, update) {
 
   return ({ state, subject: { parsed, chart }, sweep, job, plan }) => {
     const names = /** @type {const} */ (['against', 'and']).filter((name) => chart[name]);
+    const refusal = job?.results.error;
     const problems = names.map((_, axis) =>
-      job?.error?.axis === names.length - 1 - axis
-        ? errorText({ ...job.error.error, key: axisKey(chart[names[axis]]) })
+      refusal?.axis === names.length - 1 - axis
+        ? errorText({ ...refusal.error, key: axisKey(chart[names[axis]]) })
         : (plan?.axes[axis].problem ?? ''),
     );
     isOpen ||= state.chart !== null && (!sweep || problems.some(Boolean));
@@ -134,9 +155,9 @@ export function createChartDetails(change, update) {
       value: chart.runs,
       problem: sweep ? '' : runsProblem(),
     };
-    const command = sweep && plan ? sweepCommand(sweep) : '';
+    const command = sweep && plan ? sweepCommand(sweep, chart.show) : '';
     async function save() {
-      const csv = tableCsv((await job?.table?.()) ?? []);
+      const csv = tableCsv((await job?.table(chart.show)) ?? []);
       download(
         `${parsed.algorithm}-${variedKeys(chart).join('-')}.csv`,
         new Blob([csv], { type: 'text/csv' }),
@@ -149,7 +170,7 @@ export function createChartDetails(change, update) {
       <p class="quiet small">${t('runs-details.syntax')}</p>
       ${field('runs', runs, (text) => change({ runs: text.replace(/[\s,.'](?=\d{3}(?!\d))/g, '') }))}
       <p class="runs-export">
-        <button data-action="save-table" ?disabled=${!job?.table} @click=${save}>${t('runs-details.save')}</button>
+        <button data-action="save-table" ?disabled=${!canSave(job)} @click=${save}>${t('runs-details.save')}</button>
         <button data-action="copy-command" ?disabled=${!command} @click=${() => copy(command)}>${t('runs-details.copy')}</button></p>
       <p role="status" class="small">${
         command && copied.command === command

@@ -1,9 +1,11 @@
 // Keeps the sweep of a chart running, and renders its status. The tab "Many runs" and the charts in
 // lessons share it. A sweep starts by itself, and starts again when its scenario or chart changes.
 
+import { sum } from 'd3-array';
 import { html, nothing } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import { usableSettings } from '../../store/state.js';
+import { runCount } from '../../trace/run-count.js';
 import { parseParams } from '../../trace/scenario.js';
 import { button } from '../../ui/buttons.js';
 import { noRunNote } from '../placeholder.js';
@@ -12,19 +14,15 @@ import { planChart, sweepOf } from './plan.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Sweep, SweepResults } from '../../worker/sweep.js' */
+/** @import { Sweep } from '../../worker/sweep.js' */
 /** @import { Plan, Subject } from './plan.js' */
 
-/**
- * @typedef {SweepResults & { key: string, failure: string, controller: AbortController,
- *   phase: 'running' | 'asking' | 'done' | 'stopped' | 'failed', confirm: () => void }} Job a sweep
- *   and its results so far. It is `asking` while it waits for `confirm`, because it would take long
- */
+/** @typedef {ReturnType<typeof createJob>} Job */
 /**
  * What a view has to show. There is no `job` if the number of runs is wrong, and no `plan` until the
- * core has listed the points. `stageJob` measures the scenario on the stage if no point does.
- * @typedef {{ state: State, subject: Subject, sweep: Sweep | null, job?: Job, stageJob?: Job,
- *   plan?: Plan, status: unknown }} SweepState
+ * core has listed the points.
+ * @typedef {{ state: State, subject: Subject, sweep: Sweep | null, job?: Job, plan?: Plan,
+ *   status: unknown }} SweepState
  */
 
 /**
@@ -34,14 +32,18 @@ import { planChart, sweepOf } from './plan.js';
 const REDRAW_MS = 200;
 /** The status says how long a sweep will still take if that is more than this many seconds. */
 const ANNOUNCED_SECONDS_MIN = 5;
+/** A chart that the user has not asked for stops once it has been computed for this long. */
+const UNREQUESTED_MS_MAX = 10_000;
+/** A chart that the user has chosen stops as soon as it is expected to take more seconds than this. */
+const REQUESTED_SECONDS_MAX = 600;
 
 /**
- * The current sweeps. They are kept outside the view, and pause while another tab is open.
- * @type {{ chart?: Job, stage?: Job }}
+ * The current sweep. It is kept outside the view, and pauses while another tab is open.
+ * @type {Job | undefined}
  */
-const jobs = {};
-/** The view that shows the sweeps. While there is none, `whenShown` waits for the next. */
-const viewer = { update() {}, whenShown: Promise.resolve(), resume() {} };
+let job;
+/** Renders the view that shows the sweep. */
+let updateViewer = () => {};
 
 /**
  * Returns a text that is the same for equal sweeps.
@@ -51,62 +53,84 @@ const keyOf = (sweep) =>
   JSON.stringify({ ...sweep, text: Object.entries(parseParams(sweep.text)).sort() });
 
 /**
+ * Creates a sweep that can be paused, stopped and continued. It stops by itself if it takes too long,
+ * but not after the user has continued it.
  * @param {Sweep} sweep
- * @param {number} secondsMax the sweep asks before it takes longer
+ * @param {boolean} isRequested whether the user has chosen this chart
  * @param {Commands} commands
- * @returns {Job}
  */
-function startJob(sweep, secondsMax, commands) {
-  const controller = new AbortController();
-  /** @type {Promise<void> | undefined} */
-  let confirmation;
-  /** @type {Job} */
-  const job = {
+function createJob(sweep, isRequested, commands) {
+  const { results, run, table } = commands.createSweep(sweep);
+  /** @type {AbortController | undefined} exists while the workers compute */
+  let controller;
+  let spentMs = 0;
+  let isConfirmed = false;
+
+  const own = {
     key: keyOf(sweep),
-    phase: 'running',
-    cells: [],
-    progress: 0,
-    secondsLeft: 0,
+    results,
+    table,
+    phase: /** @type {'running' | 'done' | 'stopped' | 'failed'} */ ('running'),
     failure: '',
-    controller,
-    confirm() {},
+    /** Frees the workers until `resume` is called. */
+    pause() {
+      controller?.abort();
+      controller = undefined;
+    },
+    resume() {
+      if (own.phase !== 'running' || controller) return;
+      const { signal } = (controller = new AbortController());
+      run(signal, watchProgress(signal)).then(
+        () => enter('done'),
+        ({ message }) => {
+          if (signal.aborted) return;
+          own.failure = message;
+          enter('failed');
+        },
+      );
+    },
+    /** Stops the sweep, or continues it. */
+    toggle() {
+      isConfirmed = true;
+      enter(own.phase === 'running' ? 'stopped' : 'running');
+    },
   };
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  let redrawTimer;
-  function redraw() {
-    clearTimeout(redrawTimer);
-    redrawTimer = undefined;
-    viewer.update();
+
+  /** @param {typeof own.phase} phase */
+  function enter(phase) {
+    own.pause();
+    own.phase = phase;
+    updateViewer();
   }
-  /** @param {Partial<Job>} change */
-  function changeJob(change) {
-    Object.assign(job, change);
-    redraw();
+
+  /**
+   * Returns a callback for the sweep's progress, which redraws the chart and applies the time limits.
+   * @param {AbortSignal} signal
+   */
+  function watchProgress(signal) {
+    /** @type {Record<string, ReturnType<typeof setTimeout> | undefined>} */
+    const timers = {};
+    let shownProgress = 0;
+    function redraw() {
+      timers.redraw = undefined;
+      shownProgress = results.progress;
+      updateViewer();
+    }
+    function startCountdown() {
+      const start = Date.now();
+      signal.addEventListener('abort', () => (spentMs += Date.now() - start));
+      return setTimeout(enter, UNREQUESTED_MS_MAX - spentMs, 'stopped');
+    }
+    signal.addEventListener('abort', () => Object.values(timers).forEach(clearTimeout));
+    return () => {
+      if (signal.aborted) return;
+      if (!isConfirmed && !isRequested) timers.limit ??= startCountdown();
+      else if (!isConfirmed && results.secondsLeft > REQUESTED_SECONDS_MAX) return enter('stopped');
+      if (shownProgress === 0) redraw();
+      else timers.redraw ??= setTimeout(redraw, REDRAW_MS);
+    };
   }
-  /** @param {SweepResults} results */
-  function onProgress(results) {
-    const isFirstPoint = job.progress === 0 && results.progress > 0;
-    Object.assign(job, results);
-    if (isFirstPoint) redraw();
-    else redrawTimer ??= setTimeout(redraw, REDRAW_MS);
-    if (job.secondsLeft > secondsMax)
-      confirmation ??= new Promise((resolve) => {
-        controller.signal.addEventListener('abort', () => resolve());
-        changeJob({ phase: 'asking', confirm: () => (resolve(), changeJob({ phase: 'running' })) });
-      });
-    return Promise.all([confirmation, viewer.whenShown]);
-  }
-  commands
-    .sweep(sweep, { signal: controller.signal, onProgress })
-    .then(
-      (results) => changeJob({ ...results, phase: 'done' }),
-      ({ code, message }) =>
-        changeJob(
-          code === 'STOPPED' ? { phase: 'stopped' } : { phase: 'failed', failure: message },
-        ),
-    )
-    .finally(() => controller.abort());
-  return job;
+  return own;
 }
 
 /**
@@ -126,20 +150,38 @@ function roughDuration(seconds) {
 }
 
 /**
+ * Says how many runs an unfinished chart has. Returns an empty text for a finished one.
  * @param {Job} job
- * @param {string} question
- * @param {() => void} toggle stops the sweep, or starts it
+ * @param {Plan} [plan]
  */
-function statusLine({ phase, progress, secondsLeft, failure }, question, toggle) {
-  const isRunning = phase === 'running';
-  const time = roughDuration(secondsLeft);
-  const text = phase === 'done' ? question : t(`runs-status.${phase}`, { failure, time });
-  const left = secondsLeft > ANNOUNCED_SECONDS_MIN ? t('runs-status.left', { time }) : nothing;
-  const label = t(isRunning ? 'runs-stop' : phase === 'asking' ? 'runs-start' : 'runs-again');
-  return html`<div class="runs-status" data-sweep=${phase}><p role="status">${text}</p>
-    ${isRunning ? html`<progress value=${progress} aria-label=${text}></progress><span class="quiet small">${left}</span>` : nothing}
-    ${phase === 'done' ? nothing : button('toggle-sweep', label, toggle)}</div>`;
+function shortfallText({ phase, results }, plan) {
+  const count = sum(results.cells, (cell) => runCount(cell));
+  const all = plan ? plan.sweep.runs * plan.points.filter(({ error }) => !error).length : 0;
+  return phase === 'done' ? '' : t('runs-shortfall', { count, all });
 }
+
+/**
+ * @param {Job} job
+ * @param {Plan} [plan]
+ */
+function statusLine(job, plan) {
+  const { phase, failure, results, toggle } = job;
+  const isRunning = phase === 'running';
+  const time = roughDuration(results.secondsLeft);
+  const isLong = results.secondsLeft > ANNOUNCED_SECONDS_MIN;
+  const args = { failure, time, isLong, shortfall: shortfallText(job, plan) };
+  const text = phase === 'done' ? plan?.question : t(`runs-status.${phase}`, args);
+  const left = isLong ? t('runs-status.left', args) : nothing;
+  return html`<div class="runs-status" data-sweep=${phase}><p role="status">${text}</p>
+    ${isRunning ? html`<progress value=${results.progress} aria-label=${text}></progress><span class="quiet small">${left}</span>` : nothing}
+    ${phase === 'done' ? nothing : button('toggle-sweep', t(isRunning ? 'runs-stop' : 'runs-continue'), toggle)}</div>`;
+}
+
+/**
+ * Whether a chart has results that can be saved. They must not be changing.
+ * @param {Job} [job]
+ */
+export const canSave = (job) => job?.phase !== 'running' && Boolean(job?.results.progress);
 
 /**
  * Creates a view that keeps a sweep running for the displayed scenario.
@@ -147,31 +189,14 @@ function statusLine({ phase, progress, secondsLeft, failure }, question, toggle)
  * @param {() => void} update
  * @param {object} content
  * @param {(state: State) => Subject | null} content.subjectOf
- * @param {(state: State) => number} [content.secondsMax] a longer sweep asks before it goes on
+ * @param {(state: State) => boolean} [content.isRequested] whether the user has chosen the chart
  * @param {(sweep: SweepState) => unknown} content.render
  * @returns {import('../../ui/view.js').View}
  */
-export function sweepView(commands, update, { subjectOf, secondsMax, render }) {
+export function sweepView(commands, update, { subjectOf, isRequested = () => false, render }) {
   /** @type {Plan | undefined} */
   let plan;
-  viewer.update = update;
-  viewer.resume();
-
-  /** @type {(name: keyof typeof jobs, sweep: Sweep | null | undefined, seconds?: number) => Job | undefined} */
-  function keepRunning(name, sweep, seconds = Infinity) {
-    if (sweep && jobs[name]?.key === keyOf(sweep)) return jobs[name];
-    jobs[name]?.controller.abort();
-    return (jobs[name] = sweep ? startJob(sweep, seconds, commands) : undefined);
-  }
-
-  /** @param {Job} job */
-  function toggle({ phase, confirm }) {
-    if (phase === 'asking') return confirm();
-    if (phase === 'running') return Object.values(jobs).forEach((job) => job?.controller.abort());
-    for (const name of /** @type {const} */ (['chart', 'stage']))
-      if (jobs[name]?.phase !== 'done') keepRunning(name, null);
-    update();
-  }
+  updateViewer = update;
 
   return {
     reads: [
@@ -183,6 +208,7 @@ export function sweepView(commands, update, { subjectOf, secondsMax, render }) {
       'program',
       'chart',
       'description',
+      ({ stage }) => stage.point,
     ],
     render(state) {
       plan = undefined;
@@ -191,19 +217,21 @@ export function sweepView(commands, update, { subjectOf, secondsMax, render }) {
         return html`<p class="notice">${t('runs-program.error')}</p>`;
       const subject = subjectOf(state);
       const sweep = subject && sweepOf(subject);
-      const job = keepRunning('chart', sweep, secondsMax?.(state));
-      if (subject && sweep && job?.grid) plan = planChart(subject, sweep, job.grid);
-      const stageJob = keepRunning('stage', plan?.stageSweep);
+      if (!sweep || job?.key !== keyOf(sweep)) {
+        job?.pause();
+        job = sweep ? createJob(sweep, isRequested(state), commands) : undefined;
+      }
+      job?.resume();
       if (!subject) return html`<p class="notice">${t('runs-without-chance')}</p>`;
-      const busyJob = job?.phase === 'done' && stageJob ? stageJob : job;
-      const status = busyJob && statusLine(busyJob, plan?.question ?? '', () => toggle(busyJob));
-      return render({ state, subject, sweep, job, stageJob, plan, status });
+      if (sweep && job?.results.grid) plan = planChart(subject, sweep, job.results.grid);
+      return render({ state, subject, sweep, job, plan, status: job && statusLine(job, plan) });
     },
     figure: () =>
-      plan && jobs.chart?.phase === 'done' ? chartFigure(plan, jobs.chart.cells) : null,
+      plan && job && canSave(job)
+        ? chartFigure(plan, job.results.cells, shortfallText(job, plan))
+        : null,
     dispose() {
-      if (viewer.update === update)
-        viewer.whenShown = new Promise((resolve) => (viewer.resume = resolve));
+      if (updateViewer === update) job?.pause();
     },
   };
 }

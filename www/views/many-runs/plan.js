@@ -12,13 +12,7 @@ import {
   sweptScenario,
   variedKeys,
 } from '../../store/chart.js';
-import {
-  paramKeysWithRole,
-  paramType,
-  parseParams,
-  withoutParams,
-  withParams,
-} from '../../trace/scenario.js';
+import { paramKeysWithRole, paramType } from '../../trace/scenario.js';
 import { axisLabel, valueLabel } from './axes.js';
 
 /** @import { ChartGrid, ChartPoint, ParsedScenario } from '../../pkg/types.js' */
@@ -26,7 +20,7 @@ import { axisLabel, valueLabel } from './axes.js';
 /** @import { Chart } from '../../store/chart.js' */
 /** @import { Sweep } from '../../worker/sweep.js' */
 
-/** @typedef {{ parsed: ParsedScenario, offer: ManyRuns, chart: Chart }} Subject */
+/** @typedef {{ parsed: ParsedScenario, offer: ManyRuns, chart: Chart, unfit?: string }} Subject */
 /** @typedef {ReturnType<typeof planChart>} Plan */
 /**
  * @typedef {object} ShownAxis
@@ -65,10 +59,12 @@ export function sweepOf({ parsed, offer, chart }) {
  * @param {ParsedScenario} parsed
  * @param {ChartPoint[]} points
  */
-export function comparedKeys({ values, given }, points) {
+export function comparedKeys({ values, given, constants }, points) {
   const ignored = [...SINGLE_RUN_KEYS, ...paramKeysWithRole('code')];
   if (!given.includes('graph_seed')) ignored.push('graph_seed');
   const all = Object.assign({}, values, ...points.map((point) => point.values));
+  // A point lists a varied constant under its own name.
+  if (constants?.some(([name]) => name in all)) ignored.push('constants');
   return Object.keys(all).filter((key) => !ignored.includes(key));
 }
 
@@ -127,7 +123,7 @@ function axisProblem(key, values, pointsByValue) {
 
 /**
  * Describes a chart for drawing. In the result, `stageCell` is the index of the point that has the
- * runs of the scenario on the stage. If it is -1, `stageSweep` measures that scenario separately.
+ * runs of the scenario on the stage, or -1.
  * @param {Subject} subject
  * @param {Sweep} sweep
  * @param {ChartGrid} grid
@@ -155,19 +151,6 @@ export function planChart(subject, sweep, { axes: axisValues, points }) {
     };
   });
 
-  const stageCell = points.findIndex((point) => isOnStage(subject, point));
-  const swept = parseParams(sweep.text);
-  const durations = DURATION_KEYS.filter((key) => !variedKeys(chart).includes(key));
-  const stageText = withParams(
-    withoutParams(parsed.scenario, SINGLE_RUN_KEYS),
-    Object.fromEntries(durations.map((key) => [key, swept[key]])),
-  );
-  const stageSweep = {
-    ...sweep,
-    text: stageText,
-    axes: [],
-    runs: Math.min(sweep.runs, offer.runs),
-  };
   const isCount = (/** @type {ShownAxis} */ { key, amounts }) =>
     amounts && ['int', 'count'].includes(String(paramType(key)));
   const isOpening = chart.show === offer.show && offer.keys.every((key, i) => key === names[i]);
@@ -178,8 +161,7 @@ export function planChart(subject, sweep, { axes: axisValues, points }) {
     positions,
     axes,
     isHeatMap: axes.length > 1 && sweep.marked === 'held' && axes.every(isCount),
-    stageCell,
-    stageSweep: stageCell < 0 ? stageSweep : null,
+    stageCell: points.findIndex((point) => isOnStage(subject, point)),
     question: isOpening ? offer.question : (offer.axes[names[0]]?.note ?? ''),
     // A line in blocks cannot serve curves with different numbers of blocks.
     baseline: offer.baselines?.find(

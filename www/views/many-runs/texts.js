@@ -23,10 +23,11 @@ export const formatDecimal = (value) =>
   formatNumber(roundKeepingExtremes(value, 1), { maximumFractionDigits: 20 });
 
 /**
- * The translated name of a property or measure.
+ * The translated name of a property or measure. A program's `measure_lost_votes` becomes "lost votes".
  * @param {string} fact
  */
-export const factName = (fact) => tIfDefined(`runs-fact-${fact}`) ?? propertyTitle(fact);
+export const factName = (fact) =>
+  tIfDefined(`runs-fact-${fact}`) ?? propertyTitle(fact.replace(/^measure_(?=.)/, ''));
 
 /**
  * Returns the capital letter for a result that is a node's value, such as A for `a`.
