@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { loadUi } from '../../www/app/algorithms.js';
 import { createRunCommands } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
-import { scenarioToShare, sealScenario, withDigest } from '../../www/store/share-link.js';
+import { sealScenario, withDigest } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { withParams } from '../../www/trace/scenario.js';
@@ -69,7 +69,7 @@ test('a changed scenario no longer expects the digest of its link', async () => 
 test('a link from Share has the digest of its run, and opens without a notice', async () => {
   const { store, openRun } = page();
   await openRun('v=2&alg=lottery&n=4', { from: 'example' });
-  const scenario = scenarioToShare(store.state(), store.run()?.report.digest);
+  const scenario = withDigest(store.state().scenario, store.run()?.report.digest);
   const text = sealScenario(scenario);
   assert.match(text, /&d=[0-9a-f]{8}\b/);
   assert.deepEqual((await opened({ text })).codes, []);

@@ -175,9 +175,15 @@ editor-phrase =
 
 ## Drafts
 
-drafts-restored = Das ist dein Entwurf, der noch nicht ausgeführt wurde. Der angezeigte Lauf und
-    seine Ergebnisse stammen noch vom Programm ohne deine Änderungen.
+drafts-not-run = Deine Änderungen wurden noch nicht ausgeführt und fehlen deshalb im Lauf und in
+    seinen Ergebnissen.
     .original = Das Programm dieses Laufs zeigen
+drafts-show = Deinen Entwurf dieses Programms zeigen
+drafts-lines =
+    { $count ->
+        [one] 1 Zeile
+       *[other] { $count } Zeilen
+    }
 drafts-new = Neues Programm
     .comment = Mein Algorithmus
 drafts-save-file = Als Datei speichern
@@ -241,6 +247,7 @@ lottery-check-scope =
 check-summary =
     .found = Fehlschlag gefunden
     .none = Nichts gefunden
+    .nothing = Nichts zu prüfen
     .stopped = Suche abgebrochen
 check-bound =
     .generals = Der Korrektheitsbeweis setzt mehr Generäle voraus.

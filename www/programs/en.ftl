@@ -169,9 +169,14 @@ editor-phrase =
 
 ## Drafts
 
-drafts-restored = This is your draft, which has not been run yet. The run and results shown are from
-    the program as it was before your changes.
+drafts-not-run = Your changes have not been run yet, so the run and its results do not include them.
     .original = Show the program used for this run
+drafts-show = Show your draft of this program
+drafts-lines =
+    { $count ->
+        [one] 1 line
+       *[other] { $count } lines
+    }
 drafts-new = New program
     .comment = My algorithm
 drafts-save-file = Save as a file
@@ -237,6 +242,7 @@ lottery-check-scope =
 check-summary =
     .found = Failure found
     .none = No failure found
+    .nothing = Nothing to check
     .stopped = Search stopped
 check-bound =
     .generals = The correctness proof requires more generals.

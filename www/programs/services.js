@@ -7,7 +7,7 @@ import { createCheckerCommands } from './checker/commands.js';
 import * as checkView from './checker/view.js';
 import { createDrafts } from './drafts/storage.js';
 import { draftList, mountUnsavedWarning } from './drafts/view.js';
-import { createEditorCommands, editedScenario } from './editor/commands.js';
+import { createEditorCommands } from './editor/commands.js';
 
 /** @import { ProgramDependencies } from '../store/commands/index.js' */
 /** @import { Documents } from '../platform/documents.js' */
@@ -25,7 +25,7 @@ export function createProgramServices({ store, client, pool, queue }, storage) {
   const { openProgramDraft, startNewProgram, runProgram } = editorCommands;
   return {
     ...editorCommands,
-    ...createAssignmentCommands(store, { client, openRun: queue.openRun, drafts, editorCommands }),
+    ...createAssignmentCommands(store, { client, openRun: queue.openRun, drafts }, editorCommands),
     ...createCheckerCommands(store, pool, queue, runProgram),
     checkView,
     /**
@@ -39,7 +39,6 @@ export function createProgramServices({ store, client, pool, queue }, storage) {
         (draft) => (draft ? openProgramDraft(draft) : startNewProgram()).then(onOpened),
         redraw,
       ),
-    editedScenario,
     loadEditor: () => import('./editor/view.js'),
   };
 }

@@ -4,7 +4,6 @@
 // user edits either.
 
 import { scenarioBeforeCheck } from '../store/counterexample.js';
-import { programSource } from '../store/state.js';
 import { EXAMPLES } from '../store/examples.js';
 import {
   paramKeysWithRole,
@@ -20,6 +19,7 @@ import { firstLineChanges, parseFirstLine, withFirstLine } from './first-line.js
 import { libraryAlgorithm, programIn } from './library.js';
 
 /** @import { State } from '../store/state.js' */
+/** @import { Draft } from './drafts/storage.js' */
 /** @import { LineChanges } from './first-line.js' */
 
 /** The number of nodes of a program that does not state one, as in `bivouac run FILE`. */
@@ -28,13 +28,6 @@ const DEFAULT_N = 4;
 const FAULTY_KEYS = ['t', 't_max', 'faulty', 'schedule'];
 /** The settings that the menus above the editor show. */
 const MENU_KEYS = ['n', 'f', 'faults', 'timing', 'channels', 'problem'];
-
-/**
- * Returns the scenario in which `bivouac run FILE` would run a program.
- * @param {string} py
- */
-export const scenarioOfFile = (py) =>
-  scenarioWith({ n: DEFAULT_N, ...parseFirstLine(py), alg: 'program', py });
 
 /**
  * Returns a scenario with `alg=program`, in which the defaults of a library algorithm are explicit.
@@ -125,7 +118,7 @@ function withEditedLine(scenario, py) {
  * @param {string} scenario
  * @param {string} py
  */
-export function withEditedProgram(scenario, py) {
+function withEditedProgram(scenario, py) {
   const { title, assignment } = parseParams(scenario);
   const before = programIn(scenario);
   if (py === before) return scenario;
@@ -139,15 +132,21 @@ export function withEditedProgram(scenario, py) {
 }
 
 /**
- * Returns the scenario that "Run" would open: the user's settings with the text in the editor, even
- * if that text cannot run.
+ * Returns the scenario that runs a draft. A text that has replaced the whole program inherits no
+ * settings, and runs as in `bivouac run FILE`, except in an assignment.
+ * @param {Draft} draft
+ */
+export const scenarioOfDraft = ({ text, base, isReplacement }) =>
+  isReplacement && !parseParams(base).assignment
+    ? scenarioWith({ n: DEFAULT_N, ...parseFirstLine(text), alg: 'program', py: text })
+    : withEditedProgram(base, text);
+
+/**
+ * Returns the scenario that "Run" would open, even if the editor's text cannot run.
  * @param {State} state
  */
-export function editorScenario(state) {
-  const { text } = state.program;
-  const scenario = scenarioBeforeCheck(state);
-  return text && text !== programSource(state) ? withEditedProgram(scenario, text) : scenario;
-}
+export const editorScenario = (state) =>
+  scenarioOfDraft({ ...state.program, base: scenarioBeforeCheck(state) });
 
 /**
  * Returns the program of a scenario, with a `# bivouac:` line that states the scenario's settings.

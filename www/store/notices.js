@@ -46,12 +46,15 @@ const hasWrongChecksum = ({ notices }) => notices.some(({ code }) => code === 'E
 /**
  * Returns the notices about the parser's errors and warnings. A link that was edited or truncated
  * may have both a wrong checksum and a broken setting. These are reported in a single notice.
- * @param {Pick<RunRequest, 'notice'>} request
+ * @param {Pick<RunRequest, 'notice' | 'from'>} request
  * @param {Preview} preview
  * @returns {Notice[]}
  */
 export function noticesAfterParsing(request, preview) {
-  const errors = errorNotices(preview);
+  // After "Run", the editor shows the program's error itself.
+  const errors = errorNotices(preview).filter(
+    ({ key }) => key !== 'py' || request.from !== 'settings',
+  );
   const warnings = preview.notices
     .filter(({ code }) => code !== 'E_CUT')
     .map((notice) => ({

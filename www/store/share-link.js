@@ -64,19 +64,9 @@ export const withDigest = (scenario, digest) =>
   digest ? withParams(scenario, { d: digest.slice(0, SHARED_DIGEST_LENGTH) }) : scenario;
 
 /**
- * The scenario for a shared link. It includes the run's digest, so that the page can detect if a
- * later version computes a different run. If the user has edited the program without running it,
- * the scenario contains the edited program and no digest.
- * @param {State} state
- * @param {string} [digest] the digest of the displayed run
- */
-export const scenarioToShare = (state, digest) =>
-  state.programs?.editedScenario(state) ??
-  (state.phase === 'ready' ? withDigest(state.scenario, digest) : state.scenario);
-
-/**
  * Returns the fragment to share. It opens the same state as the address bar does, but each of its
- * scenarios has a checksum and the digest of its run.
+ * scenarios has a checksum and the digest of its run, so that the page can detect if a later
+ * version computes a different run.
  * @param {Pick<import('./store.js').Store, 'state' | 'run'>} store
  * @param {State} [state] the state to share, if it is not the store's
  */
@@ -86,6 +76,6 @@ export function shareFragment(store, state = store.state()) {
     ...earlier,
     scenario: withDigest(earlier.scenario, earlier.runs[0]?.report.digest),
   };
-  const scenario = scenarioToShare(state, store.run()?.report.digest);
+  const scenario = withDigest(state.scenario, store.run()?.report.digest);
   return linkFragment({ ...state, scenario, comparison }, sealScenario);
 }

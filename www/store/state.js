@@ -115,9 +115,9 @@ import { clamp } from '../trace/clamp.js';
 /**
  * @typedef {object} EditedProgram
  * @property {string} text
- * @property {boolean} isRestored true if the editor's text was restored from the user's saved
- *   programs and has not been run since
- * @property {InputError | null} error the error that prevents the program from running
+ * @property {boolean} [isReplacement] true if the text has replaced the whole program, and has not
+ *   been run since
+ * @property {InputError} [error] the error that prevents the program from running
  * @property {OpenAssignment | null} assignment the most recently loaded assignment
  */
 /**
@@ -281,7 +281,7 @@ export const INITIAL_STATE = Object.freeze({
   notices: [],
   history: NO_HISTORY,
   programs: null,
-  program: { text: '', isRestored: false, error: null, assignment: null },
+  program: { text: '', assignment: null },
   check: NO_CHECK,
   lesson: null,
   rules: FREE_PLAY,
@@ -336,6 +336,12 @@ export const historyWithPlayhead = (state) =>
  */
 export const programSource = ({ preview }) =>
   preview?.parsed?.has_program ? decodeValue(preview.parsed.values.py ?? '') : '';
+
+/**
+ * Whether the editor's text differs from the program of the displayed run.
+ * @param {State} state
+ */
+export const hasUnrunEdit = (state) => ![state.program.text, ''].includes(programSource(state));
 
 /**
  * Returns the validated settings of the current scenario, for the controls and other views.

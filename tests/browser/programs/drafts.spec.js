@@ -8,7 +8,7 @@ import { openView } from '../support/panel.js';
 /** @import { Page } from '@playwright/test' */
 
 const RUN = 'v=2&alg=program&n=4&faulty=0';
-/** It has an error, so no address ever contains it. */
+/** It has an error. */
 const PROGRAM = '# Mine\ndef start(me';
 const LINE = 'me.broadcast(';
 
@@ -32,6 +32,9 @@ const follow = (page, fragment) =>
   }, fragment);
 /** @param {Page} page */
 const hasRun = (page) => page.locator('[data-digest]').first().waitFor({ state: 'attached' });
+/** Waits for a run, or for the error that a program shows instead. */
+const hasOpened = (/** @type {Page} */ page) =>
+  page.locator('[data-digest], .notice, .program-error').first().waitFor({ state: 'attached' });
 const lineField = (/** @type {Page} */ page) => page.locator('.missing-line input');
 const titles = (/** @type {Page} */ page) => page.locator('.draft-list b');
 /**
@@ -54,12 +57,10 @@ const openFile = (page, name, content) =>
  * @param {string} text
  */
 async function typeProgram(page, text) {
-  await hasRun(page);
+  await hasOpened(page);
   await page.locator('.cm-content').click();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type(text);
-  // Replacing the whole text opens a run of the new program.
-  await expect(page).toHaveURL(/py=/);
   await expectProgram(page, text);
 }
 
@@ -74,7 +75,7 @@ async function openDraft(page, title) {
 
 /** @param {Page} page */
 async function expectAll(page) {
-  await hasRun(page);
+  await hasOpened(page);
   await openDraft(page, 'Mine');
   await expectProgram(page, PROGRAM);
   // A link to the address that the page still has would do nothing.
@@ -148,6 +149,7 @@ test('replacing the whole text starts a draft, and Undo returns to the old one',
   await expect(page.locator('.cm-line').first()).toContainText('n=4 f=1');
   await page.locator('.cm-content').press('ControlOrMeta+a');
   await page.keyboard.insertText('# bivouac: n=6\n# Pasted\n');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await expect(nodes).toHaveCount(6);
   await page.keyboard.press('ControlOrMeta+z');
   await expect(nodes).toHaveCount(4);
@@ -248,6 +250,31 @@ test('a dropped Python file runs, and Share saves it again', async ({ page }) =>
   await expectProgram(page, PROGRAM);
 });
 
+test('an edit of the library is only a draft, until Share or the Code tab runs it', async ({
+  page,
+}) => {
+  const [link, editor] = [page.locator('#share-link'), page.locator('.cm-content')];
+  await page.goto('./#v=2&alg=leader&n=4&view=code');
+  await hasRun(page);
+  await editor.press('ControlOrMeta+End');
+  await page.keyboard.insertText('# An edit');
+  await expect(page.locator('[data-action=run-draft]')).toBeVisible();
+
+  await page.reload();
+  await expect(editor).toContainText('They trust it');
+  await expect(editor).not.toContainText('An edit');
+  await press(page, 'show-draft');
+  await expect(editor).toContainText('An edit');
+
+  await press(page, 'share');
+  await expect(link).toHaveValue(/alg=leader/);
+  await press(page, 'share-run');
+  await expect(link).not.toHaveValue(/alg=leader/);
+  await expect(link).toBeVisible();
+  await expect(page).toHaveURL(/An%20edit/);
+  await expect(page.locator('[data-action=share-run], [data-action=run-draft]')).toHaveCount(0);
+});
+
 test('a program with an error cannot be checked, but shared to ask for help', async ({
   page,
   browser,
@@ -257,9 +284,7 @@ test('a program with an error cannot be checked, but shared to ask for help', as
   await typeProgram(page, program);
   await press(page, 'check');
   await expect(page.locator('.program-error')).toContainText('line 3');
-  await expect(page.locator('.workbench')).toContainText(
-    'the program as it was before your changes',
-  );
+  await expect(page.locator('[data-verdict]')).toHaveCount(0);
   await expect(page.locator('.workbench .check-result')).toContainText('could not be checked');
 
   await press(page, 'share');

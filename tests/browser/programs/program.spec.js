@@ -27,7 +27,8 @@ const hasRun = (page) => page.locator('[data-digest]').first().waitFor();
  * @param {string} text
  */
 async function write(page, text) {
-  await hasRun(page);
+  // A program with an error shows that error instead of a run.
+  await page.locator('[data-digest], .program-error').first().waitFor();
   const editor = page.getByRole('textbox', { name: 'Python program' });
   await editor.focus();
   await page.keyboard.press('ControlOrMeta+a');

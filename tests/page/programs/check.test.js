@@ -6,8 +6,9 @@ import { test } from 'node:test';
 import { cross } from 'd3-array';
 import { modelText } from '../../../www/programs/checker/view.js';
 import { counterexampleStepText, violationText } from '../../../www/i18n/core-texts.js';
-import { setLanguage } from '../../../www/i18n/index.js';
+import { setLanguage, t } from '../../../www/i18n/index.js';
 import { LIBRARY } from '../../../www/programs/library.js';
+import { scenarioOfDraft } from '../../../www/programs/settings.js';
 import { scenarioOf } from '../support/library.js';
 import { showsCounterexample } from '../../../www/store/counterexample.js';
 import {
@@ -56,7 +57,8 @@ const searched = (text, runs) => call({ check_series: { text, series: seriesOf(r
  */
 function textOf(name, scenario) {
   const text = readFileSync(new URL(`../../data/corpus/wrong-${name}.py`, import.meta.url), 'utf8');
-  const state = { scenario, preview: parse(scenario), program: { text }, check: {} };
+  const edited = scenarioOfDraft({ text, base: scenario });
+  const state = { scenario: edited, preview: parse(edited), check: {} };
   return scenarioToCheck(/** @type {any} */ (state));
 }
 
@@ -236,6 +238,19 @@ test('a check that finds nothing names its runs, and says that this is no proof'
   );
 });
 
+test('a check without a property says that there was nothing to check', async () => {
+  const py = '# bivouac: f=1 faults=crash timing=sync problem=custom\ndef start(me): pass';
+  const page = await visit(withParams('v=2&alg=program&n=3', { py }), {
+    request: async (/** @type {any} */ request) =>
+      request.check_series ? withoutFinding(request.check_series.series) : call(request),
+  });
+  await page.check();
+  for (const shown of [result(page.state().check), Object.values(searchResult(page.state()))]) {
+    assert.ok(markupOf(shown).includes(t('core-check.nothing')));
+    assert.doesNotMatch(markupOf(shown), /check-held|No (failure|violation)/);
+  }
+});
+
 // Lamport, Shostak and Pease (1982): OM(m) needs n > 3t and n > 2t + m (lemma 1), and both
 // algorithms need m >= t.
 test('a search without a finding has a tick only if there are enough generals and rounds', async () => {
@@ -281,7 +296,7 @@ slowTest(
     for (const name of IS_LONG ? Object.keys(stored) : ['random', 'right']) {
       const page = await visit('v=2&alg=program&n=4');
       page.typeProgram(read(`${name}.py`));
-      await page.check();
+      await page.checkEdit();
       const { text, report } = page.state().check;
       assert.deepEqual({ ...report, ...stored[name] }, report, name);
       if (report?.scenario)

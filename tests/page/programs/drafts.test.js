@@ -2,11 +2,13 @@
 // the same tab.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { readLink } from '../../../www/platform/link.js';
 import { programSource } from '../../../www/store/state.js';
-import { sealScenario } from '../../../www/store/share-link.js';
-import { withParams } from '../../../www/trace/scenario.js';
-import { scenarioToShare } from '../../../www/store/share-link.js';
+import { shareFragment } from '../../../www/store/share-link.js';
+import { parseParams, withParams } from '../../../www/trace/scenario.js';
+import { programIn } from '../../../www/programs/library.js';
 import { createProgramServices } from '../../../www/programs/services.js';
 import { readFile } from '../../../www/ui/open-file.js';
 import { draftsIn, pageWithPrograms } from '../support/commands.js';
@@ -22,7 +24,7 @@ async function visit(tab, link = RUN) {
   });
   return {
     ...commands,
-    subscribe: store.subscribe,
+    store,
     state: store.state,
     text: () => store.state().program.text,
   };
@@ -54,7 +56,7 @@ test('a program is one draft through runs, Back and reloads, with its settings',
   await later.openEditorWithDefaultProgram();
   assert.deepEqual(
     [later.text(), programSource(later.state()), later.state().preview?.parsed?.n],
-    [`${ONE}(`, ONE, 5],
+    [`${ONE}(`, `${ONE}(`, 5],
   );
   assert.deepEqual(textsIn(tab.localStorage), [`${ONE}(`]);
 });
@@ -123,13 +125,108 @@ test('an algorithm of the library keeps its name until an edited program runs', 
   assert.equal(page.state().scenario, raft);
   page.typeProgram(ONE);
   assert.match((await visit(tab, 'v=2&alg=paxos&n=5')).text(), /^# Paxos/m);
-  assert.equal((await visit(tab, raft)).text(), ONE);
   await page.runProgram();
   assert.match(
     page.state().scenario,
     /^v=2&alg=program&n=5&t=2&strategy=crash&until=4s&stop=quiet&requests=off&py=def[^&]*$/,
   );
 });
+
+test('a draft of a library program comes back only when it is chosen', async () => {
+  const [tab, raft] = [tabWith(createStorage()), 'v=2&alg=raft&n=3'];
+  const page = await visit(tab, raft);
+  const broken = page.text().replace('and up_to_date', '');
+  page.typeProgram(broken);
+  const others = [await visit(tab, raft), await visit(tabWith(tab.localStorage), raft)];
+  await page.openRun(raft, { from: 'link' });
+  for (const one of [page, ...others]) {
+    assert.equal(one.text(), programIn(raft));
+    one.showInEditor(one.findEdit());
+    assert.deepEqual([one.text(), one.state().scenario], [broken, raft]);
+  }
+});
+
+test('an undone overwrite leaves no draft, unless it was run', async () => {
+  const storage = createStorage();
+  const page = await visit(tabWith(storage));
+  await page.openAssignment('floodset');
+  page.typeProgram(ONE);
+  for (const [text, direction] of [['c'], [ONE, 'undo'], ['c', 'redo']])
+    await page.replaceProgram(text, direction);
+  assert.deepEqual(textsIn(storage), ['c', ONE]);
+  await page.replaceProgram(ONE, 'undo');
+  assert.deepEqual(textsIn(storage), [ONE]);
+
+  await page.replaceProgram(OTHER);
+  await page.runProgram();
+  await page.replaceProgram(ONE, 'undo');
+  assert.deepEqual(textsIn(storage), [ONE, OTHER]);
+});
+
+test('an assignment opens with the draft that was used last, however it came back', async (context) => {
+  let time = 0;
+  context.mock.method(Date, 'now', () => time++);
+  const ways = {
+    undo: (page) => page.replaceProgram(ONE, 'undo'),
+    list: (page, drafts) => page.openProgramDraft(drafts.find(({ text }) => text === ONE)),
+    file: (page) => page.openFile({ kind: 'python', text: ONE }),
+  };
+  for (const [name, bringBack] of Object.entries(ways)) {
+    const storage = createStorage();
+    const page = await visit(tabWith(storage));
+    await page.openAssignment('floodset');
+    page.typeProgram(ONE);
+    await page.runProgram();
+    await page.replaceProgram(OTHER);
+    await page.runProgram();
+    await bringBack(page, draftsIn(tabWith(storage)).drafts);
+    assert.equal(parseParams(page.state().scenario).assignment, 'floodset', name);
+
+    const later = await visit(tabWith(storage), 'v=2&alg=om&n=4');
+    await later.openAssignment('floodset');
+    assert.deepEqual([later.text(), textsIn(storage)], [ONE, [ONE, OTHER]], name);
+  }
+});
+
+test('a program with an error gets no run, however it arrives, and keeps its settings', async () => {
+  const text = `# bivouac: n=7\nimport numpy\n${ONE}`;
+  const ways = {
+    file: (page) => page.openFile({ kind: 'python', text }),
+    paste: (page) => page.replaceProgram(text).then(page.runProgram),
+    edit: (page) => Promise.resolve(page.typeProgram(text)).then(page.checkEdit),
+  };
+  for (const [name, open] of Object.entries(ways)) {
+    const page = await visit(tabWith(createStorage()));
+    await open(page);
+    assert.deepEqual([page.state().phase, page.store.run()], ['invalid', null], name);
+    assert.match(JSON.stringify(await page.lintProgram()), /numpy/, name);
+    page.typeProgram(text.replace('import numpy', ''));
+    await page.runProgram();
+    assert.equal(page.store.run().trace.header.n, 7, name);
+  }
+});
+
+// Each file has what a version wrote into the browser's storage.
+for (const file of ['format-1', 'format-2', 'format-3', 'drafts-5.5.0'])
+  test(`the stored drafts of ${file}.json open whole`, async () => {
+    const url = new URL(`../../data/storage/${file}.json`, import.meta.url);
+    const { localStorage } = JSON.parse(readFileSync(url, 'utf8'));
+    const storage = Object.assign(createStorage(), localStorage);
+    const stored = Object.keys(localStorage)
+      .filter((key) => key.startsWith('bivouac/python/'))
+      .map((key) => JSON.parse(localStorage[key]));
+    assert.ok(stored.length > 1);
+    for (const { id, text, base } of stored) {
+      const tab = tabWith(storage);
+      const page = await visit(tab, 'v=2&alg=om&n=4');
+      await page.openProgramDraft(draftsIn(tab).drafts.find((draft) => draft.id === id));
+      assert.deepEqual([page.text(), programSource(page.state())], [text, text]);
+      const [before, after] = [base, page.state().scenario].map(parseParams);
+      for (const key of ['n', 'faulty', 'seed', 'assignment'])
+        assert.equal(after[key], before[key], `${key} of ${base}`);
+    }
+    assert.deepEqual(textsIn(storage), stored.map(({ text }) => text).sort());
+  });
 
 test('a new problem in the first line replaces that of the run', async () => {
   const page = await visit(tabWith(createStorage()), `${RUN}&problem=commit`);
@@ -171,10 +268,9 @@ test('a link has a program with a syntax error, also if it is packed', async () 
   for (const text of ['def start(me', `${'# Please help.\n'.repeat(40)}def start(me`]) {
     const page = await visit(tabWith(createStorage()));
     page.typeProgram(text);
-    const link = sealScenario(scenarioToShare(page.state()));
+    await page.runProgram();
+    const { text: link } = readLink(shareFragment(page.store));
     const friend = await visit(tabWith(createStorage()), link);
-    if (!friend.state().program.error)
-      await new Promise((done) => friend.subscribe(({ program }) => program.error && done(null)));
     assert.deepEqual([friend.text(), friend.state().view], [text, 'code']);
   }
 });

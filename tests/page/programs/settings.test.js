@@ -10,13 +10,12 @@ import { after, test } from 'node:test';
 import { searchResult } from '../../../www/programs/checker/view.js';
 import { modelRow } from '../../../www/programs/editor/model.js';
 import { LIBRARY, programIn } from '../../../www/programs/library.js';
-import { scenarioToShare } from '../../../www/store/share-link.js';
 import { programSource } from '../../../www/store/state.js';
 import { parseParams, scenarioWith } from '../../../www/trace/scenario.js';
 import { built } from '../../browser/support/site.js';
 import { planOfState } from '../support/charts.js';
 import { pageWithPrograms, stepControl } from '../support/commands.js';
-import { call, run } from '../support/core.js';
+import { call } from '../support/core.js';
 import { sampleOf } from '../support/level.js';
 import { scenarioOf } from '../support/library.js';
 import { markupOf } from '../support/template.js';
@@ -224,18 +223,6 @@ test('a program that is pasted over the exercise has no liar', async () => {
   await page.replaceProgram(`# Sheet 1\n${FIXED}`);
   await page.runProgram();
   assert.equal(digestOf(page), cli('run', fileWith(`# Sheet 1\n${FIXED}`)).digest);
-});
-
-test('Share and "Many runs" use the text in the editor, with its first line', async () => {
-  const page = await visit(scenarioWith({ alg: 'program', n: 3, f: 1, py: BUGGY }));
-  const text = FIXED.replace('n=3 f=1', 'n=5 f=2');
-  page.typeProgram(text);
-  const { digest } = cli('run', fileWith(text));
-  assert.equal(run(scenarioToShare(page.store.state())).report.digest, digest);
-  page.store.dispatch({ type: 'view', view: 'many-runs' });
-  await Promise.resolve();
-  await page.afterRun(() => {});
-  assert.equal(programIn(sweepsOf(page).sweep.text), text);
 });
 
 test('"Many runs" tests a program for crashes against crashes', async () => {

@@ -5,7 +5,6 @@ import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { download, toFileName, isFramed, sleep } from '../../platform/browser.js';
 import { linkFragment } from '../../store/address.js';
-import { scenarioToShare } from '../../store/share-link.js';
 import { programSource } from '../../store/state.js';
 import { toCsvChunks } from '../../trace/csv.js';
 import { selectOptions } from '../../ui/setting-fields.js';
@@ -92,9 +91,8 @@ async function buildEventsCsv({ trace }) {
 function textFiles(store) {
   const state = store.state();
   const run = store.run();
-  const fragment = () => linkFragment({ ...state, scenario: scenarioToShare(state) });
-  const scenarioBlob = () => new Blob([`${fragment()}\n`], { type: 'text/plain' });
-  const programBlob = () => new Blob([state.program.text], { type: 'text/x-python' });
+  const scenarioBlob = () => new Blob([`${linkFragment(state)}\n`], { type: 'text/plain' });
+  const programBlob = () => new Blob([programSource(state)], { type: 'text/x-python' });
   return [
     ...(run ? [{ extension: 'csv', createBlob: () => buildEventsCsv(run) }] : []),
     { extension: 'bivouac', createBlob: scenarioBlob },

@@ -9,6 +9,8 @@ import { loadWithTranslations, t } from '../../i18n/index.js';
 import { copyText, hasAddress } from '../../platform/browser.js';
 import { isLocalLink, LINK_LENGTH_MAX, linkTo } from '../../store/address.js';
 import { shareFragment } from '../../store/share-link.js';
+import { hasUnrunEdit } from '../../store/state.js';
+import { linkButton } from '../../ui/buttons.js';
 import { createSaveStatus } from '../../ui/save-status.js';
 import { createEmbedSection } from './embed.js';
 import { createExportSection } from './export.js';
@@ -91,6 +93,14 @@ export function createShareDialog(store, { href, commands }, redraw) {
         >${t(copiedText === text ? 'share-copy.done' : 'share-copy')}</button></div>`;
   }
 
+  /** Runs the editor's text, and then opens this dialog again with the new link. */
+  async function runEdit() {
+    store.dispatch({ type: 'dialog', dialog: null });
+    const { runProgram, showEditor } = await commands.programs();
+    if (await runProgram()) store.dispatch({ type: 'dialog', dialog: 'share' });
+    else showEditor();
+  }
+
   /** @param {string} link */
   const linkSection = (link) => html`<p role="status"
       >${t(copiedText === link ? 'share-copied' : 'share-not-copied')}</p>
@@ -113,7 +123,13 @@ export function createShareDialog(store, { href, commands }, redraw) {
       const tooLongNotice = hasAddress()
         ? html`<p>${t('share-too-long', { max: LINK_LENGTH_MAX })}</p>`
         : nothing;
-      return html`${link ? linkSection(link) : tooLongNotice}
+      return html`${
+        rules.canEditFreely && hasUnrunEdit(store.state())
+          ? html`<p class="notice"><span>${t('share-not-run')}
+        ${linkButton('share-run', t('share-not-run.run'), runEdit)}</span></p>`
+          : nothing
+      }
+        ${link ? linkSection(link) : tooLongNotice}
         ${rules.canEditFreely ? section('export', exportSection(link ?? shareFragment(store)), isLong) : nothing}
         ${link && section('embed', embedSection.render(href(), link))}
         ${lesson?.fingerprint ? section('homework', homeworkSection?.(lesson, saveStatus), false, loadHomework) : nothing}

@@ -155,8 +155,3 @@ runs-formula = laut Formel
 runs-program =
     .faults = Diese Läufe suchen nicht nach dem schlimmsten Fall, etwa einem Absturz mitten in einem
         Broadcast. Wähle dafür „Prüfen“ im Tab „Code“.
-    .error = Das Programm im Editor enthält einen Fehler und kann deshalb nicht laufen. Der Tab
-        „Code“ zeigt den Fehler.
-    .other = Dieses Diagramm beruht auf dem angezeigten Lauf, der von deinem Programm oder deinen
-        Einstellungen abweicht.
-    .run = Mein Programm und meine Einstellungen verwenden

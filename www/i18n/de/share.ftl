@@ -11,6 +11,9 @@ share-copy = Kopieren
     .done = Kopiert
 share-copied = Der Link wurde kopiert. Er öffnet Bivouac genau an dieser Stelle.
 share-not-copied = Kopiere diesen Link. Er öffnet Bivouac genau an dieser Stelle.
+share-not-run = Deine Änderungen im Editor wurden noch nicht ausgeführt und fehlen deshalb im Link
+    und in den Dateien.
+    .run = Ausführen
 share-link = Link
 share-local = Dieser Link funktioniert nur auf diesem Computer. Um den Lauf mit anderen zu teilen,
     veröffentliche Bivouac auf einem Webserver oder schicke ihnen den Lauf als Datei.

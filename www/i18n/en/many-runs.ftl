@@ -152,8 +152,3 @@ runs-formula = according to the formula
 runs-program =
     .faults = These runs do not search for the worst case, such as a crash in the middle of a
         broadcast. To search for it, choose “Check” in the “Code” tab.
-    .error = The program in the editor has an error, so it cannot be run. See the “Code” tab for
-        details.
-    .other = This chart is based on the displayed run, but your current program or settings are
-        different.
-    .run = Use my program and settings

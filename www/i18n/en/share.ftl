@@ -11,6 +11,9 @@ share-copy = Copy
     .done = Copied
 share-copied = The link has been copied. It opens Bivouac at the point where you are now.
 share-not-copied = Copy this link. It opens Bivouac at the point where you are now.
+share-not-run = Your changes in the editor have not been run yet, so the link and the files do not
+    include them.
+    .run = Run
 share-link = Link
 share-local = This link works only on this computer. To share the run with others, publish Bivouac
     on a web server or send them the run as a file.

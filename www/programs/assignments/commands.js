@@ -20,13 +20,23 @@ import { INTRO_EXERCISE_SCENARIO } from '../editor/commands.js';
 /** @import { createEditorCommands } from '../editor/commands.js' */
 /** @import { OpenRun } from '../../store/commands/open-run.js' */
 
+/** @param {OpenAssignment} assignment */
+const startingCode = (assignment) => ({
+  text: assignment.content.start,
+  base: withAssignment(assignment.content.cases[0].scenario, assignment),
+});
+
 /**
  * Creates the commands that open and restart assignments.
  * @param {Store} store
- * @param {{ client: Client, openRun: OpenRun, drafts: Drafts,
- *   editorCommands: ReturnType<typeof createEditorCommands> }} parts
+ * @param {{ client: Client, openRun: OpenRun, drafts: Drafts }} parts
+ * @param {ReturnType<typeof createEditorCommands>} editorCommands
  */
-export function createAssignmentCommands(store, { client, openRun, drafts, editorCommands }) {
+export function createAssignmentCommands(
+  store,
+  { client, openRun, drafts },
+  { openProgramDraft, showEditor },
+) {
   /**
    * @param {string} address
    * @returns {Promise<OpenAssignment>}
@@ -60,24 +70,9 @@ export function createAssignmentCommands(store, { client, openRun, drafts, edito
     read(address).then((assignment) => {
       if (address !== currentAssignmentAddress(store.state())) return;
       select(assignment);
-      if (store.state().view === INITIAL_STATE.view) editorCommands.showEditor();
+      if (store.state().view === INITIAL_STATE.view) showEditor();
     }, report);
   });
-
-  /**
-   * Opens the assignment's starting code in the editor. The user's earlier attempt stays in the
-   * list of saved programs.
-   * @param {OpenAssignment} assignment
-   * @param {Opened['from']} [from]
-   */
-  function restartAssignment(assignment, from) {
-    const { start, cases } = assignment.content;
-    return editorCommands.openProgramText(
-      start,
-      withAssignment(cases[0].scenario, assignment),
-      from,
-    );
-  }
 
   /**
    * @param {string} address
@@ -90,16 +85,17 @@ export function createAssignmentCommands(store, { client, openRun, drafts, edito
     });
     if (!assignment) return;
     select({ ...assignment, isFromFile });
-    const draft = drafts.findOwn(address);
-    await (draft
-      ? editorCommands.openProgramDraft(draft, from)
-      : restartAssignment(assignment, from));
-    editorCommands.showEditor();
+    await openProgramDraft(drafts.findOwn(address) ?? startingCode(assignment), from);
   }
 
   return {
     openAssignment,
-    restartAssignment,
+    /**
+     * Opens the assignment's starting code in the editor. The user's earlier attempt stays in the
+     * list of saved programs.
+     * @param {OpenAssignment} assignment
+     */
+    restartAssignment: (assignment) => openProgramDraft(startingCode(assignment)),
     /** @param {string} text */
     openAssignmentFile: (text) => openAssignment(encodeAssignmentAddress(text), 'example', true),
   };

@@ -12,7 +12,7 @@ import { preprocessSource } from '../../markdown/source.js';
 import { copyText } from '../../platform/browser.js';
 import { disclosure, linkButton } from '../../ui/buttons.js';
 import { inUserLanguage } from './address.js';
-import { isCheckResultCurrent } from '../checker/fault-model.js';
+import { isEditChecked } from '../checker/fault-model.js';
 import { noticeAction } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { resultLine } from '../checker/view.js';
@@ -114,7 +114,7 @@ export function pointsLine({ content }, { grades, message }) {
  * @param {Programs} programs
  */
 export function assignmentCases({ content }, { state, dispatch }, { showCounterexample }) {
-  const grades = isCheckResultCurrent(state()) ? state().check.grades : [];
+  const grades = isEditChecked(state()) ? state().check.grades : [];
   /**
    * @param {Grade} grade
    * @param {AssignmentCase} testCase

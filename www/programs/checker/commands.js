@@ -18,7 +18,7 @@ import {
   nextSearchRunNumber,
   shouldTryOtherFaulty,
 } from './fault-model.js';
-import { NO_CHECK, programSource, selectAction } from '../../store/state.js';
+import { hasUnrunEdit, NO_CHECK, programSource, selectAction } from '../../store/state.js';
 import { latestOnly } from '../../store/commands/cancellation.js';
 
 /** @import { Grade, Series } from '../../pkg/types.js' */
@@ -107,7 +107,7 @@ function failureText(failure) {
  * @param {Store} store
  * @param {Pool} pool
  * @param {EditQueue} queue
- * @param {() => Promise<void>} runProgram
+ * @param {() => Promise<boolean>} runProgram
  */
 export function createCheckerCommands(
   { state, dispatch, subscribe },
@@ -202,15 +202,12 @@ export function createCheckerCommands(
       isBusy: true,
       message: t('check-searching'),
     });
-    // Run an edited program first, so that the stage shows the program that is being checked.
-    if (programSource(state()) && programSource(state()) !== state().program.text)
-      await runProgram();
     const text = scenarioToCheck(state());
     const assignment = currentAssignment(state());
     set({ text });
     const work = { pool, signal, update: set };
     const result = assignment
-      ? gradeAssignment(work, assignment, state().program.text)
+      ? gradeAssignment(work, assignment, programSource(state()))
       : searchForCounterexample(work, text, series, from);
     const message = await result.then(() => '', failureText);
     if (signal.aborted || !shouldTryOtherFaulty(state())) return set({ message, isBusy: false });
@@ -221,15 +218,24 @@ export function createCheckerCommands(
   const check = latestOnly(async (signal) => {
     // Wait for all queued edits, so that the check applies to the latest scenario.
     await afterRun(() => {});
+    const { text } = state().program;
     await search(signal, false);
     // Show the counterexample only if the user has not opened another run or edited the program
     // meanwhile.
-    if (isCheckResultCurrent(state())) await showCounterexample();
+    if (isCheckResultCurrent(state()) && state().program.text === text) await showCounterexample();
   });
 
   subscribe((after, before) => {
     if (after.preview !== before.preview && after.check.text && !isCheckResultCurrent(after))
       check.abort();
   });
-  return { check, stopCheck: check.abort, showCounterexample };
+  return {
+    check,
+    /** Checks the editor's text, and runs it first if it is not on the stage yet. */
+    async checkEdit() {
+      if (!hasUnrunEdit(state()) || (await runProgram())) await check();
+    },
+    stopCheck: check.abort,
+    showCounterexample,
+  };
 }

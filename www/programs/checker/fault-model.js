@@ -2,7 +2,7 @@
 // says what faults and timing the checker may try, and leaves out what the checker chooses itself.
 
 import { sort, union } from 'd3-array';
-import { asPlainProgram, editorScenario, faultModel } from '../settings.js';
+import { asPlainProgram, faultModel } from '../settings.js';
 import {
   paramKeysWithRole,
   parseParams,
@@ -13,7 +13,7 @@ import {
 } from '../../trace/scenario.js';
 import { currentAssignmentAddress } from '../assignments/address.js';
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
-import { programSource } from '../../store/state.js';
+import { hasUnrunEdit, programSource } from '../../store/state.js';
 
 /** @import { State } from '../../store/state.js' */
 
@@ -40,9 +40,10 @@ function builtInModel(state) {
  */
 export function scenarioToCheck(state) {
   // An assignment's test cases say which faults to try, so only the program is taken from the page.
-  if (currentAssignmentAddress(state)) return scenarioWith({ py: state.program.text });
+  if (currentAssignmentAddress(state)) return scenarioWith({ py: programSource(state) });
   const isProgram = programSource(state) !== '';
-  const base = isProgram ? asPlainProgram(editorScenario(state)) : scenarioBeforeCheck(state);
+  const shown = scenarioBeforeCheck(state);
+  const base = isProgram ? asPlainProgram(shown) : shown;
   const { inputs = '', values = '', power = '' } = parseParams(base);
   const model = isProgram ? faultModel(base) : builtInModel(state);
   // Let the checker choose the inputs, unless they are the only place that says which numbers or
@@ -89,10 +90,16 @@ function keptSettings(state) {
 /**
  * Decides whether the checker's last result may still be shown.
  * @param {State} state
- * @returns {boolean} whether the last check applies to the current scenario and program
+ * @returns {boolean} whether the last check applies to the displayed scenario
  */
 export const isCheckResultCurrent = (state) =>
   state.check.text !== '' && isSameRunScenario(state.check.text, scenarioToCheck(state));
+
+/**
+ * Whether the last check is about the editor's text, so that the Code tab may show its result.
+ * @param {State} state
+ */
+export const isEditChecked = (state) => !hasUnrunEdit(state) && isCheckResultCurrent(state);
 
 /**
  * Returns the number of the first random run that the next check will try. This is normally 0, but

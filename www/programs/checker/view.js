@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { toTranslationArguments, propertyTitle } from '../../i18n/core-texts.js';
 import { t, tFor } from '../../i18n/index.js';
 import { disclosure } from '../../ui/buttons.js';
-import { isCheckResultCurrent, keepsExperiment, nextSearchRunNumber } from './fault-model.js';
+import { isCheckResultCurrent, isEditChecked, keepsExperiment } from './fault-model.js';
 import { showsCounterexample } from '../../store/counterexample.js';
 import { joinSentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
@@ -76,6 +76,9 @@ export function modelText(model) {
 }
 
 /** @param {CheckReport} report */
+const hasNothingToCheck = ({ violation, model }) => !violation && model.properties.length === 0;
+
+/** @param {CheckReport} report */
 function headline({ result, heading, runs, unjudged }) {
   const property = heading && propertyTitle(heading);
   return t(`core-check.${result}`, { property, runs, judged: runs - unjudged });
@@ -112,6 +115,7 @@ const searchedText = ({ early_end, model }) =>
  */
 export function result({ report, message }) {
   if (!report) return message;
+  if (hasNothingToCheck(report)) return t('core-check.nothing');
   const isGood = !report.violation && report.unjudged < report.runs;
   const scope = t('check-searched.scope', { scope: scopeText(report.model) });
   const summary = html`${resultLine(isGood, headline(report))}
@@ -126,7 +130,13 @@ export function result({ report, message }) {
  * @param {string} start the translation key of the label for starting a new check
  */
 export const buttonText = (state, start) =>
-  t(state.check.isBusy ? 'check-stop' : nextSearchRunNumber(state) ? 'check-go-on' : start);
+  t(
+    state.check.isBusy
+      ? 'check-stop'
+      : isEditChecked(state) && state.check.report?.next_run
+        ? 'check-go-on'
+        : start,
+  );
 
 /**
  * Returns the result of "Find a run that fails": a summary that fits into the bar below the stage,
@@ -142,6 +152,8 @@ export function searchResult(state) {
     isOwnRun && report?.violation ? showsCounterexample(state) : isCheckResultCurrent(state);
   if (isBusy || !isCurrent) return null;
   if (!report) return { summary: t('check-summary.stopped'), sentences: message };
+  if (hasNothingToCheck(report))
+    return { summary: t('check-summary.nothing'), sentences: t('core-check.nothing') };
   const scope = scopeText(report.model, state.preview?.parsed);
   const withScope = (/** @type {unknown} */ summary) =>
     html`${summary} <span class="check-scope">${scope}</span>`;

@@ -8,13 +8,15 @@ import { isSameRunScenario, parseParams } from '../../trace/scenario.js';
 
 /**
  * @typedef {object} Draft a program that the user typed
- * @property {string} id a random id, which changes whenever the program is saved
+ * @property {string} [id] a random id, which changes whenever the program is saved. A program that
+ *   is not saved yet has none
  * @property {string} text
  * @property {string} base the scenario that was displayed when the draft was saved
  * @property {boolean} [isFromLink] true if it began as the program in a link, which may be somebody
  *   else's
- * @property {number} time when it was saved, in ms since 1970
+ * @property {boolean} [isReplacement] see `EditedProgram`
  */
+/** @typedef {Draft & { id: string, time: number }} SavedDraft `time` is in ms since 1970 */
 /** @typedef {ReturnType<typeof createDrafts>} Drafts */
 
 /** The key in `sessionStorage` for the id of the saved program that this browser tab is editing. */
@@ -23,7 +25,7 @@ const SELECTED_KEY = 'bivouac/python';
 /**
  * @param {Documents} documents
  * @param {string[]} [ids] the drafts to read; all by default
- * @returns {Draft[]} the newest first
+ * @returns {SavedDraft[]} the newest first
  */
 const readDrafts = (documents, ids = documents.ids('python')) =>
   ids
@@ -44,18 +46,19 @@ export function createDrafts(scope, documents) {
   let id = tryOrNull(() => scope?.sessionStorage.getItem(SELECTED_KEY)) ?? '';
   /**
    * Returns the saved program that this browser tab is editing. The choice survives a reload.
-   * @returns {Draft | null}
+   * @returns {SavedDraft | undefined}
    */
-  const current = () => readDrafts(documents, [id])[0] ?? null;
+  const current = () => readDrafts(documents, [id])[0];
 
-  let isFromLink = current()?.isFromLink;
+  /** @type {boolean | undefined} */
+  let isFromLink;
 
   /**
    * Makes a saved program the one that this browser tab edits, so that the next `save` replaces it.
    * @param {Draft | null} draft null makes the next saved text a new draft
    */
-  function select(draft, fromLink = false) {
-    [id, isFromLink] = [draft?.id ?? '', draft ? draft.isFromLink : fromLink];
+  function select(draft) {
+    [id, isFromLink] = [draft?.id ?? '', draft?.isFromLink];
     tryOrNull(() => scope?.sessionStorage.setItem(SELECTED_KEY, id));
   }
 
@@ -71,17 +74,17 @@ export function createDrafts(scope, documents) {
    * unless there already is an equal one. An empty text leaves the draft as it was.
    * @param {string} text
    * @param {string} base
+   * @param {boolean} [isReplacement] a replacement never continues an equal draft, because Undo
+   *   removes it
    */
-  function save(text, base) {
+  function save(text, base, isReplacement) {
     if (!text.trim()) return select(null);
-    const equal = id
-      ? null
-      : find((draft) => draft.text === text && isSameRunScenario(draft.base, base));
-    if (equal) return select(equal);
+    if (!id && !isReplacement)
+      id = find((draft) => draft.text === text && isSameRunScenario(draft.base, base))?.id ?? '';
     persistence ??= scope?.navigator.storage?.persist().catch(() => false);
     const [random] = crypto.getRandomValues(new BigUint64Array(1));
-    const draft = { id: random.toString(36), text, base, isFromLink, time: Date.now() };
-    documents.write(kind, draft.id, draft, id);
+    const draft = { id: random.toString(36), text, base, isFromLink, isReplacement };
+    documents.write(kind, draft.id, { ...draft, time: Date.now() }, id);
     return select(draft);
   }
 
@@ -91,7 +94,7 @@ export function createDrafts(scope, documents) {
    * @param {(draft: Draft) => boolean} matches
    */
   const find = (matches) =>
-    [current(), ...readDrafts(documents)].find((draft) => draft && matches(draft)) ?? null;
+    [current(), ...readDrafts(documents)].find((draft) => draft && matches(draft));
 
   return {
     all: () => readDrafts(documents),
@@ -106,15 +109,7 @@ export function createDrafts(scope, documents) {
     select,
     save,
     find,
-    /**
-     * Each saved program is stored with a scenario to run it in. Replaces that scenario for the
-     * program that is being edited, if there is one.
-     * @param {string} base
-     */
-    rebase(base) {
-      const draft = current();
-      if (draft && draft.base !== base) save(draft.text, base);
-    },
+    removeCurrent: () => documents.remove(kind, id),
     /**
      * Finds a saved program like `find`, but prefers those that did not start from a link, which
      * may hold somebody else's code.

@@ -11,7 +11,7 @@ import { button } from '../../ui/buttons.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Documents } from '../../platform/documents.js' */
-/** @import { Draft, Drafts } from './storage.js' */
+/** @import { Drafts, SavedDraft as Draft } from './storage.js' */
 
 /**
  * @typedef {{ documents: Documents, drafts: Drafts }} DraftServices
@@ -32,7 +32,7 @@ function draftTitle({ text, base }) {
 
 /** @param {Draft} draft */
 const savedTimeText = ({ time }) =>
-  new Date(time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
+  new Date(time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'medium' });
 
 /** @param {Draft} draft */
 const draftFileName = (draft) => `${toFileName(draftTitle(draft))}.py`;
@@ -73,7 +73,8 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
   /** @param {Draft} draft */
   function row(draft) {
     const title = draftTitle(draft);
-    const label = html`<b>${title}</b><span class="quiet small">${savedTimeText(draft)}
+    const label = html`<b>${title}</b><span class="quiet small">${savedTimeText(draft)},
+      ${t('drafts-lines', { count: draft.text.trim().split('\n').length })}
       ${draft.isFromLink ? t('drafts-from-link') : nothing}</span>`;
     /** @type {(action: string, text: string, use: (draft: Draft) => void) => unknown} */
     const tool = (action, text, use) =>

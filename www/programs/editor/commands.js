@@ -2,8 +2,8 @@
 
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
 import { currentStepScenario } from '../../store/history.js';
-import { isScenarioError, programSource } from '../../store/state.js';
-import { parseParams, withParams } from '../../trace/scenario.js';
+import { isScenarioError, programError, programSource } from '../../store/state.js';
+import { withParams } from '../../trace/scenario.js';
 import { withSettingsLineFirst } from '../../ui/open-file.js';
 import { t } from '../../i18n/index.js';
 import { parseFirstLine, withFirstLine } from '../first-line.js';
@@ -12,14 +12,13 @@ import {
   editorScenario,
   faultModel,
   programWithSettings,
-  scenarioOfFile,
+  scenarioOfDraft,
   withChangeInFirstLine,
-  withEditedProgram,
 } from '../settings.js';
-import { IDLE_SCENARIO, syncEditorWithRuns } from './sync.js';
+import { isSameWork, syncEditorWithRuns } from './sync.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
-/** @import { EditedProgram, Opened, State } from '../../store/state.js' */
+/** @import { Opened } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Draft, Drafts } from '../drafts/storage.js' */
@@ -50,17 +49,6 @@ export const isIntroExercise = (program) =>
   program.includes(programIn(INTRO_EXERCISE_SCENARIO).split('\n')[1]);
 
 /**
- * Returns the scenario that "Run" would open, if the user has changed the run's program.
- * @param {State} state
- * @returns {string | null}
- */
-export function editedScenario(state) {
-  const { text } = state.program;
-  if (!text || !programSource(state) || text === programSource(state)) return null;
-  return editorScenario(state);
-}
-
-/**
  * Creates the commands that open, edit, check and run the program in the editor.
  * @param {Store} store
  * @param {Client} client
@@ -70,24 +58,26 @@ export function editedScenario(state) {
 export function createEditorCommands(store, client, { openRun, afterEdits, afterRun }, drafts) {
   const editorSync = syncEditorWithRuns(store, drafts);
   /**
-   * The draft and the scenario of each text that was replaced as a whole, for Undo in the editor.
-   * @type {Map<string, { draft: Draft | null, scenario: string }>}
+   * The draft of each text that was replaced as a whole, for Undo and Redo in the editor.
+   * @type {Map<string, Draft>}
    */
   const replacedTexts = new Map();
-  /** @param {Partial<EditedProgram>} change */
-  const update = (change) => store.dispatch({ type: 'editProgram', change });
 
   /**
-   * @param {string} scenario
-   * @returns {Promise<InputError | null>} the error in the scenario's program or in a setting of
-   *   its first line, if any
+   * Checks the editor's text for errors without running it.
+   * @returns {Promise<InputError | undefined>} the error in the program or in a setting of its
+   *   first line, if any
    */
-  async function findProgramError(scenario) {
+  async function lintProgram() {
+    const { text } = store.state().program;
     // Ignore a broken worker here: opening the run will report the failure.
-    const preview = await client.parse(scenario, true).catch(() => null);
-    const line = parseFirstLine(programIn(scenario));
-    const errors = preview?.errors.filter(isScenarioError) ?? [];
-    return errors.find(({ key }) => key === 'py') ?? errors.find(({ key }) => key in line) ?? null;
+    const preview = await client.parse(editorScenario(store.state()), true).catch(() => null);
+    const error =
+      programError(preview) ??
+      preview?.errors.filter(isScenarioError).find(({ key }) => key in parseFirstLine(text));
+    if (store.state().program.text === text)
+      store.dispatch({ type: 'editProgram', change: { error } });
+    return error;
   }
 
   function showEditor() {
@@ -96,127 +86,78 @@ export function createEditorCommands(store, client, { openRun, afterEdits, after
   }
 
   /**
+   * Runs a draft, and shows it in the editor.
    * @param {Draft} draft
    * @param {Opened['from']} [from]
    */
   async function openProgramDraft(draft, from = 'example') {
-    editorSync.sync();
-    editorSync.show(draft);
-    await editorSync.open(() => openRun(draft.base, { from }));
-    showEditor();
-  }
-
-  /**
-   * Puts a program into the editor, and runs it in a given scenario unless it has an error. It
-   * becomes a draft once the user edits it.
-   * @param {string} text
-   * @param {string} scenario
-   * @param {Opened['from']} [from]
-   */
-  async function openProgramText(text, scenario, from = 'example') {
-    const withProgram = withParams(scenario, { py: text });
-    const error = await findProgramError(withProgram);
-    editorSync.sync();
-    editorSync.show(null, text);
-    update({ error });
-    await editorSync.open(() => openRun(withProgram, { from }));
-  }
-
-  /**
-   * Starts a new draft with a program, and runs it as `bivouac run FILE` would.
-   * @param {string} text
-   */
-  async function openNewProgram(text) {
-    const scenario = scenarioOfFile(text);
-    const error = await findProgramError(scenario);
-    const base = error ? IDLE_SCENARIO : scenario;
-    editorSync.sync();
-    editorSync.show(null, text);
-    drafts.save(text, base);
-    update({ error });
-    await editorSync.open(() => openRun(base));
+    await editorSync.open(() => openRun(scenarioOfDraft(draft), { from }), draft);
     showEditor();
   }
 
   /** @param {string} text what the editor holds now */
   function typeProgram(text) {
-    const before = store.state().program;
-    if (text === before.text) return;
-    drafts.save(text, editorSync.scenario());
-    update({ text, isRestored: before.isRestored && before.text !== programSource(store.state()) });
+    if (text !== store.state().program.text) editorSync.save({ text });
   }
 
   /**
    * Handles an edit that leaves nothing of the editor's text, such as pasting over all of it. The
-   * old text stays in its draft, and the new text gets its own. It inherits no settings, except in
-   * an assignment.
-   * @param {string} newText
-   * @param {boolean} [isUndo] true if the edit brings back an earlier text, which then gets its
-   *   draft and settings back
+   * old text stays in its draft, and the new text gets its own.
+   * @param {string} text
+   * @param {'undo' | 'redo'} [direction] set if the edit brings back an earlier text, which then
+   *   gets its draft and settings back. Undo removes a replacement that was never run
    */
-  async function replaceProgram(newText, isUndo = false) {
+  async function replaceProgram(text, direction) {
     editorSync.sync();
-    const oldText = store.state().program.text;
-    if (newText === oldText) return;
-    const oldScenario = editorSync.scenario();
-    const earlier = isUndo ? replacedTexts.get(newText) : undefined;
-    replacedTexts.set(oldText, { draft: drafts.current(), scenario: oldScenario });
-    const text = earlier ? newText : withSettingsLineFirst(newText);
-    editorSync.show(earlier?.draft ?? null, text);
-    const isAssignment = 'assignment' in parseParams(oldScenario);
-    if (!earlier) drafts.save(text, isAssignment ? oldScenario : IDLE_SCENARIO);
-    if (isAssignment) return;
-    await afterEdits(async (open) => {
-      const { opened } = store.state();
-      const fresh = scenarioOfFile(text);
-      const canRun = text.trim() && !(await findProgramError(fresh));
-      const scenario = earlier?.scenario ?? (canRun ? fresh : IDLE_SCENARIO);
-      if (store.state().opened === opened)
-        await editorSync.open(() => open(scenario, { from: 'settings' }));
-    });
+    const { text: oldText, isReplacement } = store.state().program;
+    if (text === oldText) return;
+    const base = scenarioBeforeCheck(store.state());
+    const earlier = direction && replacedTexts.get(text);
+    replacedTexts.set(oldText, { ...drafts.current(), text: oldText, base, isReplacement });
+    if (earlier) {
+      if (direction === 'undo' && isReplacement) drafts.removeCurrent();
+      editorSync.show(earlier);
+      if (text.trim() && !isSameWork(earlier.base, base)) await openProgramDraft(earlier);
+      else if (earlier.id) editorSync.save();
+    } else {
+      drafts.select(null);
+      const isOther = text !== programSource(store.state());
+      editorSync.save({ text: withSettingsLineFirst(text), isReplacement: isOther });
+    }
   }
 
-  /** Runs the editor's text, unless it has an error. */
+  /**
+   * Runs the editor's text, unless it is empty or a setting in its first line is wrong. If the
+   * program itself has an error, the page shows that error instead of a run.
+   * @returns {Promise<boolean>} whether the page now shows that program
+   */
   async function runProgram() {
     // A control may be about to edit the first line.
     const { isOpening, opened } = store.state();
     if (isOpening && opened?.from === 'controls') await afterRun(() => {});
     editorSync.sync();
-    const { text } = store.state().program;
+    const { program } = store.state();
+    let isShown = false;
     await afterEdits(async (open) => {
-      const state = store.state();
-      const base = scenarioBeforeCheck(state, currentStepScenario(state));
-      const scenario = withEditedProgram(base, text);
-      const error = await findProgramError(scenario);
-      update({ error, isRestored: false });
-      if (!error) await editorSync.open(() => open(scenario, { from: 'settings' }));
+      const error = await lintProgram();
+      if (!program.text.trim() || (error && error.key !== 'py')) return;
+      const base = scenarioBeforeCheck(store.state(), currentStepScenario(store.state()));
+      const scenario = scenarioOfDraft({ ...program, base });
+      isShown = await editorSync.open(() => open(scenario, { from: 'settings' }));
     });
+    return isShown;
   }
-
-  /**
-   * Whether "Run" would show another run, because of an edit or because this is a counterexample.
-   */
-  const hasOtherRun = () => {
-    const state = store.state();
-    return (
-      state.rules.canEditFreely &&
-      !!programSource(state) &&
-      editorScenario(state) !== state.scenario
-    );
-  };
-
-  // When the user switches to "Many runs", it must chart the editor's text with the user's
-  // settings.
-  store.subscribe((state, before) => {
-    const isSwitch = state.view !== before.view && state.opened === before.opened;
-    if (isSwitch && state.view === 'many-runs' && !state.isOpening && hasOtherRun()) runProgram();
-  });
 
   return {
     openProgramDraft,
-    openProgramText,
-    openNewProgram,
-    startNewProgram: () => openNewProgram(newProgramText()),
+    /**
+     * Starts a new draft with a file's program. If an assignment is open, the program runs in it.
+     * @param {string} text
+     */
+    openProgramFile: (text) =>
+      openProgramDraft({ text, base: scenarioBeforeCheck(store.state()), isReplacement: true }),
+    startNewProgram: () =>
+      openProgramDraft({ text: newProgramText(), base: '', isReplacement: true }),
     /**
      * Opens a scenario with the user's most recently saved program in place of the scenario's own,
      * if there is such a program, and shows the editor.
@@ -224,8 +165,10 @@ export function createEditorCommands(store, client, { openRun, afterEdits, after
      * @param {Opened['from']} from
      */
     async openWithDraft(scenario, from) {
-      const draft = drafts.findOwn();
-      await (draft ? openProgramText(draft.text, scenario, from) : openRun(scenario, { from }));
+      const text = drafts.findOwn()?.text;
+      await (text
+        ? openProgramDraft({ text, base: withParams(scenario, { py: text }) }, from)
+        : openRun(scenario, { from }));
       showEditor();
     },
     /**
@@ -241,35 +184,19 @@ export function createEditorCommands(store, client, { openRun, afterEdits, after
       showEditor();
     },
     showEditor,
-    /**
-     * Makes the editor show the displayed run's own program instead of the user's saved edits. The
-     * edits remain stored.
-     */
-    closeProgramDraft: () => editorSync.show(null),
+    showInEditor: editorSync.show,
+    findEdit: editorSync.findEdit,
     typeProgram,
     replaceProgram,
     runProgram,
-    hasOtherRun,
-    /**
-     * Checks the editor's text for errors without running it.
-     * @returns {Promise<InputError | null>}
-     */
-    async lintProgram() {
-      const { text } = store.state().program;
-      const scenario = editedScenario(store.state());
-      const error = scenario ? await findProgramError(scenario) : null;
-      if (store.state().program.text === text) update({ error });
-      return error;
-    },
+    lintProgram,
     /**
      * Writes a choice from the menus above the editor into the first line, and runs the program.
      * Choosing `f` also resets the number of faulty nodes, and `f` always stays below `n`.
      * @param {Record<string, string>} changes
      */
     changeFaultModel(changes) {
-      const scenario = withParams(editorScenario(store.state()), {
-        py: store.state().program.text,
-      });
+      const scenario = editorScenario(store.state());
       const { n, f, t: faulty } = { ...faultModel(scenario), ...changes };
       const resetsFaulty = 'f' in changes || Number(faulty) >= Number(n);
       typeProgram(

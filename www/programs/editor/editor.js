@@ -36,7 +36,7 @@ import { completionSource } from './completion.js';
  *   from 1: those that ran, and the one that failed
  */
 /**
- * @typedef {{ replacesAll: boolean, isUndo: boolean }} EditKind `isUndo` is also true for Redo
+ * @typedef {{ replacesAll: boolean, direction?: 'undo' | 'redo' }} EditKind
  */
 /** @typedef {ReturnType<typeof createEditor>} Editor */
 
@@ -107,7 +107,7 @@ function documentOffset({ doc }, line, column) {
 
 /**
  * @param {EditorState} state
- * @param {InputError | null} error
+ * @param {InputError | undefined} error
  * @returns {Diagnostic[]}
  */
 function toDiagnostics(state, error) {
@@ -171,7 +171,7 @@ function replacesAll({ startState: { doc }, changes }) {
  * @param {string} options.label
  * @param {() => Promise<void>} options.run
  * @param {(text: string, kind: EditKind) => void} options.typed
- * @param {() => Promise<InputError | null>} options.lint returns the error that prevents the text
+ * @param {() => Promise<InputError | undefined>} options.lint returns the error that prevents the text
  *   from running, if any
  */
 export function createEditor(el, { label, run, typed, lint }) {
@@ -201,10 +201,10 @@ export function createEditor(el, { label, run, typed, lint }) {
     EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),
     EditorView.updateListener.of((update) => {
       if (!update.docChanged) return;
-      const isUndo = update.transactions.some(
-        (one) => one.isUserEvent('undo') || one.isUserEvent('redo'),
+      const direction = /** @type {const} */ (['undo', 'redo']).find((event) =>
+        update.transactions.some((one) => one.isUserEvent(event)),
       );
-      typed(update.state.doc.toString(), { replacesAll: replacesAll(update), isUndo });
+      typed(update.state.doc.toString(), { replacesAll: replacesAll(update), direction });
     }),
     keymap.of([
       // On a Mac, `Mod` is Command, but the hint below the editor names Ctrl.

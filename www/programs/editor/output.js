@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { programSource, selectAction } from '../../store/state.js';
+import { hasUnrunEdit, programSource, selectAction } from '../../store/state.js';
 import { linkButton } from '../../ui/buttons.js';
 import { nodePhrase, timeText } from '../../ui/names.js';
 import { API } from './api.js';
@@ -54,11 +54,10 @@ export function runtimeErrorBox({ node, ms, error }, { trace: { header } }, stor
   const location = errorLocation(error);
   if (!location) return nothing;
   const tick = tickOf({ ms });
-  const program = programSource(store.state());
-  const source = program.split('\n');
+  const source = programSource(store.state()).split('\n');
   // Announce the error only for the unedited program. Otherwise it would be announced again after
   // every corrected typo.
-  const role = store.state().program.text === program ? 'alert' : nothing;
+  const role = hasUnrunEdit(store.state()) ? nothing : 'alert';
   const where = { who: nodePhrase(header, node), when: timeText(tick) };
   const goToMoment = () => {
     store.dispatch({ type: 'seek', now: tick });

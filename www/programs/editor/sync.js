@@ -1,36 +1,38 @@
 // Keeps the editor's text, the user's saved programs (drafts) and the displayed run in step. The
-// editor normally shows the program of the displayed run. The user's edits are saved as a draft,
-// and restored the next time that program is opened.
+// editor normally shows the program of the displayed run. An edit is only a draft until the user
+// runs it: Share, the checker, "Many runs" and the URL read the scenario, never the editor.
 
-import { unpack } from '../../platform/packed-text.js';
-import { LINK_LENGTH_MAX } from '../../store/address.js';
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
 import { SOURCES } from '../../store/scenario-sources.js';
-import { programError, programSource } from '../../store/state.js';
+import { programSource } from '../../store/state.js';
 import { parseParams } from '../../trace/scenario.js';
 import { firstLineChanges, programBody, withFirstLine } from '../first-line.js';
-import { programIn } from '../library.js';
-import { checkedScenario, isFromChecker, scenarioOfFile } from '../settings.js';
+import { LIBRARY, programIn } from '../library.js';
+import { checkedScenario, isFromChecker } from '../settings.js';
 
-/** @import { Opened, State } from '../../store/state.js' */
+/** @import { EditedProgram, Opened, State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Draft, Drafts } from '../drafts/storage.js' */
-
-/** The scenario to show while a new program is empty or has an error. */
-export const IDLE_SCENARIO = scenarioOfFile('pass\n');
 
 /**
  * Whether two scenarios run the same program for the same assignment, or for none.
  * @param {string} one
  * @param {string} other
  */
-const isSameWork = (one, other) =>
+export const isSameWork = (one, other) =>
   programIn(one) === programIn(other) &&
   parseParams(one).assignment === parseParams(other).assignment;
 
 /**
+ * Whether two programs differ only in their `# bivouac:` line.
+ * @param {string} one
+ * @param {string} other
+ */
+const isLineEdit = (one, other) => one !== other && programBody(one) === programBody(other);
+
+/**
  * Subscribes to the store so that the editor shows the program of the displayed run. When that
- * program changes, the user's saved edits of it (a draft) are restored, if there are any.
+ * program is opened again, the user's draft of it is restored, except for a program of the library.
  * @param {Store} store
  * @param {Drafts} drafts
  */
@@ -40,18 +42,30 @@ export function syncEditorWithRuns(store, drafts) {
    */
   let scenario = '';
   let program = '';
-  /** @type {Opened | null} */
-  let openedByEditor = null;
+  let isFromLink = false;
+  /** @type {State['preview']} */
+  let preview = null;
+  /** @type {{ opened: Opened | null, draft?: Draft } | null} the run that the editor is opening */
+  let request = null;
 
   /**
-   * Replaces the editor's text with one of the user's saved programs. If `draft` is null, shows
-   * `text`, which by default is the displayed run's program.
-   * @param {Draft | null} draft
+   * Replaces the editor's text with a draft, or else with the displayed run's program.
+   * @param {Draft} [draft]
    */
-  function show(draft, text = draft?.text ?? program, isFromLink = false) {
-    drafts.select(draft, isFromLink);
-    const change = { text, isRestored: draft !== null, error: null };
+  function show(draft = { text: program, base: scenario, isFromLink }) {
+    drafts.select(draft);
+    const change = { text: draft.text, isReplacement: draft.isReplacement, error: undefined };
     store.dispatch({ type: 'editProgram', change });
+  }
+
+  /**
+   * Changes what the editor holds, and saves it as the newest draft.
+   * @param {Partial<EditedProgram>} [change]
+   */
+  function save(change = {}) {
+    store.dispatch({ type: 'editProgram', change });
+    const { text, isReplacement } = store.state().program;
+    drafts.save(text, scenario, isReplacement);
   }
 
   /**
@@ -65,68 +79,50 @@ export function syncEditorWithRuns(store, drafts) {
     store.dispatch({ type: 'check', change: { opened: { scenario: state.scenario, base } } });
   }
 
-  /**
-   * Edits the first line in the editor as a control, or undoing it, has edited that of the run.
-   * @param {string} oldProgram
-   */
-  function followFirstLine(oldProgram) {
-    const text = withFirstLine(store.state().program.text, firstLineChanges(oldProgram, program));
-    drafts.save(text, scenario);
-    store.dispatch({ type: 'editProgram', change: { text } });
-  }
-
   function sync() {
     const state = store.state();
-    if (scenarioBeforeCheck(state) === scenario || !programSource(state)) return;
+    const isCurrent = state.preview === preview && scenarioBeforeCheck(state) === scenario;
+    if (isCurrent || !state.opened || !programSource(state)) return;
     if (isFromChecker(scenarioBeforeCheck(state))) recallCheckedScenario(state);
     const oldScenario = scenario;
     const oldProgram = program;
     [scenario, program] = [scenarioBeforeCheck(store.state()), programSource(state)];
-    const wasTypedBeforeFirstRun = !oldProgram && state.program.text !== '';
-    const { opened } = state;
-    const isSame = oldProgram && isSameWork(scenario, oldScenario);
-    if (wasTypedBeforeFirstRun || isSame || opened === openedByEditor)
-      return drafts.rebase(scenario);
-    const editsDraft = drafts.isEditing() && opened && SOURCES[opened.from].isEdit;
-    if (editsDraft && program !== oldProgram && programBody(program) === programBody(oldProgram))
-      return followFirstLine(oldProgram);
-    const draft = drafts.find(({ base }) => isSameWork(base, scenario));
-    return show(draft, draft?.text, opened?.from === 'link' && 'py' in parseParams(scenario));
+    ({ preview } = state);
+    const { isEdit } = SOURCES[state.opened.from];
+    const isLibrary = LIBRARY.some((algorithm) => algorithm.program === program);
+    if (!isEdit) isFromLink = state.opened.from === 'link' && 'py' in parseParams(scenario);
+    if (state.phase === 'invalid') store.dispatch({ type: 'view', view: 'code' });
+
+    if (state.opened === request?.opened) {
+      if (request.draft) show(request.draft);
+      request = null;
+      if (drafts.current() || store.state().program.isReplacement) save({ isReplacement: false });
+    } else if (oldProgram && isSameWork(scenario, oldScenario) && (isEdit || !isLibrary)) {
+      if (drafts.current()) save();
+    } else if (isEdit && drafts.isEditing() && isLineEdit(oldProgram, program)) {
+      // A control, or undoing it, has edited the first line of the run's program.
+      save({ text: withFirstLine(state.program.text, firstLineChanges(oldProgram, program)) });
+    } else show(isLibrary ? undefined : drafts.find(({ base }) => isSameWork(base, scenario)));
   }
 
-  /**
-   * Shows the broken program of a link in the editor. The core drops such a program, but the link's
-   * sender may be asking for help with it.
-   * @param {State} state
-   */
-  async function showBrokenProgram({ opened, preview }) {
-    const error = programError(preview);
-    if (!error || opened?.from !== 'link') return;
-    const { z } = parseParams(opened.text);
-    const { py } = parseParams(z ? ((await unpack(z, LINK_LENGTH_MAX)) ?? '') : opened.text);
-    if (!py || store.state().opened !== opened) return;
-    show(null, py, true);
-    store.dispatch({ type: 'editProgram', change: { error } });
-    store.dispatch({ type: 'view', view: 'code' });
-  }
-
-  store.subscribe((state, before) => {
-    sync();
-    if (state.preview !== before.preview) showBrokenProgram(state);
-  });
+  store.subscribe(sync);
 
   return {
     show,
+    save,
     /** Catches up at once, because the store notifies its listeners only in the next frame. */
     sync,
-    scenario: () => scenario || IDLE_SCENARIO,
+    /** Finds a draft that changes the displayed run's program. */
+    findEdit: () => drafts.find(({ text, base }) => text !== program && isSameWork(base, scenario)),
     /**
-     * Opens a run without replacing the editor's text.
+     * Opens the run of a draft, or else of the editor's text.
      * @param {() => Promise<boolean>} openRun
+     * @param {Draft} [draft] replaces the editor's text once its scenario is displayed
      */
-    async open(openRun) {
+    open(openRun, draft) {
+      sync();
       const opening = openRun();
-      openedByEditor = store.state().opened;
+      request = { opened: store.state().opened, draft };
       return opening.finally(sync);
     },
   };

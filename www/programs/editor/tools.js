@@ -8,9 +8,9 @@ import ASSIGNMENT_TITLES from '../../pkg/assignments.json' with { type: 'json' }
 import { button, disclosure } from '../../ui/buttons.js';
 import { currentAssignment, inUserLanguage } from '../assignments/address.js';
 import { INTRO_EXERCISE_SCENARIO, isIntroExercise } from './commands.js';
-import { isCheckResultCurrent } from '../checker/fault-model.js';
+import { isEditChecked } from '../checker/fault-model.js';
 import { libraryAlgorithm } from '../library.js';
-import { editorScenario, faultModel } from '../settings.js';
+import { faultModel } from '../settings.js';
 import { programSource } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { algorithmPage } from '../../views/how-it-works/view.js';
@@ -59,10 +59,10 @@ function task(store, services, programs) {
  */
 function isSolved(state) {
   const { isBusy, grades, report } = state.check;
-  if (isBusy || !isCheckResultCurrent(state)) return false;
+  if (isBusy || !isEditChecked(state)) return false;
   if (currentAssignment(state))
     return grades.length > 0 && grades.every((grade) => grade?.result === 'passed');
-  const model = faultModel(editorScenario(state));
+  const model = faultModel(state.scenario);
   const original = Object.entries(faultModel(INTRO_EXERCISE_SCENARIO));
   const isOriginal = !model.trusted && original.every(([key, value]) => model[key] === value);
   const hasPassed = report?.result === 'not_found' && !report.early_end;
@@ -102,8 +102,7 @@ function status(state) {
   const { check } = state;
   const assignment = currentAssignment(state);
   if (check.isBusy) return nothing;
-  if (!isCheckResultCurrent(state))
-    return html`<span class="small quiet">${t('check-hint')}</span>`;
+  if (!isEditChecked(state)) return html`<span class="small quiet">${t('check-hint')}</span>`;
   return assignment ? pointsLine(assignment, check) : result(check);
 }
 
@@ -125,7 +124,7 @@ export function tools(store, services, programs, run) {
     event.preventDefault();
     const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);
     if (isBusy) programs.stopCheck();
-    else if (form?.reportValidity()) programs.check();
+    else if (form?.reportValidity()) programs.checkEdit();
   }
   return html`${task(store, services, programs)}<form>
     ${currentAssignment(state) ? nothing : modelRow(state, programs.changeFaultModel)}

@@ -1,14 +1,15 @@
 // The "Code" tab for a Python program. It shows the editor, marks the lines that ran last, and
 // lists the variables of the node that ran them.
 
-import { html, nothing } from 'lit';
+import { html } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { violationText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
 import { linkButton } from '../../ui/buttons.js';
 import { currentAssignment } from '../assignments/address.js';
 import { shownCounterexample } from '../../store/counterexample.js';
-import { programSource } from '../../store/state.js';
+import { hasUnrunEdit } from '../../store/state.js';
 import { tickOf } from '../../trace/time.js';
 import { defineView } from '../../ui/view.js';
 import * as spacetime from '../../views/spacetime/view.js';
@@ -36,13 +37,11 @@ import { byId } from '../../platform/browser.js';
  * Renders the errors in the editor's text or in its run. They appear below the editor, so that they
  * do not move the text while the user types.
  * @param {Store} store
- * @param {Programs} programs
  * @param {Editor | null} editor
  */
-function errorBoxes(store, { closeProgramDraft }, editor) {
-  const program = programSource(store.state());
+function errorBoxes(store, editor) {
   const run = store.run();
-  const { text, error, isRestored } = store.state().program;
+  const { error } = store.state().program;
   const { output, property_error: propertyError } = run?.report ?? {};
   return [
     error
@@ -51,14 +50,26 @@ function errorBoxes(store, { closeProgramDraft }, editor) {
     propertyError &&
       html`<p class="program-error"
         data-property-error=${propertyError.property}>${violationText(propertyError)}</p>`,
-    (isRestored || error) && text !== program
-      ? html`<p class="small">${t('drafts-restored')}
-        ${linkButton('close-draft', t('drafts-restored.original'), closeProgramDraft)}</p>`
-      : nothing,
     (store.state().preview?.parsed?.uncalled ?? []).map(
       (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
     ),
   ];
+}
+
+/**
+ * Says that the editor's text has not been run, or else offers a draft of the displayed program.
+ * @param {State} state
+ * @param {Programs} programs
+ * @param {() => void} run
+ */
+function draftNote(state, { showInEditor, findEdit }, run) {
+  if (hasUnrunEdit(state))
+    return html`<p class="small">${t('drafts-not-run')} ${linkButton('run-draft', t('editor-run'), run)}
+      · ${linkButton('close-draft', t('drafts-not-run.original'), () => showInEditor())}</p>`;
+  return (
+    findEdit() &&
+    html`<p class="small">${linkButton('show-draft', t('drafts-show'), () => showInEditor(findEdit()))}</p>`
+  );
 }
 
 /** @type {Mount<ViewServices>} */
@@ -84,9 +95,9 @@ export const mount = defineView(({ store, update, signal }, services) => {
    * @param {string} text
    * @param {import('./editor.js').EditKind} kind
    */
-  function typed(text, { replacesAll, isUndo }) {
+  function typed(text, { replacesAll, direction }) {
     editorText = text;
-    if (replacesAll) programs.replaceProgram(text, isUndo);
+    if (replacesAll) programs.replaceProgram(text, direction);
     else programs.typeProgram(text);
   }
 
@@ -104,7 +115,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
    * @param {State} state
    */
   function markLines(state) {
-    if (!editor || state.program.text !== programSource(state)) return;
+    if (!editor || hasUnrunEdit(state)) return;
     const report = store.run()?.report;
     const error = (report?.output?.error ?? report?.property_error)?.error;
     // Mark the error's line only if the error is in the program. It may also be in an assignment's
@@ -159,7 +170,8 @@ export const mount = defineView(({ store, update, signal }, services) => {
         editor.replace(text);
       }
       return html`<div class="workbench">${tools(store, services, programs, run)}${container}
-        ${errorBoxes(store, programs, editor)}</div>
+        ${errorBoxes(store, editor)}
+        ${guard([state.program, state.scenario], () => draftNote(state, programs, run))}</div>
         <div class="workbench-more">
           ${assignment && assignmentCases(assignment, store, programs)}
           ${shownRun && [printedOutput(state, shownRun), call && variableList(call, shownRun)]}${reference}

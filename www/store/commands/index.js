@@ -87,8 +87,8 @@ export function createCommands(dependencies) {
         const list = await client.request({ edge_list: { text } });
         return queue.afterEdits((open) => openEdgeList(list, store, client, open));
       }
-      const { openAssignmentFile, openNewProgram } = await programs();
-      return kind === 'python' ? openNewProgram(text) : openAssignmentFile(text);
+      const { openAssignmentFile, openProgramFile } = await programs();
+      return kind === 'python' ? openProgramFile(text) : openAssignmentFile(text);
     },
     stopRun: runCommands.stopRun,
     loadDescription: createDescribe(store, client),

@@ -13,12 +13,19 @@
 import { t } from '../../i18n/index.js';
 import { sleep } from '../../platform/browser.js';
 import { whenDownloadFails } from '../../platform/loading.js';
+import { unpack } from '../../platform/packed-text.js';
 import { decode } from '../../trace/decode.js';
 import { wouldFlash } from '../../trace/playback-speed.js';
 import { maxEndTick } from '../../trace/run.js';
-import { parseParams, splitNamedMoment, withParams } from '../../trace/scenario.js';
+import {
+  encodeValue,
+  parseParams,
+  scenarioWith,
+  splitNamedMoment,
+  withParams,
+} from '../../trace/scenario.js';
 import { indexInSlices } from '../../trace/trace-index.js';
-import { defaultStartTick, splitComparison } from '../address.js';
+import { defaultStartTick, LINK_LENGTH_MAX, splitComparison } from '../address.js';
 import { compareResults, HIGHLIGHT_MS, resultsOf } from '../changed-results.js';
 import { EXAMPLES } from '../examples.js';
 import { currentStep } from '../history.js';
@@ -81,6 +88,27 @@ function decidePhase({ confirmed }, { preview, comparison }) {
   return [parsed, earlierSettings].some((settings) => settings?.cost.band === 'ask') && !confirmed
     ? 'asking'
     : 'running';
+}
+
+/**
+ * Puts a program with an error back into its preview, because the core drops it. The editor, the URL
+ * and Share then have the program that the error is about.
+ * @param {Preview} preview
+ * @param {string} text the scenario that was parsed
+ * @returns {Promise<Preview>}
+ */
+async function withBrokenProgram(preview, text) {
+  const { parsed } = preview;
+  if (!parsed?.has_program || !programError(preview)) return preview;
+  const { z } = parseParams(text);
+  const params = parseParams(z ? ((await unpack(z, LINK_LENGTH_MAX)) ?? '') : text);
+  if (!params.py) return preview;
+  const values = { ...parsed.values, py: encodeValue(params.py) };
+  const scenario = scenarioWith({ ...params, c: null, d: null });
+  return {
+    ...preview,
+    parsed: { ...parsed, algorithm: 'program', properties: [], scenario, values },
+  };
 }
 
 /**
@@ -191,10 +219,10 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
   async function parseAndRecord(request) {
     const { plain, from, isEdited, signal } = request;
     preloadUi(plain);
-    const preview = await unlessAborted(client.parse(plain, from !== 'link'), signal);
+    const parsing = client.parse(plain, from !== 'link');
+    const preview = await withBrokenProgram(await unlessAborted(parsing, signal), plain);
     const { parsed } = preview;
-    const needsEditor = parsed?.has_program || programError(preview);
-    const loading = Promise.all([parsed && loadUi(parsed), needsEditor && programs()]);
+    const loading = Promise.all([parsed && loadUi(parsed), parsed?.has_program && programs()]);
     const [ui] = await unlessAborted(loading, signal);
     const reading = validateComparison(client, store.state().comparison, preview);
     const { comparison, notices } = await unlessAborted(reading, signal);

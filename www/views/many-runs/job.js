@@ -205,7 +205,6 @@ export function sweepView(commands, update, { subjectOf, isRequested = () => fal
       usableSettings,
       'ui',
       'phase',
-      'program',
       'chart',
       'description',
       ({ stage }) => stage.point,
@@ -213,8 +212,6 @@ export function sweepView(commands, update, { subjectOf, isRequested = () => fal
     render(state) {
       plan = undefined;
       if (!usableSettings(state) || !state.ui) return noRunNote(state);
-      if (state.program.error && state.programs?.hasOtherRun())
-        return html`<p class="notice">${t('runs-program.error')}</p>`;
       const subject = subjectOf(state);
       const sweep = subject && sweepOf(subject);
       if (!sweep || job?.key !== keyOf(sweep)) {

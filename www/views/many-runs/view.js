@@ -4,7 +4,6 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { shownChart } from '../../store/chart.js';
-import { button } from '../../ui/buttons.js';
 import { defineView } from '../../ui/view.js';
 import { settingsText } from './caption.js';
 import { chart } from './chart.js';
@@ -15,20 +14,8 @@ import { cellName } from './texts.js';
 
 /** @import { Chart } from '../../store/chart.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { State } from '../../store/state.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { SweepState } from './job.js' */
-
-/**
- * Says so if the chart is not about the program in the editor with the user's settings. That
- * happens when a link opens this tab and restores a draft, or when a search opens a counterexample.
- * @param {State} state
- */
-const otherRunNote = ({ programs }) =>
-  programs?.hasOtherRun()
-    ? html`<p class="notice">${t('runs-program.other')}
-        ${button('run-program', t('runs-program.run'), programs.runProgram)}</p>`
-    : nothing;
 
 /**
  * Says why the opening chart replaces that of a link or of the user.
@@ -74,7 +61,7 @@ export const mount = defineView(({ store, update, persistentState }, { commands 
     subjectOf: shownChart,
     isRequested: ({ chart }) => chart === viewState.chosen,
     render: (shown) =>
-      html`<div class="many-runs">${otherRunNote(shown.state)}${unfitNote(shown)}
+      html`<div class="many-runs">${unfitNote(shown)}
         ${chartSelectors(shown, changeChart)}
         ${details(shown)}${shown.status}${results(shown)}</div>`,
   });
