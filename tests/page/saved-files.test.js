@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { t } from '../../www/i18n/index.js';
 import { parseFirstLine } from '../../www/programs/first-line.js';
 import { refusalText } from '../../www/ui/cost.js';
 import { readFile } from '../../www/ui/open-file.js';
@@ -52,6 +53,22 @@ test('a program or an assignment without its extension is not taken for an edge 
   assert.equal((await read('a.txt', program)).kind, 'python');
   assert.equal((await read('a', `start = '''\n${program}'''\n[[case]]\n`)).kind, 'assignment');
   assert.equal((await read('a.txt', 'abc def\ndef ghi\n')).kind, 'edges');
+});
+
+test('a picture, or a link among other text, is not taken for an edge list', async () => {
+  const refusal = (key, name) => ({ message: t(key, { name }) });
+  const svg = '<svg xmlns="http://www.w3.org/2000/svg"><text>a b</text></svg>';
+  for (const name of ['a.svg', 'a.txt'])
+    for (const text of [svg, `<?xml version="1.0"?>\n${svg}\n`])
+      await assert.rejects(read(name, text), refusal('file-picture', name));
+  for (const end of ['#v=2&alg=om&n=4', '#view=events&v=2&z=S8xJ', '#lesson=generals']) {
+    const link = `https://example.org/${end}`;
+    for (const text of [`Hello Ann\n${link}`, `See ${link}`, `# Sheet 2\n${end}\nBest wishes`])
+      await assert.rejects(read('a.txt', text), refusal('file-has-link', 'a.txt'), text);
+    assert.equal((await read('a.txt', link)).kind, 'scenario');
+    assert.equal((await read('a.txt', `# From ${link}\n0 1`)).kind, 'edges');
+  }
+  assert.equal((await read('a.csv', 'watch?v=1&t=2,watch?v=2&t=3')).kind, 'edges');
 });
 
 test('the settings of a program may be anywhere in its opening comments', async () => {

@@ -14,6 +14,9 @@ const EDGE_LIST_BYTES_MAX = 10_000_000;
 /** @type {Record<string, string>} The encoding for a byte order mark, unless it is UTF-8. */
 const ENCODINGS = { '255,254': 'utf-16le', '254,255': 'utf-16be' };
 
+/** A link to Bivouac, unless it is in a comment of an edge list. */
+const LINK = /^(?![#%] ).*([#&](v=\d&|lesson(-text)?=|assignment=)|[?&]s=v%3D)/im;
+
 /**
  * @param {string} name
  * @param {string} text
@@ -29,7 +32,7 @@ function detectKind(name, text) {
   if (/^(def \w+\(|# bivouac:)/m.test(text)) return 'python';
   // The labels of an edge list may be addresses such as `watch?v=1`, but they name no algorithm.
   const isScenario = /^(\S*[#&;=])?(alg=|v=\d+&(amp;)?z=)|^#?v=\d/.test(text);
-  const isOtherLink = /^\S*([#&](lesson(-text)?|assignment)=|[?&]s=v%3D)\S+$/i.test(text);
+  const isOtherLink = LINK.test(text) && !/\s/.test(text);
   return /\.bivouac$/i.test(name) || isScenario || isOtherLink ? 'scenario' : 'edges';
 }
 
@@ -59,8 +62,8 @@ export function withSettingsLineFirst(program) {
  * Reads a file, and detects its kind from its extension and content.
  * @param {File} file
  * @returns {Promise<OpenedFile>}
- * @throws {Error} with a message for the user, if the file is too large, empty, not plain text, or
- *   in another encoding
+ * @throws {Error} with a message for the user, if the file is too large, empty, not plain text, in
+ *   another encoding, a picture, or prose with a link
  */
 export async function readFile(file) {
   const { name } = file;
@@ -78,6 +81,8 @@ export async function readFile(file) {
   if (!text.trim()) throw new Error(`${name}: ${t('core-file.empty')}`);
   if (text.includes('\0') || text.startsWith('{\\rtf'))
     throw new Error(`${name}: ${t('core-file.not_text')}`);
+  if (text.trim().endsWith('</svg>')) throw new Error(t('file-picture', { name }));
+  if (kind === 'edges' && LINK.test(text)) throw new Error(t('file-has-link', { name }));
   // The comments of an edge list may have any encoding, so its parser looks for invalid bytes.
   if (kind === 'edges') return { kind, text };
   try {

@@ -125,6 +125,7 @@ pub enum EdgeListError {
     UnclearSeparator(Line),
     Matrix(Line),
     Bipartite(Line),
+    NodeTable(Line),
     OtherFormat { line: usize, format: &'static str },
     TooManyLines { max: usize },
     TooManyBytes { max: usize },
@@ -286,13 +287,12 @@ fn normalize(text: &str) -> Result<String, EdgeListError> {
         return Err(EdgeListError::TooManyBytes { max: FILE_MAX });
     }
     let file = unicode::to_nfc(text).replace("\r\n", "\n").replace('\r', "\n");
-    if file.len() > LINES_MAX && file.lines().count() > LINES_MAX {
-        return Err(EdgeListError::TooManyLines { max: LINES_MAX });
-    }
     for (number, text) in (1..).zip(file.lines()) {
         refusals::check_signature(number, text.trim())?;
         if text.contains(['\0', char::REPLACEMENT_CHARACTER]) && !has_comment_marker(text) {
             return Err(EdgeListError::NotText { line: number });
+        } else if number > LINES_MAX {
+            return Err(EdgeListError::TooManyLines { max: LINES_MAX });
         }
     }
     Ok(file)
@@ -304,18 +304,18 @@ fn find_twins(labels: &[String]) -> Option<[&str; 2]> {
     labels.iter().find_map(|label| Some([seen.insert(fold(label), label.as_str())?, label]))
 }
 
-/// Removes from a label what is easily typed in two ways: case, spaces, a final full stop, the width
-/// of letters, and the notation of a number.
+/// Removes from a label what is easily typed in two ways: case, spaces, quotation marks, a final
+/// full stop, the width of letters, and the notation of a number.
 fn fold(label: &str) -> String {
     let narrow = |it: char| match it {
-        '！'..='～' => char::from((it as u32 - '！' as u32) as u8 + b'!'),
+        '！'..='～' => char::from((it as u32 - 0xFEE0) as u8),
         _ => it,
     };
-    let text: String = label.chars().filter(|it| !it.is_whitespace()).map(narrow).collect();
+    let mut text: String = label.chars().map(narrow).collect();
+    text.retain(|it| !it.is_whitespace() && !"\"'“”„‘’‚«»‹›".contains(it));
     let text = text.trim_end_matches('.').to_lowercase();
     // Long integers stay as they are, because different ones can round to the same float.
-    let number = text.parse().ok().filter(|it: &f64| it.abs() < 1e15);
-    number.map_or(text, |it| it.to_string())
+    text.parse().ok().filter(|it: &f64| it.abs() < 1e15).map_or(text, |it| it.to_string())
 }
 
 /// CSV doubles a quote within a field.

@@ -158,6 +158,9 @@ core-edge-list =
     .bipartite = Zeile { $line } („{ $got }“) kennzeichnet den Graphen als bipartit. Dieselbe Zahl
         steht also je nach Spalte für verschiedene Knoten. Gib jedem Knoten eine eindeutige
         Bezeichnung und lösche diese Zeile.
+    .node_table = Mit Zeile { $line } („{ $got }“) beginnt eine Knotentabelle. Bivouac braucht aber
+        eine Kantentabelle mit den Spalten „source“ und „target“. Exportiere in Gephi stattdessen die
+        Kantentabelle.
     .other_format = Zeile { $line } hat das Format { $format }, das nicht unterstützt wird. Verwende
         eine Datei mit einer Kante pro Zeile, wie sie write_edgelist in networkx erzeugt.
     .too_many_lines = Die Datei hat zu viele Zeilen. Erlaubt sind höchstens { $max }.

@@ -98,7 +98,7 @@ fn an_error_gives_the_line_or_the_limit() {
         ("from,to\nx,#N/A", EdgeListError::MissingValue(line(2, "x,#N/A"))),
         ("1,2\nn/a,2", EdgeListError::MissingValue(line(2, "n/a,2"))),
         ("x knows y\ny likes z", EdgeListError::UnclearColumns(line(1, "x knows y"))),
-        ("id,name\n1,x\n2,y\n3,z", EdgeListError::UnclearColumns(line(1, "id,name"))),
+        ("no,name\n1,x\n2,y\n3,z", EdgeListError::UnclearColumns(line(1, "no,name"))),
         ("time,i,j\n1,1,2\n1,2,3", EdgeListError::UnclearColumns(line(1, "time,i,j"))),
         ("#x y\ny z", EdgeListError::UnclearComment(line(1, "#x y"))),
         (&"\n".repeat(2_000_001), EdgeListError::TooManyLines { max: 2_000_000 }),
@@ -133,10 +133,41 @@ fn other_formats_are_refused() {
         ("# a\nb 1\nc 2\n# b\nc 3", "other_format"),
         ("1 a\n2 b\n#\n1 2", "other_format"),
         ("| from | to |\n|--|--|\n| a | b |", "other_format"),
+        ("<svg xmlns=\"x\">\n<g a=\"b\"/></svg>", "other_format"),
         ("a,b;c\nb,c;d", "unclear_separator"),
     ] {
         let error = serde_json::json!(parse(text).expect_err(text));
         assert_eq!(error["code"], code, "{text}: {error}");
+    }
+}
+
+#[test]
+fn a_table_of_nodes_is_refused() {
+    for table in [
+        "Id,Label\nn1,Ann\nn2,Ben\nn3,Cem",
+        "Id,Label\nAnn,Ann",
+        "Id,Label,timeset\n0,Ann,\n1,Ben,",
+        "\"id\",\"name\"\n1,Ann\n2,Ben\n3,Cem",
+        ",ID,Name\n0,n1,Ann\n1,n2,Ben",
+    ] {
+        for text in [",", ";", "\t"].map(|separator| table.replace(',', separator)) {
+            assert!(matches!(parse(&text), Err(EdgeListError::NodeTable(_))), "{text}");
+        }
+    }
+    assert_eq!(parse("Id,Label,Source,Target\ne1,x,n1,n2").unwrap().counts.n, 2);
+}
+
+#[test]
+fn the_notice_points_out_labels_that_differ_only_in_quotation_marks() {
+    for [label, twin] in [
+        ["Ann", "“Ann”"],
+        ["Ann", "„Ann“"],
+        ["Ann", "'Ann'"],
+        ["Ann", "« Ann »"],
+        ["O'Neil", "O’Neil"],
+    ] {
+        let quotes = parse(&format!("{label},Ben\nBen,Cem\nCem,{twin}")).expect(twin).quotes;
+        assert_eq!([quotes.label, quotes.twin], [label, twin]);
     }
 }
 

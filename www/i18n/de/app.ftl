@@ -108,6 +108,10 @@ file-sandboxed = Falls keine Datei heruntergeladen wurde, öffne den Lauf in ein
 file-too-long = { $name } ist zu groß. Erlaubt sind höchstens { $max } Byte.
 file-unreadable = { $name } ließ sich nicht lesen. Bivouac öffnet Szenarien
     (.bivouac), Programme (.py), Lektionen (.md), Aufgaben (.toml) und Kantenlisten.
+file-picture = { $name } ist ein Bild, das Bivouac nicht öffnen kann. Um den Lauf wieder zu sehen,
+    verwende seinen Link oder seine Szenariodatei (.bivouac).
+file-has-link = { $name } enthält neben anderem Text einen Link zu Bivouac. Um den Link zu öffnen,
+    füge ihn in die Adressleiste deines Browsers ein.
 file-edges =
     .refused = Diese Datei lässt sich nicht als Kantenliste öffnen. { $reason }
     .neighbours = Der bisherige Algorithmus kann keine Kantenliste verwenden. Deshalb hat Bivouac

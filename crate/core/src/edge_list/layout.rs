@@ -1,7 +1,9 @@
 //! Finds the header of a table, and its two columns of nodes. Only exact names choose columns.
 //! Without them, the nodes are in the first two columns after an index.
 
-use super::EdgeListError;
+use super::EdgeListError::{
+    self, NodeTable, UnclearColumns, UnclearComment, UnclearHeader, Uneven,
+};
 use super::refusals::PATTERN_ROWS_MIN;
 use super::table::{
     COMMENT_MARKERS, MISSING_VALUES, Row, SPACES, distinct_fields, is_dictionary, is_edge_data,
@@ -35,22 +37,21 @@ impl<'a> Layout<'a> {
     ///
     /// # Errors
     ///
-    /// If `from` and `to` follow two other columns: in `husband,wife,from,to`, they are times.
+    /// If the table lists nodes, or `from` and `to` are times, as in `husband,wife,from,to`.
     pub(super) fn with_header(header: Row<'a>, body: &[Row]) -> Result<Self, EdgeListError> {
-        let index = lacks_index_name(header, body).then(String::new);
-        let names: Vec<_> = index
-            .into_iter()
-            .chain(header.fields.iter().map(|it| it.to_ascii_lowercase()))
-            .collect();
+        let mut names = Vec::from_iter(lacks_index_name(header, body).then(String::new));
+        names.extend(header.fields.iter().map(|it| it.to_ascii_lowercase()));
         let start =
             names.iter().take_while(|it| it.is_empty() || it.starts_with("unnamed: ")).count();
         let found = named_columns(&names);
         let mut columns = found.unwrap_or([start, start + 1]);
         columns.sort_unstable();
-        if columns[0] >= start + 2 && names[columns[0]] == "from" {
-            return Err(EdgeListError::UnclearColumns(header.line()));
+        let layout = Self { header: Some(header), names, columns, is_named: found.is_some() };
+        match columns.map(|column| layout.name(column)) {
+            ["from", _] if columns[0] >= start + 2 => Err(UnclearColumns(header.line())),
+            ["id", "label" | "name"] => Err(NodeTable(header.line())),
+            _ => Ok(layout),
         }
-        Ok(Self { header: Some(header), names, columns, is_named: found.is_some() })
     }
 
     pub(super) fn name(&self, column: usize) -> &str {
@@ -113,7 +114,7 @@ impl<'a> Layout<'a> {
             {
                 Ok(false)
             }
-            _ => Err(EdgeListError::UnclearHeader(first.line())),
+            _ => Err(UnclearHeader(first.line())),
         }
     }
 
@@ -135,7 +136,7 @@ impl<'a> Layout<'a> {
                 || (row.fields.len() < width && self.columns != [0, 1])
                 || !row.fields.iter().skip(width).all(|it| it.is_empty() || is_weight(it))
         };
-        body.iter().find(is_uneven).map_or(Ok(()), |row| Err(EdgeListError::Uneven(row.line())))
+        body.iter().find(is_uneven).map_or(Ok(()), |row| Err(Uneven(row.line())))
     }
 
     /// Returns those of the `marked` rows, which begin with `#` or `%`, that are edges with a label
@@ -163,7 +164,7 @@ impl<'a> Layout<'a> {
             if nodes.contains(row.field(0)) || (is_csv && !is_title && !is_disabled_edge) {
                 edges.push(row);
             } else if !is_title && (is_csv || !is_disabled_edge) {
-                return Err(EdgeListError::UnclearComment(row.line()));
+                return Err(UnclearComment(row.line()));
             }
         }
         Ok(edges)

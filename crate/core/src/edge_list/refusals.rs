@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const SIGNATURES: &[(&str, &str)] = &[
     ("*vertices", "Pajek"),
     ("<?xml", "XML"),
+    ("<svg", "SVG"),
     ("{\"", "JSON"),
     ("graph [", "GML"),
     ("%%MatrixMarket", "Matrix Market"),

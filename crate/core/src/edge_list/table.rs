@@ -180,9 +180,7 @@ fn is_two_words_and_data(line: &str) -> bool {
 
 /// The different fields that `rows` have in `columns`.
 pub(super) fn distinct_fields<'a>(rows: &[Row<'a>], columns: &[usize]) -> BTreeSet<&'a str> {
-    let mut fields = BTreeSet::new();
-    fields.extend(rows.iter().flat_map(|row| columns.iter().map(|&column| row.field(column))));
-    fields
+    rows.iter().flat_map(|row| columns.iter().map(|&column| row.field(column))).collect()
 }
 
 /// Whether no two rows have the same field in `column`.

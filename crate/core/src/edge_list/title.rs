@@ -23,9 +23,8 @@ pub(super) fn split(file: &str) -> Option<(String, String)> {
         return None;
     }
     let first = title.find(|line| fields(line).next().is_some())?.to_owned();
-    let above: Vec<_> = file.lines().take_while(|line| line.trim() != header).collect();
-    let length: usize = above.iter().map(|line| line.len() + 1).sum();
-    Some((first, "\n".repeat(above.len()) + &file[length..]))
+    let above = file.lines().take_while(|line| line.trim() != header).count();
+    Some((first, "\n".repeat(above) + file.splitn(above + 1, '\n').last()?))
 }
 
 /// The separator with which `line` has the exact names of two columns of nodes, if there is one.
