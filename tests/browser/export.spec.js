@@ -3,6 +3,7 @@
 import sharp from 'sharp';
 import { expect, test } from './support/test.js';
 import { openShare } from './support/header.js';
+import { t } from '../../www/i18n/index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { saved, watchSaves } from './support/downloads.js';
@@ -110,6 +111,31 @@ for (const [name, [address, word, choice]] of Object.entries(FIGURES)) {
     }
   });
 }
+
+test('the name of a figure tells which algorithm the generals follow', async ({ page }) => {
+  const names = new Set();
+  const algorithms = ['om', 'om-all', 'sm'];
+  for (const algorithm of algorithms) {
+    await page.goto('about:blank');
+    await open(page, `v=2&alg=${algorithm}&n=4&t=1`);
+    await openShare(page, 'export');
+    names.add((await take(page, 'svg')).name);
+  }
+  expect([...names]).toEqual(algorithms.map((name) => `${name}-4-generals-1-traitor.svg`));
+});
+
+test('a table of events that omits messages or their fields says so', async ({ page }) => {
+  for (const [text, key] of [
+    ['v=2&alg=neighbours&n=256&rounds=1', 'export-done'],
+    ['v=2&alg=neighbours&n=257&rounds=1', 'export-abridged'],
+  ]) {
+    await page.goto('about:blank');
+    await open(page, text);
+    await openShare(page, 'export');
+    const { name: file } = await take(page, 'csv');
+    await expect(page.locator('.export-said')).toHaveText(t(key, { file }));
+  }
+});
 
 test('no two files of a run have the same name, with or without answers', async ({ page }) => {
   await open(page, 'v=2&alg=om&n=4&t=1&at=9s');

@@ -114,11 +114,19 @@ function readBack(pieces) {
   return lines.slice(0, -1);
 }
 
-test('a file is named after its run, in plain letters', () => {
+test('a file is named after its run, in the letters of its title', () => {
   assert.equal(
     toFileName('Seven generals, two traitors: every message counts'),
     'seven-generals-two-traitors-every-message-counts',
   );
   assert.equal(toFileName('../..'), 'run');
-  assert.equal(toFileName('Größe <b>'), 'gro-e-b');
+  for (const [title, name] of [
+    ['Größe (Übung)', 'größe-übung'],
+    ['U\u0308bung <b>', 'übung-b'],
+    ['Задача 2: 拜占庭将军', 'задача-2-拜占庭将军'],
+    ['सहमति', 'सहमति'],
+    ['a/b\\c:d*e?f"g|h\u202ei\n.', 'a-b-c-d-e-f-g-h-i'],
+    ['ä'.repeat(60), 'ä'.repeat(48)],
+  ])
+    assert.equal(toFileName(title), name);
 });

@@ -84,17 +84,17 @@ export function download(name, blob) {
 }
 
 /**
- * Converts a title to a file name without an extension, using only lower-case ASCII letters, digits
- * and hyphens.
+ * Converts a title to a short file name without an extension: its words in lower case, joined by
+ * hyphens. For example, `Größe (Übung)` becomes `größe-übung`.
  * @param {string} title
  * @returns {string}
  */
 export function toFileName(title) {
-  const slug = title
-    .normalize('NFKD')
+  const words = title
+    .normalize()
     .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-');
-  return slug.replace(/^-+|-+$/g, '').slice(0, 48) || 'run';
+    .match(/[\p{L}\p{M}\p{N}]+/gu);
+  return words?.join('-').slice(0, 48) ?? 'run';
 }
 
 /** Whether the user has asked the system for reduced motion. */

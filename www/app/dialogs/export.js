@@ -125,7 +125,10 @@ export function createExportSection(store, commands, status, redraw) {
    * @returns {Promise<string>} the message for the user
    */
   async function save({ extension, view, createBlob }) {
+    const parsed = store.state().preview?.parsed;
     const parts = [
+      // The title of any other run names its algorithm.
+      parsed?.family === 'generals' && parsed.algorithm,
       toFileName(runTitle(store.state())),
       view !== 'stage' && view,
       view && !includesAnswers && t('export-question'),
@@ -133,7 +136,10 @@ export function createExportSection(store, commands, status, redraw) {
     const file = `${parts.filter(Boolean).join('-')}.${extension}`;
     const blob = await createBlob();
     if (blob) download(file, blob);
-    return blob ? `${t('export-done', { file })} ${sandboxNote()}` : t('export-no-png');
+    const header = store.run()?.trace.header;
+    const isAbridged = extension === 'csv' && (!header?.has_messages || header.fields_truncated);
+    const done = t(isAbridged ? 'export-abridged' : 'export-done', { file });
+    return blob ? `${done} ${sandboxNote()}` : t('export-no-png');
   }
 
   /** @param {ExportableFile} exportable */

@@ -49,6 +49,9 @@ export-no-figure = Für diesen Lauf gibt es keine Abbildung namens „{ $view }�
     { $allowed }.
 export-writing = Wird gespeichert…
 export-done = Gespeichert als { $file }.
+export-abridged = Gespeichert als { $file }. Dieser Lauf ist so groß, dass in der Tabelle
+    Nachrichten oder deren Felder fehlen. Der Befehl „bivouac run --format csv“ gibt sie für bis zu
+    eine Million Nachrichten aus.
 export-failed = Die Datei konnte nicht erstellt werden.
 export-no-png = Dieser Browser erlaubt es nicht, Zeichnungen als PNG zu speichern. Wähle stattdessen
     SVG.

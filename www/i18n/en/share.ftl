@@ -49,6 +49,8 @@ export-no-figure = This run has no figure called “{ $view }”. The available 
     { $allowed }.
 export-writing = Saving…
 export-done = Saved as { $file }.
+export-abridged = Saved as { $file }. This run is so large that the table omits messages or their
+    fields. The command “bivouac run --format csv” writes them for up to a million messages.
 export-failed = The file could not be created.
 export-no-png = This browser does not allow drawings to be saved as PNG. Choose SVG instead.
 
