@@ -2,7 +2,7 @@
 
 use crate::error::{EXIT_INPUT, EXIT_VIOLATED, Result, is_closed_pipe};
 use crate::input::{self, InputArguments};
-use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
+use crate::interrupt::{self, is_interrupted};
 use crate::progress;
 use crate::style::{BAD, BOLD, paint};
 use crate::texts::{self, strip_control_characters, translate};
@@ -14,7 +14,9 @@ use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 use std::ops::Range;
-use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+use std::sync::atomic::{AtomicBool, AtomicU32, AtomicUsize, Ordering::Relaxed};
+use std::thread;
+use std::time::Duration;
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
@@ -28,9 +30,17 @@ Exit codes:
   0    No violation was found
   1    A property was violated or raised an error
   2    The input is invalid, or a file could not be read
-  130  The check was interrupted with Ctrl+C (the partial result is still printed)
+  130  The check was interrupted with Ctrl+C (143 for SIGTERM, and 129 for SIGHUP). The
+       partial result is still printed
 
 If you check several files, the command exits with the highest code that occurred.";
+
+/// How much longer a check may take to explain its result, once it is overdue after a signal.
+const REPORT_TIME: Duration = Duration::from_secs(1);
+
+/// The number of runs that the current check has tried, and whether one has violated a property.
+static TRIED: AtomicU32 = AtomicU32::new(0);
+static IS_VIOLATED: AtomicBool = AtomicBool::new(false);
 
 /// What to check.
 #[derive(clap::Args)]
@@ -46,8 +56,8 @@ pub(crate) struct CheckArguments {
     from: u32,
     #[command(flatten)]
     threads: Threads,
-    /// Show every step of a long counterexample, and list the properties and limits used in the
-    /// search.
+    /// Show up to 100 further steps of a long counterexample, and list the properties and limits
+    /// used in the search.
     #[arg(long)]
     verbose: bool,
     /// The output format. With `json`, each result is printed as one line of JSON.
@@ -64,10 +74,14 @@ enum CheckFormat {
 /// Checks each program, or the one scenario. Returns the highest exit code.
 pub(crate) fn check(arguments: &CheckArguments) -> Result<u8> {
     arguments.threads.start()?;
-    interrupt::install_handler()?;
+    interrupt::install_handlers(give_up)?;
     let mut out = anstream::stdout();
     let mut exit_code = 0;
-    for (file, input) in arguments.input.each_program() {
+    let programs = arguments.input.each_program();
+    let count = programs.len();
+    for (number, (file, input)) in (1..).zip(programs) {
+        TRIED.store(0, Relaxed);
+        IS_VIOLATED.store(false, Relaxed);
         let label = file.map_or_else(String::new, |file| format!("{file}: "));
         let mut line = match check_one(&input, arguments) {
             Ok(report) => {
@@ -98,10 +112,31 @@ pub(crate) fn check(arguments: &CheckArguments) -> Result<u8> {
             return Err(error.into());
         }
         if is_interrupted() {
-            return Ok(EXIT_INTERRUPTED);
+            if number < count {
+                eprintln!(
+                    "bivouac: interrupted in file {number} of {count}. The rest were not checked."
+                );
+            }
+            break;
         }
     }
     Ok(exit_code)
+}
+
+/// Says how far the check has come, and ends the process. A report needs further runs, and those of
+/// a large scenario take many seconds each.
+fn give_up() {
+    thread::sleep(REPORT_TIME);
+    let result = if IS_VIOLATED.load(Relaxed) {
+        "A violation was found, but there was no time to explain it. To see it, repeat the command."
+    } else {
+        "No violation had been found so far."
+    };
+    eprintln!(
+        "bivouac: interrupted after {} runs, without a report. {result}",
+        TRIED.load(Relaxed)
+    );
+    interrupt::die()
 }
 
 /// Prints the text of a check's result from its JSON `line`, followed by hints on how to replay or
@@ -176,9 +211,11 @@ fn search_in_parallel(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
         while !is_over && index <= first_violating.load(Relaxed) && !is_interrupted() {
             let before = (series.done * share) as u64;
             is_over = series.advance(checker, 1);
+            TRIED.fetch_add(1, Relaxed);
             bar.inc((series.done * share) as u64 - before);
             if series.finding.is_some() {
                 first_violating.fetch_min(index, Relaxed);
+                IS_VIOLATED.store(true, Relaxed);
             }
         }
     });

@@ -4,11 +4,11 @@ mod formats;
 
 use crate::error::{EXIT_VIOLATED, Error, Result, is_closed_pipe};
 use crate::input::shell_quote;
-use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
+use crate::interrupt::{self, is_interrupted};
 use crate::output::Output;
 use crate::text_file::{self, FILE_MAX};
 use crate::texts::{self, one_line, strip_control_characters, translate};
-use crate::threads::Threads;
+use crate::threads::{Task, Threads};
 use crate::{check, progress};
 use bivouac::REGISTRY;
 use bivouac::assignment::{
@@ -16,7 +16,6 @@ use bivouac::assignment::{
 };
 use bivouac::scenario::Pairs;
 use clap::ValueEnum;
-use rayon::prelude::*;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -31,8 +30,8 @@ Exit codes:
   0    All test cases passed
   1    A test case failed, or the output could not be written
   2    An option, the assignment or one of its properties is invalid
-  130  Grading was interrupted with Ctrl+C (the grades completed so far are still written,
-       but they do not replace the file that `--out` names)";
+  130  Grading was interrupted with Ctrl+C (143 for SIGTERM, and 129 for SIGHUP). The
+       grades so far are still written, but do not replace the file that `--out` names";
 
 /// What to grade.
 #[derive(clap::Args)]
@@ -49,8 +48,8 @@ pub(crate) struct GradeArguments {
     /// The output format.
     #[arg(long, value_enum, default_value_t = GradeFormat::Table)]
     format: GradeFormat,
-    /// Write the grades to this file instead of standard output. Programs and assignments are never
-    /// overwritten.
+    /// Write the grades to this file instead of standard output. Programs, assignments and
+    /// write-protected files are never overwritten.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     #[command(flatten)]
@@ -88,7 +87,8 @@ struct GradedCase<'a> {
 
 /// Grades all submissions. Returns the exit code.
 pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
-    let assignment = read_assignment(&arguments.assignment)?;
+    // Tasks may outlive this function.
+    let assignment = Box::leak(Box::new(read_assignment(&arguments.assignment)?));
     let all = (1..).zip(&assignment.cases);
     let cases: Vec<NumberedCase> =
         all.filter(|(number, _)| arguments.case.is_none_or(|it| it == *number)).collect();
@@ -110,7 +110,7 @@ pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
     if !is_shipped(&arguments.assignment) {
         inputs.push(Path::new(&arguments.assignment));
     }
-    interrupt::install_handler()?;
+    interrupt::install_handlers(|| {})?;
     let mut out = Output::open(arguments.out.as_deref(), &inputs)?;
     arguments.threads.start()?;
     let submissions = grade_all(&arguments.submissions, &cases);
@@ -121,7 +121,7 @@ pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
         );
     }
     if submissions.is_empty() {
-        return Ok(EXIT_INTERRUPTED);
+        return Ok(0);
     }
     if arguments.format == GradeFormat::Csv && arguments.out.is_some() {
         // Without a byte order mark, Excel would show Müller as MÃ¼ller.
@@ -146,7 +146,7 @@ pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
         }
     }
     let has_failure = submissions.iter().any(|it| it.failed().next().is_some());
-    Ok(interrupt::exit_code_or(if has_failure { EXIT_VIOLATED } else { 0 }))
+    Ok(if has_failure { EXIT_VIOLATED } else { 0 })
 }
 
 /// Whether `name` is one of the assignments that the CLI contains, and so does not name a file.
@@ -184,22 +184,27 @@ fn read_submission(path: &Path) -> io::Result<String> {
     text_file::read(path, FILE_MAX)
 }
 
-/// Grades all submissions in parallel. After Ctrl+C, returns only the submissions that are
+/// Grades all submissions in parallel. After a signal, returns only the submissions that are
 /// finished.
-fn grade_all<'a>(paths: &[PathBuf], cases: &[NumberedCase<'a>]) -> Vec<Submission<'a>> {
+fn grade_all(paths: &[PathBuf], cases: &[NumberedCase<'static>]) -> Vec<Submission<'static>> {
     let count = (paths.len() * cases.len()) as u64;
     let bar = progress::create_bar(count, "{wide_bar} {pos} of {len} cases, {eta} left");
-    let submission = |path: &PathBuf| {
-        let graded = cases.par_iter().map(|&case| grade_one(path, case));
-        let cases = graded.inspect(|_| bar.inc(1)).collect::<Option<_>>()?;
+    let start = |path: &PathBuf, case| {
+        let (path, bar) = (path.clone(), bar.clone());
+        Task::spawn(move || grade_one(&path, case).inspect(|_| bar.inc(1)))
+    };
+    let tasks: Vec<Vec<_>> =
+        paths.iter().map(|path| cases.iter().map(|&case| start(path, case)).collect()).collect();
+    let submission = |(path, tasks): (&PathBuf, Vec<Task<_>>)| {
+        let cases = tasks.into_iter().map(|task| task.wait()?).collect::<Option<_>>()?;
         Some(Submission { file: one_line(&path.to_string_lossy()), cases })
     };
-    let submissions = paths.par_iter().filter_map(submission).collect();
+    let submissions = paths.iter().zip(tasks).filter_map(submission).collect();
     bar.finish_and_clear();
     submissions
 }
 
-/// Grades one submission on one case, or returns `None` after Ctrl+C. A panic is caught, so that a
+/// Grades one submission on one case, or returns `None` after a signal. A panic is caught, so that a
 /// bug in Bivouac only fails this case.
 fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<GradedCase<'a>> {
     if is_interrupted() {

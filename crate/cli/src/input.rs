@@ -169,15 +169,21 @@ impl InputArguments {
     }
 }
 
-/// Quotes `word` so that a shell reads it as one argument.
+/// Quotes `word` so that a shell reads it as one argument. It can come from a student's program or
+/// file name, so no part of it may be left unquoted, in a POSIX shell or in PowerShell.
 pub(crate) fn shell_quote(word: &str) -> String {
+    // PowerShell also takes typographic quotes for quotes.
+    const SINGLE_QUOTES: [char; 5] = ['\'', '‘', '’', '‚', '‛'];
     if word.chars().all(|it| it.is_alphanumeric() || "-_.,=%/:".contains(it)) {
-        word.into()
-    } else if word.contains('\'') && !word.contains(['"', '$', '`', '\\', '!']) {
-        format!("\"{word}\"")
-    } else {
-        format!("'{}'", word.replace('\'', r"'\''"))
+        return word.into();
     }
+    if word.contains(SINGLE_QUOTES) && !word.contains(['"', '“', '”', '„', '$', '`', '\\', '!'])
+    {
+        return format!("\"{word}\"");
+    }
+    let quoted =
+        |it: char| if SINGLE_QUOTES.contains(&it) { format!("'\"{it}\"'") } else { it.into() };
+    format!("'{}'", word.chars().map(quoted).collect::<String>())
 }
 
 fn scenario_from_words<'a>(words: impl Iterator<Item = &'a str>) -> Result<String> {
@@ -417,4 +423,23 @@ fn decode_line(bytes: &[u8]) -> Line {
     let valid = text.chars().take_while(|&it| it != char::REPLACEMENT_CHARACTER).count();
     let got: String = text.chars().skip(valid.saturating_sub(CONTEXT_LENGTH)).collect();
     Err(InputError::new(Reason::Unreadable, WHOLE_SCENARIO_KEY, &got, Allowed::Utf8))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::shell_quote;
+
+    #[test]
+    fn no_quote_in_a_word_ends_the_quoting_for_powershell() {
+        for (word, quoted) in [
+            ("a.py", "a.py"),
+            ("n=4&t=1", "'n=4&t=1'"),
+            ("x('a')", r#""x('a')""#),
+            ("a’;b.py", r#""a’;b.py""#),
+            ("a';b;$.py", r#"'a'"'"';b;$.py'"#),
+            ("a'”;b.py", r#"'a'"'"'”;b.py'"#),
+        ] {
+            assert_eq!(shell_quote(word), quoted);
+        }
+    }
 }

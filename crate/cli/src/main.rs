@@ -2,6 +2,15 @@
 //!
 //! The doc comments on `clap` types and fields in this crate are the text of `--help`.
 
+/// Replaces the standard macro, which panics if standard error is closed. That happens when the
+/// terminal is gone, or when Ctrl+C has ended a pipeline, and must not keep us from saving results.
+macro_rules! eprintln {
+    ($($arguments:tt)*) => {{
+        use std::io::Write;
+        let _ = writeln!(std::io::stderr(), $($arguments)*);
+    }};
+}
+
 mod cell_totals;
 mod cells;
 mod check;
@@ -13,6 +22,7 @@ mod grade;
 mod input;
 mod interrupt;
 mod list;
+mod omissions;
 mod open;
 mod output;
 mod progress;
@@ -23,6 +33,7 @@ mod style;
 mod sweep;
 mod sweep_run_table;
 mod table;
+mod temp_file;
 mod text_file;
 mod texts;
 mod threads;
@@ -53,7 +64,7 @@ Exit codes:
        not be read or written
   2    The input is invalid
   3    The run was refused because it would send too many messages
-  130  The command was interrupted with Ctrl+C
+  130  The command was interrupted with Ctrl+C (143 for SIGTERM, and 129 for SIGHUP)
 
 If you run several scenarios, the command exits with the highest code that occurred.";
 
@@ -145,7 +156,6 @@ fn print_completions(shell: Shell) -> io::Result<u8> {
 fn main() -> ExitCode {
     // Run on a new thread with a large stack, because the main thread has only 1 MB on Windows.
     let thread = std::thread::Builder::new().stack_size(threads::STACK_BYTES).spawn(execute);
-    #[cfg(unix)]
     interrupt::leave_to_other_threads();
     let result = thread.expect("the system starts a thread").join();
     result.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
@@ -166,12 +176,16 @@ fn execute() -> ExitCode {
         Command::Describe => Ok(describe::describe()?),
         Command::Completions { shell } => Ok(print_completions(shell)?),
     });
-    ExitCode::from(match result {
+    let code = match result {
         Ok(code) => code,
         Err(Error::System(error)) if is_closed_pipe(&error) => 0,
         Err(error) => {
             eprintln!("bivouac: {error}");
             error.exit_code()
         }
-    })
+    };
+    if interrupt::is_interrupted() {
+        interrupt::die();
+    }
+    ExitCode::from(code)
 }

@@ -1,13 +1,12 @@
 //! The output of a subcommand: standard output, or a file that is written under a temporary name
-//! and renamed when it is complete. All files are written through [`Output`], which refuses to
-//! overwrite the user's own work, and never replaces an earlier result with a partial one.
+//! until it is complete. All files are written through [`Output`], which refuses to overwrite the
+//! user's own work, or a file that is protected against writing.
 
 use crate::error::{Error, Result};
-use crate::interrupt::is_interrupted;
+use crate::temp_file::TempFile;
 use crate::text_file;
 use anstream::StripStream;
 use same_file::Handle;
-use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
@@ -31,13 +30,6 @@ pub(crate) struct Output {
     temp: Option<TempFile>,
 }
 
-/// A file that is being written. `temp` is next to the final `path`, and has `.incomplete` in its
-/// name.
-struct TempFile {
-    temp: PathBuf,
-    path: PathBuf,
-}
-
 impl Output {
     /// Opens the file at `path` for writing, or standard output if there is no path. `inputs` are
     /// the files that the subcommand reads. Call this before the work starts, so that a refusal
@@ -45,8 +37,8 @@ impl Output {
     ///
     /// # Errors
     ///
-    /// If the file cannot be written, or is an input, a program, an assignment or a scenario. The
-    /// message names the file.
+    /// If the file cannot be written, is write-protected, or is an input, a program, an assignment
+    /// or a scenario. The message names the file.
     pub(crate) fn open(path: Option<&Path>, inputs: &[&Path]) -> Result<Self> {
         let Some(path) = path else {
             let sink = BufWriter::new(Box::new(io::stdout().lock()) as Box<dyn Write>);
@@ -60,17 +52,21 @@ impl Output {
             )));
         }
         let named = |error| file_error(path, &error);
-        // Write to a device or pipe directly, and resolve symbolic links, so that the final rename
-        // replaces neither.
-        let (file, temp) = match fs::metadata(path) {
-            Ok(metadata) if !metadata.is_file() => (File::create(path).map_err(named)?, None),
-            metadata => {
-                let target = metadata.and_then(|_| fs::canonicalize(path)).unwrap_or(path.into());
-                let (file, temp) = create_beside(&target).map_err(named)?;
-                (file, Some(TempFile { temp, path: target }))
-            }
+        // Write to a device or pipe directly.
+        let is_special = fs::metadata(path).is_ok_and(|metadata| !metadata.is_file());
+        let target =
+            fs::canonicalize(path).ok().filter(|_| path.is_symlink()).unwrap_or(path.into());
+        let temp = (!is_special).then(|| TempFile::create(&target)).transpose().map_err(named)?;
+        let sink: Box<dyn Write> = match &temp {
+            Some(temp) => Box::new(temp.clone()),
+            None => Box::new(File::create(path).map_err(named)?),
         };
-        Ok(Self { sink: BufWriter::new(Box::new(file)), name: Some(path.into()), temp })
+        Ok(Self { sink: BufWriter::new(sink), name: Some(path.into()), temp })
+    }
+
+    /// The file that collects the output, unless that goes to standard output, a device or a pipe.
+    pub(crate) fn temp_file(&self) -> Option<TempFile> {
+        self.temp.clone()
     }
 
     /// Calls `write` to produce coloured text. The colours are stripped unless the output is a
@@ -87,28 +83,14 @@ impl Output {
         write(&mut stdout).and_then(|()| stdout.flush()).map_err(|error| self.named(&error))
     }
 
-    /// Flushes the output and renames the temporary file to its final name. After Ctrl+C, the
-    /// temporary file keeps its name instead, which is printed.
+    /// Flushes the output, and [finishes](TempFile::finish) the temporary file.
     ///
     /// # Errors
     ///
-    /// If the last bytes cannot be written, or the file cannot be renamed.
+    /// If the output cannot be written, as on Windows while a spreadsheet has the earlier file open.
     pub(crate) fn finish(mut self) -> io::Result<()> {
         self.flush()?;
-        let Some(TempFile { temp, path }) = self.temp.take() else { return Ok(()) };
-        if !is_interrupted() {
-            // Renaming fails on Windows while a spreadsheet has the earlier file open.
-            return fs::rename(&temp, path).map_err(|error| {
-                let error = self.named(&error);
-                io::Error::other(format!("{error}. The results are in {}.", temp.display()))
-            });
-        }
-        eprintln!(
-            "bivouac: the results so far are in {}. Nothing was written to {}.",
-            temp.display(),
-            path.display()
-        );
-        Ok(())
+        self.temp.as_ref().map_or(Ok(()), TempFile::finish).map_err(|error| self.named(&error))
     }
 
     fn named(&self, error: &io::Error) -> io::Error {
@@ -125,8 +107,20 @@ fn reason_to_keep(path: &Path, inputs: &[&Path]) -> Option<&'static str> {
         return Some("This command uses the file as input.");
     }
     let target = fs::canonicalize(path).unwrap_or(path.into());
-    (has_source_extension(path) || has_source_extension(&target) || has_source_line(path))
-        .then_some("The file looks like a program, an assignment or a scenario.")
+    if has_source_extension(path) || has_source_extension(&target) || has_source_line(path) {
+        return Some("The file looks like a program, an assignment or a scenario.");
+    }
+    is_write_protected(path).then_some("The file is write-protected.")
+}
+
+/// Whether `path` is a file that the user may not write, or that is read-only even if root could.
+fn is_write_protected(path: &Path) -> bool {
+    let is_denied = |error: io::Error| error.kind() == ErrorKind::PermissionDenied;
+    fs::metadata(path).is_ok_and(|it| {
+        it.is_file()
+            && (it.permissions().readonly()
+                || File::options().write(true).open(path).is_err_and(is_denied))
+    })
 }
 
 /// Whether `path` is the same file as one of `inputs` or as standard input, also through a link.
@@ -148,39 +142,6 @@ fn has_source_line(path: &Path) -> bool {
     path.is_file() && start().is_ok_and(|bytes| text_file::is_source(&text_file::decode(&bytes).0))
 }
 
-/// Creates a temporary file next to `path`, with a name that no other file has.
-fn create_beside(path: &Path) -> io::Result<(File, PathBuf)> {
-    for number in 1.. {
-        let mut name = OsString::from(path);
-        name.push(format!(".incomplete-{number}"));
-        match create_like(path, Path::new(&name)) {
-            Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
-            created => return created.map(|file| (file, name.into())),
-        }
-    }
-    unreachable!("some number is free")
-}
-
-/// Creates the file `new`, which is never open to more users than the file `earlier`, if that
-/// exists.
-#[cfg(unix)]
-fn create_like(earlier: &Path, new: &Path) -> io::Result<File> {
-    use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt, fchown};
-    let Ok(earlier) = fs::metadata(earlier) else { return File::create_new(new) };
-    let file = File::options().write(true).create_new(true).mode(0o600).open(new)?;
-    // The rights of the earlier file's group must not pass to another group.
-    let kept_bits = if fchown(&file, None, Some(earlier.gid())).is_ok() { 0o777 } else { 0o707 };
-    // Ignore an error, because file systems such as FAT have no permissions to set.
-    let _ = file.set_permissions(fs::Permissions::from_mode(earlier.mode() & kept_bits));
-    Ok(file)
-}
-
-/// Creates the file `new`, with the permissions of its folder.
-#[cfg(not(unix))]
-fn create_like(_earlier: &Path, new: &Path) -> io::Result<File> {
-    File::create_new(new)
-}
-
 impl Write for Output {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.sink.write(bytes).map_err(|error| self.named(&error))
@@ -195,7 +156,7 @@ impl Write for Output {
 impl Drop for Output {
     fn drop(&mut self) {
         if let Some(temp) = &self.temp {
-            let _ = fs::remove_file(&temp.temp);
+            temp.discard();
         }
     }
 }

@@ -250,7 +250,15 @@ fn print_nodes(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result
         .zip(last_states(run))
         .map(row)
         .collect();
-    style::write_table(&["node", "role", "heard", "holds", "decides", "last state"], &rows, out)
+    style::write_table(&["node", "role", "heard", "holds", "decides", "last state"], &rows, out)?;
+    if run.scenario().has_program() && run.trace().changes().truncated.is_some() {
+        writeln!(
+            out,
+            "\nBecause this run is so large, the table omits the last states. To see them, use \
+             `--format states`."
+        )?;
+    }
+    Ok(())
 }
 
 /// Prints how many correct nodes hold each value, for a run that is too large for a table of nodes.
@@ -262,11 +270,7 @@ fn print_holders(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let row = |(value, count): (&str, u32)| vec![value.into(), count.to_string()];
     let rows: Vec<_> = holders.into_iter().map(row).collect();
     style::write_table(&["value", "correct nodes that hold it"], &rows, out)?;
-    writeln!(
-        out,
-        "\nBecause this run is so large, only value changes were recorded, not individual \
-         messages."
-    )
+    writeln!(out, "\nBecause this vote is so large, the table omits the individual nodes.")
 }
 
 /// The final displayed state of each node of a program, such as `role='leader', term=2`. All are
@@ -445,8 +449,9 @@ pub(crate) fn write_events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()>
     csv.finish()
 }
 
-/// Writes the blocks of a lottery with their hashes as CSV, in the order of mining.
-pub(crate) fn write_blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the blocks of a lottery with their hashes as CSV, in the order of mining. Returns a
+/// sentence that says which blocks it omits, if any.
+pub(crate) fn write_blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<Option<String>> {
     let mut csv = CsvWriter::new(out);
     csv.write_row(["block", "height", "line", "hash"])?;
     let mut hashes = BlockHashes::new(run.trace());
@@ -465,13 +470,11 @@ pub(crate) fn write_blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()>
             omitted += 1;
         }
     }
-    if omitted > 0 {
-        eprintln!(
-            "bivouac: hashes are only computed up to height {HEIGHT_MAX}, so the output omits {}.",
-            pluralize(omitted, "block", "blocks")
-        );
-    }
-    csv.finish()
+    csv.finish()?;
+    let blocks = pluralize(omitted, "block", "blocks");
+    Ok((omitted > 0).then(|| {
+        format!("hashes are only computed up to height {HEIGHT_MAX}, so the output omits {blocks}.")
+    }))
 }
 
 /// Writes every change of a node's state or timers as CSV, with a header. For a timer that is set,

@@ -4,11 +4,12 @@ use crate::error::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Error, Result};
 use crate::input::{self, InputArguments};
 use crate::interrupt::{self, is_interrupted};
 use crate::output::Output;
-use crate::{report, texts};
-use bivouac::{InputError, REGISTRY, Run, RunReport, Source, preview};
+use crate::{omissions, report, texts};
+use bivouac::trace::{Record, Table};
+use bivouac::{InputError, REGISTRY, Run, RunReport, Scenario, Source, preview};
 use clap::ValueEnum;
 use encoding_rs_io::DecodeReaderBytesBuilder;
-use std::io::{self, BufReader, IsTerminal, Write};
+use std::io::{self, BufReader, Write};
 use std::path::PathBuf;
 
 /// What to run and how to print it.
@@ -23,8 +24,8 @@ pub(crate) struct RunArguments {
     /// error so that you can repeat the run.
     #[arg(long)]
     random_seed: bool,
-    /// Write the output to this file instead of standard output. Input files and programs are never
-    /// overwritten.
+    /// Write the output to this file instead of standard output. Input files, programs and
+    /// write-protected files are never overwritten.
     #[arg(long)]
     out: Option<PathBuf>,
 }
@@ -35,7 +36,7 @@ enum RunFormat {
     Text,
     /// The full report, as JSON.
     Json,
-    /// Every event of the run, as CSV.
+    /// Every event of the run, as CSV. A vote with more than a million messages omits them.
     Csv,
     /// Every change to a node's state or timers, as CSV.
     States,
@@ -44,6 +45,17 @@ enum RunFormat {
     // The bytes that the page gets. Tests compare them with those of WebAssembly.
     #[value(hide = true)]
     Trace,
+}
+
+impl RunFormat {
+    /// The table of the trace of which this format needs every row.
+    fn table(self) -> Option<Table> {
+        match self {
+            Self::Csv => Some(Table::Fields),
+            Self::States => Some(Table::Changes),
+            _ => None,
+        }
+    }
 }
 
 /// File extensions that `--out` rejects with a hint, because the CLI does not draw pictures.
@@ -59,19 +71,23 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
              or CSV. To save a figure, run `bivouac open` and choose Share."
         )));
     }
-    // While it waits for the user to type, the command would not notice that the handler has run.
-    let is_typed = arguments.input.is_list() && io::stdin().is_terminal();
-    if arguments.out.is_some() && !is_typed {
-        interrupt::install_handler()?;
-    }
     let mut out = Output::open(arguments.out.as_deref(), &arguments.input.input_files())?;
+    // Any other output already has every finished result, so a signal may simply end the process.
+    if let Some(temp) = out.temp_file() {
+        // This thread may be in the middle of a long run, or wait for input.
+        interrupt::install_handlers(move || {
+            let _ = temp.finish();
+            interrupt::die()
+        })?;
+    }
     let mut exit_code = 0;
     if arguments.input.is_list() {
         let input = DecodeReaderBytesBuilder::new().utf8_passthru(true).build(io::stdin());
         let mut input = BufReader::new(input);
         let mut number = 0;
-        while !is_interrupted()
-            && let Some(line) = input::read_line(&mut input).map_err(|error| stdin_error(&error))?
+        // A signal may also have ended the input, even in the middle of a line.
+        while let Some(line) = input::read_line(&mut input).map_err(|error| stdin_error(&error))?
+            && !is_interrupted()
         {
             number += 1;
             let code = match line.as_deref().map(str::trim) {
@@ -101,7 +117,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
         }
     }
     out.finish()?;
-    Ok(interrupt::exit_code_or(exit_code))
+    Ok(exit_code)
 }
 
 /// Applies `--random-seed` to the scenario `text`, and prints the new seed so that the run can be
@@ -142,10 +158,11 @@ fn run_one(
         return Ok(EXIT_INPUT);
     }
     if preview.ok && is_accepted {
-        let run =
-            Run::start_from_text(&REGISTRY, text).expect("a previewed scenario begins").finish();
+        let mut scenario = Scenario::parse(&REGISTRY, text).expect("a previewed scenario is valid");
+        scenario.whole_table = arguments.format.table();
+        let run = Run::start(scenario, Record::Everything).expect("its size is allowed").finish();
         let report = run.report();
-        write_run(&run, &report, arguments, out)?;
+        let omission = write_run(&run, &report, arguments, out)?;
         out.flush()?;
         let error = run.judgement().error.as_ref().map(texts::violation_message);
         let code = if error.is_some() { EXIT_PROGRAM } else { 0 };
@@ -153,7 +170,7 @@ fn run_one(
         let notes = digest_mismatch(&run, &report)
             .into_iter()
             .chain(missed.map(texts::not_applied_message));
-        for sentence in notes.chain(error) {
+        for sentence in notes.chain(omission).chain(error) {
             eprintln!("bivouac: {label}{sentence}");
         }
         return Ok(code);
@@ -203,28 +220,39 @@ fn digest_mismatch(run: &Run, report: &RunReport) -> Option<String> {
         .then(|| format!("d: the digest of this run is {digest}, but {expected} was expected."))
 }
 
+/// Writes the result of a run. Returns a sentence that says what the output omits, if anything.
 fn write_run(
     run: &Run,
     report: &RunReport,
     arguments: &RunArguments,
     out: &mut Output,
-) -> io::Result<()> {
+) -> io::Result<Option<String>> {
+    let repeated = arguments.format.table().and_then(|_| omissions::repeat_with_messages(run));
+    let run = repeated.as_ref().unwrap_or(run);
     match arguments.format {
         RunFormat::Text => {
             let heading = arguments.input.format_for_display(&report.scenario);
-            out.write_styled(|out| report::print_run(&heading, report, run, out))
+            out.write_styled(|out| report::print_run(&heading, report, run, out))?;
+            Ok(omissions::in_printed_lines(report))
         }
         RunFormat::Json => {
             serde_json::to_writer(&mut *out, report)?;
-            writeln!(out)
+            writeln!(out)?;
+            Ok(omissions::in_printed_lines(report))
         }
-        RunFormat::States => report::write_changes_csv(run.trace().changes(), out),
+        RunFormat::Csv => {
+            report::write_events_csv(run, out)?;
+            Ok(omissions::in_table(run, Table::Fields))
+        }
+        RunFormat::States => {
+            report::write_changes_csv(run.trace().changes(), out)?;
+            Ok(omissions::in_table(run, Table::Changes))
+        }
         RunFormat::Blocks => report::write_blocks_csv(run, out),
         RunFormat::Trace => {
             let mut bytes = Vec::new();
             bivouac::trace::encode::encode(run, &mut bytes);
-            out.write_all(&bytes)
+            out.write_all(&bytes).map(|()| None)
         }
-        RunFormat::Csv => report::write_events_csv(run, out),
     }
 }

@@ -4,24 +4,25 @@
 
 use crate::error::{EXIT_INPUT, Error, Result};
 use crate::input::{self, InputArguments};
-use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
+use crate::interrupt::is_interrupted;
 use crate::table::{Destination, Each, TableWriter};
-use crate::threads::Threads;
+use crate::threads::{Task, Threads};
 use crate::{progress, texts};
 use bivouac::scenario::{Allowed, Pairs, ParamType, unescape};
 use bivouac::sweep::{
-    Cell, Columns, DURATION_MEASURE, Grid, Quantity, SEEDS_MAX, SeedBlock, Share, run_block,
+    Cell, Columns, DURATION_MEASURE, Grid, Quantity, RunResult, SEEDS_MAX, Share, run_block,
     run_block_in_engine,
 };
 use bivouac::{InputError, Notice, REGISTRY, Scenario, Source, plain_text, preview};
 use clap::builder::ArgPredicate;
-use rayon::prelude::*;
 use serde_json::json;
+use std::collections::VecDeque;
+use std::io;
 use std::ops::Range;
-use std::{io, iter};
+use std::sync::{Arc, Mutex};
 
-/// How many units of work (`SeedBlock`) per thread are computed before their results are written.
-/// This bounds the memory use.
+/// How many units of work (`SeedBlock`) per thread may be computed ahead of the one that is
+/// written next. This bounds the memory use.
 const BLOCKS_PER_THREAD: usize = 64;
 
 /// The number of runs in each cell, if neither `--seeds` nor a link gives one.
@@ -173,16 +174,20 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
             eprintln!("bivouac: {}", problem());
         }
     }
+    // Tasks may outlive this function.
+    let grid: &Grid = Box::leak(Box::new(grid));
     let shard = arguments.shard.unwrap_or(Shard::ALL);
     let inputs = arguments.input.input_files();
-    interrupt::install_handler()?;
     let mut table =
-        TableWriter::open(&grid, arguments.each, &arguments.destination, &inputs, shard.part == 1)?;
-    compute(arguments, &grid, shard.block_range(&grid), &mut table)?;
+        TableWriter::open(grid, arguments.each, &arguments.destination, &inputs, shard.part == 1)?;
+    compute(arguments, grid, shard.block_range(grid), &mut table)?;
     if is_interrupted() {
-        eprintln!("bivouac: interrupted after {} runs.", table.run_count());
+        eprintln!(
+            "bivouac: interrupted after {} runs, so the table is incomplete.",
+            table.run_count()
+        );
         if table.run_count() == 0 {
-            return Ok(EXIT_INTERRUPTED);
+            return Ok(0);
         }
     }
     // A shard without valid runs is no error if another shard has some.
@@ -205,43 +210,67 @@ pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
         return Err(Error::Usage("none of the scenarios in this sweep can be run.".into()));
     }
     table.write_cells(&arguments.measures)?;
-    Ok(interrupt::exit_code_or(table.finish()?))
+    Ok(table.finish()?)
 }
 
 /// Runs the sweep's units of work with these `numbers` on all threads, and adds their results to
-/// `table` in order. After Ctrl+C, each thread only finishes its current run.
+/// `table` in order. After a signal, it adds the runs that are finished.
 fn compute(
     arguments: &SweepArguments,
-    grid: &Grid,
-    mut numbers: Range<u64>,
+    grid: &'static Grid,
+    numbers: Range<u64>,
     table: &mut TableWriter,
 ) -> io::Result<()> {
     arguments.threads.start()?;
-    let results = |block: &SeedBlock| {
-        if arguments.by_engine {
-            until_interrupted(run_block_in_engine(grid, block))
-        } else {
-            until_interrupted(run_block(grid, block))
-        }
-    };
     let bar =
         progress::create_bar(numbers.end - numbers.start, "{wide_bar} {percent}%, {eta} left");
     let format = table.formatter();
-    while !numbers.is_empty() && !is_interrupted() {
-        let batch = numbers.by_ref().take(BLOCKS_PER_THREAD * rayon::current_num_threads());
-        let blocks: Vec<SeedBlock> = batch.map(|number| grid.block(number)).collect();
-        let computed = blocks.par_iter().with_max_len(1).map(|it| format(it, &results(it)));
-        let computed: Vec<_> = computed.inspect(|_| bar.inc(1)).collect::<io::Result<_>>()?;
-        for (block, (sums, lines)) in blocks.iter().zip(computed) {
-            table.push(block, &sums, &lines)?;
-        }
+    let by_engine = arguments.by_engine;
+    let start = |number| {
+        let results = Arc::new(Results::default());
+        let (finished, bar) = (results.clone(), bar.clone());
+        let task = Task::spawn(move || {
+            let block = grid.block(number);
+            if by_engine {
+                collect_until_interrupted(|| run_block_in_engine(grid, &block), &finished);
+            } else {
+                collect_until_interrupted(|| run_block(grid, &block), &finished);
+            }
+            bar.inc(1);
+            format(&block, &finished.lock().expect("no thread has panicked"))
+        });
+        (grid.block(number), task, results)
+    };
+    let mut tasks = numbers.take_while(|_| !is_interrupted()).map(start);
+    let ahead = BLOCKS_PER_THREAD * rayon::current_num_threads();
+    let mut started: VecDeque<_> = tasks.by_ref().take(ahead).collect();
+    while let Some((block, task, results)) = started.pop_front() {
+        let partial = || format(&block, &results.lock().expect("no thread has panicked"));
+        let (sums, rows) = task.wait().unwrap_or_else(partial)?;
+        table.push(&block, &sums, &rows)?;
+        started.extend(tasks.next());
     }
     bar.finish_and_clear();
     Ok(())
 }
 
-fn until_interrupted<T>(mut runs: impl Iterator<Item = T>) -> Vec<T> {
-    iter::from_fn(|| if is_interrupted() { None } else { runs.next() }).collect()
+/// The finished runs of a unit of work. They are shared, so that they are saved even if the next
+/// run does not end in time after a signal.
+type Results = Mutex<Vec<Option<RunResult>>>;
+
+fn collect_until_interrupted<Runs: Iterator<Item = Option<RunResult>>>(
+    start: impl FnOnce() -> Runs,
+    results: &Results,
+) {
+    if is_interrupted() {
+        return;
+    }
+    for result in start() {
+        results.lock().expect("no thread has panicked").push(result);
+        if is_interrupted() {
+            return;
+        }
+    }
 }
 
 /// Prints the notices about a sweep. Returns whether none of them is an error.

@@ -3,12 +3,14 @@
 //! that is split with `--shard` have the same ones.
 
 use crate::csv_writer::CsvWriter;
+use crate::python::is_from_python;
 use crate::texts;
 use bivouac::sweep::{DURATION_MEASURE, Grid, RunResult, SeedBlock, all_measures};
 use bivouac::{Limit, Measure, REGISTRY};
 use serde::Serializer;
 use serde_json::{Value, json};
 use std::io::{self, Write};
+use std::iter;
 
 /// A column of the table. `bivouac describe` lists them.
 pub(crate) struct RunColumn {
@@ -161,10 +163,12 @@ pub(crate) struct Schema<'a> {
     /// For each key that varies, whether its values are written as numbers.
     numeric: Vec<bool>,
     fields: Vec<ColumnSource<'a>>,
+    /// Whether the rows are lines of JSON, instead of CSV.
+    is_json: bool,
 }
 
 impl<'a> Schema<'a> {
-    pub(crate) fn of(grid: &'a Grid) -> Self {
+    pub(crate) fn of(grid: &'a Grid, is_json: bool) -> Self {
         let used = grid.algorithm_names();
         let keys = grid.varied_keys();
         let mut results = result_columns();
@@ -189,43 +193,81 @@ impl<'a> Schema<'a> {
         names.extend(grid.extra_measures().map(String::from));
         fields.extend(grid.extra_measures().map(ColumnSource::ExtraMeasure));
         let numeric = keys.iter().map(|(_, values)| is_numeric(values)).collect();
-        Self { grid, names, numeric, fields }
+        Self { grid, names, numeric, fields, is_json }
     }
 
-    /// Writes one row for each run in `block`, as JSON lines or as CSV. An entry of `results` is
-    /// `None` if that run was invalid or too large.
-    pub(crate) fn write(
+    /// Formats a line for each run in `block` with the end of its row, from the seed on. An entry
+    /// of `results` is `None` if that run was invalid or too large.
+    ///
+    /// Thousands of these lines wait in memory, so they lack the scenario, which may have a megabyte.
+    pub(crate) fn format_ends(
         &self,
         block: &SeedBlock,
         results: &[Option<RunResult>],
-        as_json: bool,
+    ) -> io::Result<Vec<u8>> {
+        let cell = &self.grid.cell(block.cell);
+        let rows = block.seeds.clone().zip(results).map(|(run, result)| {
+            let fields = self.fields.iter().map(|field| field.value(result.as_ref()));
+            iter::once(json!(self.grid.seed(cell, run)))
+                .chain(fields.map(Option::unwrap_or_default))
+        });
+        self.format_lines(self.names.len() - self.fields.len() - 1, rows)
+    }
+
+    /// Writes the rows of `block` that have the `ends` from [`Self::format_ends`]. The Python
+    /// package gets the texts of a cell only in the row of its first run, and repeats them itself.
+    pub(crate) fn write_rows(
+        &self,
+        block: &SeedBlock,
+        ends: &[u8],
         out: &mut impl Write,
     ) -> io::Result<()> {
         let cell = &self.grid.cell(block.cell);
         let keys = cell.values.iter().zip(&self.numeric).map(|((_, text), &numeric)| {
             if numeric { json!(text.parse::<i64>().ok()) } else { json!(text) }
         });
-        let cell_values: Vec<Value> = keys.chain([json!(cell.text())]).collect();
-        let rows = block.seeds.clone().zip(results).map(|(run, result)| {
-            let fields = self.fields.iter().map(|field| field.value(result.as_ref()));
-            [json!(block.cell), json!(run)]
-                .into_iter()
-                .chain(cell_values.iter().cloned())
-                .chain([json!(self.grid.seed(cell, run))])
-                .chain(fields.map(Option::unwrap_or_default))
-        });
-        if as_json {
-            for row in rows {
-                serde_json::Serializer::new(&mut *out).collect_map(self.names.iter().zip(row))?;
-                writeln!(out)?;
+        let values: Vec<Value> = keys.chain([json!(cell.text())]).collect();
+        let is_repeated = |value: &Value| !(value.is_string() && self.is_json && is_from_python());
+        let repeated =
+            values.iter().map(|it| if is_repeated(it) { it.clone() } else { Value::Null });
+        let later = self.format_lines(2, [repeated])?;
+        let first = self.format_lines(2, [values])?;
+        for (run, end) in block.seeds.clone().zip(ends.split_inclusive(|&byte| byte == b'\n')) {
+            let middle = if run == 0 { &first } else { &later };
+            let middle = &middle[..middle.len() - 1];
+            if self.is_json {
+                write!(out, r#"{{"cell":{},"run":{run},"#, block.cell)?;
+            } else {
+                write!(out, "{},{run},", block.cell)?;
             }
-            return Ok(());
+            // Each line of JSON is an object of its own, so remove the braces where they meet.
+            let brace = usize::from(self.is_json);
+            for part in [&middle[brace..middle.len() - brace], b",", &end[brace..]] {
+                out.write_all(part)?;
+            }
         }
-        let mut csv = CsvWriter::new(out);
-        for row in rows {
-            csv.write_row(row.map(field_text))?;
+        Ok(())
+    }
+
+    /// Formats each of the `rows` as a line. Their first value belongs to the column number `start`.
+    fn format_lines(
+        &self,
+        start: usize,
+        rows: impl IntoIterator<Item = impl IntoIterator<Item = Value>>,
+    ) -> io::Result<Vec<u8>> {
+        let mut lines = Vec::new();
+        if self.is_json {
+            for row in rows {
+                let entries = self.names[start..].iter().zip(row);
+                serde_json::Serializer::new(&mut lines).collect_map(entries)?;
+                lines.push(b'\n');
+            }
+        } else {
+            let mut csv = CsvWriter::new(&mut lines);
+            rows.into_iter().try_for_each(|row| csv.write_row(row.into_iter().map(field_text)))?;
+            csv.finish()?;
         }
-        csv.finish()
+        Ok(lines)
     }
 }
 

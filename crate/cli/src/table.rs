@@ -5,6 +5,7 @@ use crate::cell_totals::CellTotals;
 use crate::cells;
 use crate::csv_writer::CsvWriter;
 use crate::error::{EXIT_PROGRAM, Error, Result};
+use crate::interrupt;
 use crate::output::Output;
 use crate::sweep_run_table::Schema;
 use crate::texts::{self, static_text};
@@ -22,8 +23,8 @@ pub(crate) struct Destination {
     #[arg(long, value_enum)]
     format: Option<TableFormat>,
     /// Write the table to this file instead of standard output. The file is not created until the
-    /// sweep has finished. After Ctrl+C, the results so far are saved beside it. Programs are never
-    /// overwritten.
+    /// sweep has finished. After Ctrl+C, SIGTERM or SIGHUP, the results so far are saved beside it.
+    /// Programs and write-protected files are never overwritten.
     #[arg(long)]
     out: Option<PathBuf>,
 }
@@ -50,26 +51,27 @@ pub(crate) enum Each {
 }
 
 /// The processed results of one unit of a sweep's work: the totals of its runs and, if the table
-/// has a row per run, those rows as text.
+/// has a row per run, the [ends](Schema::format_ends) of those rows.
 pub(crate) type Formatted = (Sums, Vec<u8>);
 
 /// A sweep's table that is being written. Rows for single runs are written as they come, and rows
 /// that summarise a combination of settings at the end.
-pub(crate) struct TableWriter<'a> {
-    grid: &'a Grid,
-    each: Each,
+pub(crate) struct TableWriter {
+    grid: &'static Grid,
+    /// The columns, if the table has a row for each run.
+    schema: Option<&'static Schema<'static>>,
     format: TableFormat,
     /// The accumulated results so far for each combination of settings.
     cells: CellTotals,
     out: Output,
 }
 
-impl<'a> TableWriter<'a> {
+impl TableWriter {
     /// Opens the table's output, which will not overwrite any of `inputs`. If `has_header` is
     /// false, no header is written, because the rows continue an earlier part of the table
-    /// (`--shard`).
+    /// (`--shard`). From now on, a signal lets the sweep save its results.
     pub(crate) fn open(
-        grid: &'a Grid,
+        grid: &'static Grid,
         each: Each,
         to: &Destination,
         inputs: &[&Path],
@@ -88,53 +90,52 @@ impl<'a> TableWriter<'a> {
             _ if is_interactive => TableFormat::Table,
             _ => TableFormat::Csv,
         };
-        let mut out = Output::open(to.out.as_deref(), inputs)?;
-        match (each, format) {
-            (Each::Run, TableFormat::Table) => {
-                return Err(Error::Usage(static_text("sweep", "table_of_runs").into()));
-            }
-            (Each::Run, TableFormat::Csv) if has_header => {
-                let mut csv = CsvWriter::new(&mut out);
-                csv.write_row(Schema::of(grid).names)?;
-                csv.finish()?;
-            }
-            _ => {}
+        if (each, format) == (Each::Run, TableFormat::Table) {
+            return Err(Error::Usage(static_text("sweep", "table_of_runs").into()));
         }
-        let cells = CellTotals::new();
-        Ok(Self { grid, each, format, cells, out })
+        // Finding the columns reads every cell, so do it while a signal still ends the process.
+        let _ = grid.property_names();
+        let is_json = format == TableFormat::Json;
+        let schema = (each == Each::Run).then(|| &*Box::leak(Box::new(Schema::of(grid, is_json))));
+        interrupt::install_handlers(|| {})?;
+        let mut out = Output::open(to.out.as_deref(), inputs)?;
+        if let Some(schema) = schema.filter(|_| has_header && !is_json) {
+            let mut csv = CsvWriter::new(&mut out);
+            csv.write_row(&schema.names)?;
+            csv.finish()?;
+        }
+        Ok(Self { grid, schema, format, cells: CellTotals::new(), out })
     }
 
     /// Returns a function that totals and formats the results of one unit of work. Any thread may
     /// call it.
     pub(crate) fn formatter(
         &self,
-    ) -> impl Fn(&SeedBlock, &[Option<RunResult>]) -> io::Result<Formatted> + Sync + use<'a> {
-        let schema = (self.each == Each::Run).then(|| Schema::of(self.grid));
-        let as_json = self.format == TableFormat::Json;
-        let grid = self.grid;
+    ) -> impl Fn(&SeedBlock, &[Option<RunResult>]) -> io::Result<Formatted> + Copy + Send + use<>
+    {
+        let Self { grid, schema, .. } = *self;
         move |block, results| {
-            let mut lines = Vec::new();
-            if let Some(schema) = &schema {
-                schema.write(block, results, as_json, &mut lines)?;
-            }
-            Ok((Sums::of(grid, block.seeds.start, results), lines))
+            let schema = schema.filter(|_| !results.is_empty());
+            let ends = schema.map_or(Ok(Vec::new()), |it| it.format_ends(block, results))?;
+            Ok((Sums::of(grid, block.seeds.start, results), ends))
         }
     }
 
-    /// Adds the results of the next unit of work: merges its `sums` into the totals, and writes its
-    /// formatted `lines`.
-    pub(crate) fn push(&mut self, block: &SeedBlock, sums: &Sums, lines: &[u8]) -> io::Result<()> {
+    /// Adds the results of the next unit of work: merges its `sums` into the totals, and writes the
+    /// rows with these `ends`.
+    pub(crate) fn push(&mut self, block: &SeedBlock, sums: &Sums, ends: &[u8]) -> io::Result<()> {
         self.cells.count(block.cell, sums);
-        if self.each == Each::Cell {
-            self.cells.keep(block.cell, sums)?;
+        match self.schema {
+            None => self.cells.keep(block.cell, sums),
+            Some(_) if ends.is_empty() => Ok(()),
+            Some(schema) => schema.write_rows(block, ends, &mut self.out),
         }
-        self.out.write_all(lines)
     }
 
     /// Writes one row for each combination of settings, unless the table has a row per run. If
     /// `measures` is not empty, only those verdicts and measures are included.
     pub(crate) fn write_cells(&mut self, measures: &[String]) -> io::Result<()> {
-        if self.each == Each::Run {
+        if self.schema.is_some() {
             return Ok(());
         }
         let grid = self.grid;

@@ -33,7 +33,7 @@ pub use bivouac_protocol::monitor::Verdict;
 pub use bivouac_protocol::preview::{Preview, preview};
 pub use bivouac_protocol::report::{FaultReport, Measure, NodeReport, RunReport};
 pub use bivouac_protocol::rewriting::{plain_text, with_constants};
-pub use bivouac_protocol::run::Run;
+pub use bivouac_protocol::run::{Run, too_large_for_engine};
 pub use bivouac_protocol::theorem::conditions;
 pub use bivouac_protocol::violation::{NodeFields, RunEnd, Violation, ViolationReason};
 pub use bivouac_protocol::{Family, MAJOR_VERSION, Registry, Scenario};

@@ -22,7 +22,7 @@ use bivouac_sim::network::{Neighbourhood, Network, NetworkConfig};
 use bivouac_sim::omissions::Omissions;
 use bivouac_sim::schedule::ScheduleEntry;
 use bivouac_sim::sorting::collect_map;
-use bivouac_sim::trace::{Record, Trace};
+use bivouac_sim::trace::{Record, Table, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -61,6 +61,9 @@ pub struct Scenario {
     pub client_links: u32,
     /// The maximum number of messages in the run. Once it is reached, nothing more is sent.
     pub message_limit: u128,
+    /// The table that a trace records in full, even if it would not fit into the page's memory. No
+    /// key sets this, and it does not affect the run.
+    pub whole_table: Option<Table>,
     /// The names of extra numbers that this scenario's reports contain, in addition to the measures
     /// that its algorithm always declares.
     pub extra_measures: Vec<Name>,
@@ -426,6 +429,7 @@ pub fn build_scenario(
         until,
         client_links: clients.links,
         message_limit: MESSAGES_MAX,
+        whole_table: None,
         extra_measures: Vec::new(),
         graph,
         graph_seed: settings.int("graph_seed").unwrap_or(seed),
@@ -488,7 +492,9 @@ impl Scenario {
         let omissions = Omissions::new(&self.network, self.n, &self.faulty, self.seed);
         Setup {
             network: self.build_network(),
-            trace: Trace::new(record, self.node_and_client_count()).with_capacity(capacity),
+            trace: Trace::new(record, self.node_and_client_count())
+                .with_capacity(capacity)
+                .with_whole_table(self.whole_table),
             faults: Faults::new(self.schedule.clone(), self.faulty.clone(), omissions),
             adversary: self.build_adversary(),
             seed: self.seed,

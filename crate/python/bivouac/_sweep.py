@@ -181,8 +181,13 @@ def _read_runs(lines):
         if types[name] == "string":
             categories[name] = column.get("words")
     options = pyarrow.json.ParseOptions(explicit_schema=pyarrow.schema(types))
-    table = pyarrow.json.read_json(io.BytesIO(lines), parse_options=options)
+    # A line must fit into a block. Its scenario and its varied settings may each have a megabyte.
+    blocks = pyarrow.json.ReadOptions(block_size=8 << 20)
+    table = pyarrow.json.read_json(io.BytesIO(lines), blocks, options)
     frame = table.to_pandas(strings_to_categorical=True)
+    # The CLI writes the texts of a cell only for its first run.
+    of_cell = frame.columns[: frame.columns.get_loc("seed")]
+    frame[of_cell] = frame[of_cell].ffill()
     categorical = {
         name: frame[name].cat.set_categories(words) for name, words in categories.items() if words
     }

@@ -22,19 +22,30 @@ def trace(scenario):
     for column in ("value", "held"):
         events[column] = _column(list(map(cache(parse_value), events[column].tolist())))
     fields = list(map(cache(json.loads), events.fields.fillna("{}").tolist()))
-    return _with_fields(events, fields, "message_")
+    if any("kind" in row for row in fields):
+        # The CLI leaves `message_kind` empty unless a program's field `kind` is a short name.
+        kinds = _column([_from_json(row.get("kind")) for row in fields]).astype("string")
+        events["message_kind"] = events.message_kind.fillna(kinds)
+    return _with_fields(events, fields, "message_", skipped={"kind"})
 
 
 def states(scenario):
     """The node states of a run, rebuilt from the changed fields that the CLI writes."""
     changes = _read_csv(scenario, "states", {"node": "Int64", "name": "string", "value": "string"})
-    warn(f"the states end at {ms} ms" for ms in changes.ms[changes.kind == "truncated"])
-    latest, rows = {}, {}
+    latest, rows, changed = {}, [], set()
     for change in changes[changes.kind == "field"].fillna({"value": "null"}).itertuples():
         state = {**latest.get(change.node, {}), change.name: json.loads(change.value)}
-        latest[change.node] = rows[change.ms, change.node] = state
-    table = pandas.DataFrame(list(rows), columns=["ms", "node"])
-    return _with_fields(table.astype(changes.dtypes[table.columns]), rows.values(), "state_")
+        latest[change.node] = state
+        # Consecutive changes of a node at one time share a row, until a field changes again.
+        if rows and rows[-1][:2] == (change.ms, change.node) and change.name not in changed:
+            rows.pop()
+        else:
+            changed.clear()
+        changed.add(change.name)
+        rows.append((change.ms, change.node, state))
+    table = pandas.DataFrame([row[:2] for row in rows], columns=["ms", "node"])
+    table = table.astype(changes.dtypes[table.columns])
+    return _with_fields(table, [row[2] for row in rows], "state_")
 
 
 def history(commands):
@@ -62,17 +73,21 @@ def parse_value(name):
 
 
 def _read_csv(scenario, format, types):
-    csv = io.BytesIO(call("run", scenario, "--format", format).output)
+    answer = call("run", scenario, "--format", format)
+    # The other notes are about the run, which has already reported them.
+    warn(note for note in answer.notes if note.startswith("the table "))
+    csv = io.BytesIO(answer.output)
     types = {"ms": "float64", "kind": "category", **types}
     return pandas.read_csv(csv, dtype=types, keep_default_na=False, na_values=[""])
 
 
-def _with_fields(table, rows, prefix):
-    """Adds a column for each field of the rows. A name that is taken gets the prefix."""
-    for name in dict.fromkeys(name for row in rows for name in row):
-        column = prefix + name if name in table else name
-        if column not in table:
-            table[column] = _column([_from_json(row.get(name)) for row in rows])
+def _with_fields(table, rows, prefix, skipped=()):
+    """Adds a column for each field of the rows. A name gets the prefix until it is free."""
+    for name in dict.fromkeys(name for row in rows for name in row if name not in skipped):
+        column = name
+        while column in table:
+            column = prefix + column
+        table[column] = _column([_from_json(row.get(name)) for row in rows])
     return table
 
 

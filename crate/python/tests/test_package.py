@@ -528,15 +528,42 @@ class ThePackage(unittest.TestCase):
         )
         self.assertEqual(states.term.dtype, "Int64")
 
-    def test_states_that_are_too_large_to_record_give_a_warning(self):
+    def test_states_are_complete_even_if_they_are_large_or_change_at_one_time(self):
         def start(me):
             me.log = ["x" * 20_000, me.now]
-            if me.now < 1000:
+            if me.now < 500:
                 me.wake_in(1)
 
         run = bivouac.run(bivouac.program(start, "def wake(me, name): start(me)", n=1))
-        with self.assertWarnsRegex(bivouac.BivouacWarning, r"the states end at \d+"):
-            self.assertLess(run.states.ms.max(), 1000)
+        self.assertEqual(run.states.ms.tolist(), list(range(501)))
+        count = "def start(me): me.term = 0; me.wake_in(1, 'a'); me.wake_in(1, 'b')"
+        run = bivouac.run(bivouac.program(count, "def wake(me, name): me.term += 1", n=1))
+        self.assertEqual(run.states.term.tolist(), [0, 1, 2])
+
+    def test_a_trace_drops_no_field_because_of_its_name(self):
+        start = "def start(me): me.send(1 - me.id, kind=7, message_row=1, row=2)"
+        trace = bivouac.run(bivouac.program(start, n=2)).trace
+        sent = trace[trace.kind == "send"].iloc[0]
+        self.assertEqual(
+            (sent.message_kind, sent.message_row, sent.message_message_row), ("7", 1, 2)
+        )
+
+    def test_only_a_vote_beyond_the_limit_omits_its_messages_and_it_warns(self):
+        run = bivouac.run("neighbours", n=257, rounds=1)
+        with warnings.catch_warnings(action="error"):
+            self.assertEqual((run.trace.kind == "send").sum(), run.messages)
+        run = bivouac.run("neighbours", n=2000, graph="complete", sample=1, rounds=1)
+        with self.assertWarnsRegex(bivouac.BivouacWarning, "omits the messages"):
+            self.assertGreaterEqual((run.trace.kind == "hold").sum(), 2000)
+        with self.assertWarnsRegex(bivouac.BivouacWarning, "omits all states"):
+            self.assertTrue(run.states.empty)
+
+    def test_a_sweep_transfers_the_scenario_of_a_cell_only_once(self):
+        arguments = ["om", "--vary=strategy=flip,split", "t=1", "--seeds=70", "--each=run"]
+        self.assertEqual(call("sweep", *arguments, "--format=json").output.count(b"alg=om"), 2)
+        runs = bivouac.sweep("om", t=1, vary={"strategy": ["flip", "split"]}, seeds=70)
+        self.assertEqual(runs.strategy.tolist(), ["flip"] * 70 + ["split"] * 70)
+        self.assertTrue(all(row.strategy in row.scenario for row in runs.itertuples()))
 
     def test_a_link_names_the_page_the_scenario_and_the_digest(self):
         run = bivouac.run("om", n=4, t=1)

@@ -657,22 +657,3 @@ fn a_shell_can_replay_a_lie_from_the_feedback_for_gradescope() {
     assert!(scenario.contains('\''), "{scenario}");
     assert!(call(&["run", &files[0], &scenario], "").out.contains("violated"), "{scenario}");
 }
-
-/// The command has no output before its end. So the test interrupts it later and later.
-#[test]
-#[ignore = "slow"]
-fn an_interrupted_grade_writes_its_finished_rows() {
-    let files = ["tests/data/assignments/solutions/floodset.py"; 1_000];
-    let interrupted = |milliseconds| {
-        let mut command = crate::support::command::bivouac();
-        command.args(["grade", "floodset", "--case=2", "--format=csv", "--threads=1"]).args(files);
-        let child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
-        std::thread::sleep(std::time::Duration::from_millis(milliseconds));
-        Command::new("sh").args(["-c", &format!("kill -INT {}", child.id())]).status().unwrap();
-        child.wait_with_output().unwrap()
-    };
-    let mut outputs = (8..16).map(|exponent| interrupted(1 << exponent));
-    let output = outputs.find(|it| !it.stdout.is_empty()).expect("finished rows");
-    assert_eq!(output.status.code(), Some(130));
-    assert!(String::from_utf8(output.stdout).unwrap().contains("floodset.py,"));
-}

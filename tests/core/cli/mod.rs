@@ -11,6 +11,9 @@ mod queries;
 mod reports;
 mod run_table;
 mod saved_files;
+#[cfg(unix)]
+mod signals;
 mod spreadsheets;
 mod sweep;
 mod usage_errors;
+mod whole_tables;

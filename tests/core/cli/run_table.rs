@@ -243,3 +243,26 @@ fn a_share_link_is_swept_like_its_text() {
     }
     assert!(swept > 0, "no packed link among the golden ones");
 }
+
+/// Each row repeats a program that has 90 kB in a scenario, so the table has 180 MB.
+#[test]
+#[cfg(target_os = "linux")]
+fn the_rows_of_a_long_scenario_do_not_wait_in_memory() {
+    use std::io::{BufRead, BufReader};
+    let scenario =
+        format!("alg=program&n=1&py=def%20start(me):%20pass%20%23{}", "%21".repeat(30_000));
+    for format in ["--format=csv", "--format=json"] {
+        let mut command = crate::support::command::bivouac();
+        command.args(["sweep", &scenario, "--each=run", "--seeds=2000", "--threads=2", format]);
+        let mut child = command.stdout(std::process::Stdio::piped()).spawn().unwrap();
+        let mut rows = BufReader::new(child.stdout.take().unwrap());
+        // The last rows do not fit into the pipe, so the command is still there.
+        let bytes: usize = (0..1_990).map(|_| rows.skip_until(b'\n').unwrap()).sum();
+        let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).unwrap();
+        drop(rows);
+        child.wait().unwrap();
+        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).unwrap();
+        let kilobytes: usize = peak.trim_end_matches("kB").trim().parse().unwrap();
+        assert!(bytes > 170_000_000 && kilobytes < 80_000, "{kilobytes} kB for {bytes} bytes");
+    }
+}

@@ -2,6 +2,7 @@
 //! messages, and the history of its clients.
 
 use crate::commands::history::Command;
+use crate::node::shared::PRINTED_MAX;
 use bivouac_protocol::report::{RunError, RunReport, as_milliseconds};
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -33,6 +34,11 @@ pub struct Output {
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<String>>"))]
     #[serde(rename = "fields")]
     pub message_fields_json: Vec<String>,
+    /// If the list of fields ends early because it would be too long, the first message that it
+    /// omits.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub fields_omitted_from: Option<u32>,
     /// If the run ended without reaching its goal: the program's constants whose names contain
     /// `TIMEOUT`, such as `TIMEOUT:100`. They need not be the cause.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -60,6 +66,11 @@ impl Output {
     /// program.
     pub fn in_report(report: &RunReport) -> Option<&Self> {
         report.extension.get::<ProgramExtension>().map(|fields| &fields.output)
+    }
+
+    /// How many printed lines were kept, if the program printed more.
+    pub fn printed_before_cut(&self) -> Option<usize> {
+        (self.printed.len() > PRINTED_MAX).then_some(PRINTED_MAX)
     }
 }
 

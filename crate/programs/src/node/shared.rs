@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 /// The maximum number of printed lines that are kept. One more line, `…`, marks that the rest is
 /// cut off.
-const PRINTED_MAX: usize = 1_000;
+pub(crate) const PRINTED_MAX: usize = 1_000;
 
 /// The bytes of memory that are charged for each printed byte, because the report copies the output
 /// several times and may escape it.

@@ -17,7 +17,7 @@ use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::{ProtocolReport, RunBackend, Scenario, SimulatedRun};
 use bivouac_scenario::{Extension, ValueName};
 use bivouac_sim::engine::{Engine, Faults, Setup};
-use bivouac_sim::trace::{Record, Trace};
+use bivouac_sim::trace::{Descriptions, Record, Trace};
 use bivouac_sim::{NodeId, Tick};
 use std::any::Any;
 use std::cell::RefCell;
@@ -116,10 +116,13 @@ impl RunBackend for ProgramRun {
 
     fn report(&self, scenario: &Scenario, _: &Judgement) -> ProtocolReport {
         let engine = self.engine();
-        let fields = &engine.trace().descriptions().fields;
-        let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
-        let mut output =
-            Output { message_fields_json: fields, ..self.shared.borrow().output.clone() };
+        let Descriptions { fields, truncated, .. } = engine.trace().descriptions();
+        let count = fields.count().min(REPORTED_MAX);
+        let mut output = Output {
+            message_fields_json: (0..count).map(|id| fields.at(id).into()).collect(),
+            fields_omitted_from: (count < fields.count()).then_some(count as u32).or(*truncated),
+            ..self.shared.borrow().output.clone()
+        };
         if self.judge.borrow().is_unfinished() {
             output.timeout_constants = scenario.config::<ProgramConfig>().timeout_constants();
         }

@@ -1,8 +1,8 @@
 //! Records the kind and the named fields of each message, for display. They do not affect the
 //! digest.
 
-use super::Trace;
 use super::columns::{Texts, append};
+use super::{Table, Trace, WHOLE_TABLE_BYTES_MAX};
 use crate::fields::{Fields, MessageKind};
 
 /// The memory budget for the fields of all messages, in bytes. Once it is used up, only the kind of
@@ -24,6 +24,8 @@ pub struct Descriptions {
     pub fields: Texts,
     /// The first message whose fields were not recorded because the memory budget was used up.
     pub truncated: Option<u32>,
+    /// In a whole table, the name of each message's kind if that did not fit into `kinds`.
+    further_kinds: Texts,
     cost: usize,
 }
 
@@ -31,7 +33,7 @@ impl Descriptions {
     /// The name of a message's kind; empty if it has none.
     pub fn kind(&self, message: usize) -> &str {
         let kind = self.kind.get(message).and_then(|&kind| self.kinds.get(usize::from(kind)));
-        kind.map_or("", |kind| &kind.name)
+        kind.map_or_else(|| self.further_kinds.at(message), |kind| &kind.name)
     }
 }
 
@@ -43,6 +45,7 @@ impl Trace {
 
     /// Records the kind and the fields of the next message, or replaces those of an earlier one.
     pub fn describe(&mut self, message: u32, kind: MessageKind, fields: impl FnOnce() -> Fields) {
+        let is_whole = self.whole_table == Some(Table::Fields);
         let descriptions = &mut self.descriptions;
         let index = descriptions
             .kinds
@@ -51,6 +54,8 @@ impl Trace {
             .unwrap_or(descriptions.kinds.len());
         if index == descriptions.kinds.len() && index < KINDS_MAX {
             descriptions.kinds.push(kind);
+        } else if index == KINDS_MAX && is_whole {
+            descriptions.further_kinds.set(message as usize, &kind.name);
         }
         match descriptions.kind.get_mut(message as usize) {
             Some(known) => *known = index as u8,
@@ -59,10 +64,14 @@ impl Trace {
         if descriptions.truncated.is_some_and(|first| message >= first) {
             return;
         }
-        let fields = fields();
+        let mut fields = fields();
+        if !is_whole {
+            fields.shorten();
+        }
         let json = fields.to_json();
         descriptions.cost += fields.cost.max(json.len());
-        if descriptions.cost > BYTES_MAX && message as usize >= descriptions.fields.count() {
+        let max = if is_whole { WHOLE_TABLE_BYTES_MAX } else { BYTES_MAX };
+        if descriptions.cost > max && message as usize >= descriptions.fields.count() {
             descriptions.truncated = Some(message);
         } else if !json.is_empty() || (message as usize) < descriptions.fields.count() {
             descriptions.fields.set(message as usize, &json);
