@@ -2,7 +2,7 @@
 // how many nodes are needed to tolerate a given number of faulty ones.
 
 import { t } from '../i18n/index.js';
-import { statedStrategy } from './settings.js';
+import { isFromChecker, statedStrategy } from './settings.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { ManyRuns } from '../store/algorithm-ui.js' */
@@ -45,9 +45,13 @@ export function manyRuns(parsed) {
       t: { values: [0, 1, 2], changes: { faulty: 'random', strategy } },
       ...Object.fromEntries(constants.map(([name, value]) => [name, constantAxis(value)])),
     },
-    // If the program implements a replicated log, the sweep must send it requests, or the log stays
-    // empty, and must set a deadline, or a late commit would not count as a violation.
-    settings: values.problem === 'log' ? { requests: 'on', deadline: values.deadline ?? '4s' } : {},
+    settings: {
+      // If the program implements a replicated log, the sweep must send it requests, or the log
+      // stays empty, and must set a deadline, or a late commit would not count as a violation.
+      ...(values.problem === 'log' && { requests: 'on', deadline: values.deadline ?? '4s' }),
+      // The checker ends a counterexample just after its violation, which is too soon for other runs.
+      ...(isFromChecker(parsed.scenario) && { until: null }),
+    },
     runs: 20,
   };
 }

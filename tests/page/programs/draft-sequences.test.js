@@ -42,7 +42,7 @@ async function visit(tab, link) {
   };
   const pool = {
     async request(request) {
-      const { grade, check } = request;
+      const { grade, check_series: check } = request;
       sent.search = grade?.program ?? (check ? programIn(check.text) : sent.search);
       if (grade) return { result: 'passed', points: 0 };
       const answer = call(request);

@@ -206,6 +206,15 @@ test('a program with an error gets no run, however it arrives, and keeps its set
   }
 });
 
+test('a program with an error does not run in a comparison', async () => {
+  const page = await visit(tabWith(createStorage()));
+  page.typeProgram('def start(');
+  await page.runProgram();
+  const compare = page.state().scenario;
+  await page.openRun(RUN, { compare });
+  assert.deepEqual([page.state().phase, page.state().comparison], ['ready', null]);
+});
+
 // Each file has what a version wrote into the browser's storage.
 for (const file of ['format-1', 'format-2', 'format-3', 'drafts-5.5.0'])
   test(`the stored drafts of ${file}.json open whole`, async () => {

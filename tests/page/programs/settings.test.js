@@ -230,6 +230,12 @@ test('"Many runs" tests a program for crashes against crashes', async () => {
   assert.equal(strategyIn(page), 'silent');
 });
 
+test('"Many runs" does not end its runs where a counterexample ends', async () => {
+  const page = await visit(cli('check', fileWith(BUGGY)).scenario);
+  assert.match(page.store.state().scenario, /until=/);
+  assert.doesNotMatch(sweepsOf(page).sweep.text, /until=/);
+});
+
 test('the choices of the checker stay with its counterexample, also in a fresh browser', async () => {
   const { scenario } = cli('check', fileWith(BUGGY));
   assert.match(scenario, /until=.*schedule=/);

@@ -117,7 +117,9 @@ export function createEditorCommands(store, client, { openRun, afterEdits, after
     if (earlier) {
       if (direction === 'undo' && isReplacement) drafts.removeCurrent();
       editorSync.show(earlier);
-      if (text.trim() && !isSameWork(earlier.base, base)) await openProgramDraft(earlier);
+      // If another program has run since, the stage no longer has this text's settings.
+      if (!earlier.isReplacement && !isSameWork(earlier.base, base))
+        await openProgramDraft(earlier);
       else if (earlier.id) editorSync.save();
     } else {
       drafts.select(null);

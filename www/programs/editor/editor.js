@@ -169,7 +169,7 @@ function replacesAll({ startState: { doc }, changes }) {
  * @param {HTMLElement} el
  * @param {object} options
  * @param {string} options.label
- * @param {() => Promise<void>} options.run
+ * @param {() => Promise<unknown>} options.run
  * @param {(text: string, kind: EditKind) => void} options.typed
  * @param {() => Promise<InputError | undefined>} options.lint returns the error that prevents the text
  *   from running, if any

@@ -111,9 +111,8 @@ function status(state) {
  * @param {Store} store
  * @param {ViewServices} services
  * @param {Programs} programs
- * @param {() => void} run
  */
-export function tools(store, services, programs, run) {
+export function tools(store, services, programs) {
   const state = store.state();
   const { isBusy } = state.check;
   /**
@@ -130,7 +129,7 @@ export function tools(store, services, programs, run) {
     ${currentAssignment(state) ? nothing : modelRow(state, programs.changeFaultModel)}
     <div class="buttons workbench-row">
       <button type="button" data-action="run-program"
-        @click=${run}>${icons.play}${t('editor-run')}</button>
+        @click=${programs.runProgram}>${icons.play}${t('editor-run')}</button>
       ${button('check', buttonText(state, 'check-start'), check, 'primary')}
       <div class="workbench-status">${progress(state.check)}
         <div class="check-result" role="status">${status(state)}</div></div></div></form>

@@ -60,11 +60,10 @@ function errorBoxes(store, editor) {
  * Says that the editor's text has not been run, or else offers a draft of the displayed program.
  * @param {State} state
  * @param {Programs} programs
- * @param {() => void} run
  */
-function draftNote(state, { showInEditor, findEdit }, run) {
+function draftNote(state, { showInEditor, findEdit, runProgram }) {
   if (hasUnrunEdit(state))
-    return html`<p class="small">${t('drafts-not-run')} ${linkButton('run-draft', t('editor-run'), run)}
+    return html`<p class="small">${t('drafts-not-run')} ${linkButton('run-draft', t('editor-run'), runProgram)}
       · ${linkButton('close-draft', t('drafts-not-run.original'), () => showInEditor())}</p>`;
   return (
     findEdit() &&
@@ -85,18 +84,12 @@ export const mount = defineView(({ store, update, signal }, services) => {
   let editorText = '';
   let marksKey = '';
 
-  async function run() {
-    await programs.runProgram();
-    marksKey = '';
-    update();
-  }
-
   /**
    * @param {string} text
    * @param {import('./editor.js').EditKind} kind
    */
   function typed(text, { replacesAll, direction }) {
-    editorText = text;
+    [editorText, marksKey] = [text, ''];
     if (replacesAll) programs.replaceProgram(text, direction);
     else programs.typeProgram(text);
   }
@@ -104,7 +97,12 @@ export const mount = defineView(({ store, update, signal }, services) => {
   async function loadEditor() {
     const module = await withRetry(() => import('./editor.js'));
     if (signal.aborted) return;
-    const options = { label: t('editor-editor'), run, typed, lint: programs.lintProgram };
+    const options = {
+      label: t('editor-editor'),
+      run: programs.runProgram,
+      typed,
+      lint: programs.lintProgram,
+    };
     editor = module.createEditor(container, options);
     update();
   }
@@ -169,9 +167,9 @@ export const mount = defineView(({ store, update, signal }, services) => {
         [editorText, marksKey] = [text, ''];
         editor.replace(text);
       }
-      return html`<div class="workbench">${tools(store, services, programs, run)}${container}
+      return html`<div class="workbench">${tools(store, services, programs)}${container}
         ${errorBoxes(store, editor)}
-        ${guard([state.program, state.scenario], () => draftNote(state, programs, run))}</div>
+        ${guard([state.program, state.scenario], () => draftNote(state, programs))}</div>
         <div class="workbench-more">
           ${assignment && assignmentCases(assignment, store, programs)}
           ${shownRun && [printedOutput(state, shownRun), call && variableList(call, shownRun)]}${reference}
