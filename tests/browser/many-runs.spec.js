@@ -63,7 +63,7 @@ test('embed.html draws the formula within its policy, and a bar opens a run @fir
   );
   await page.goto('./embed.html?view=many-runs#v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.4');
   await isIn(page, 'done');
-  await expect(page.locator('[data-line=formula]')).toHaveText('Eyal and Sirer’s formula');
+  await expect(page.locator('[data-line=formula]')).toHaveText(t('runs-formula-eyal-sirer'));
   await expect(radio(page, /power: 40\s%.* 48.4 according to the formula/)).toBeChecked();
   await page.locator('[data-choices=runs] input').first().click();
   await expect(page.locator('[data-choices=runs] input').first()).toBeChecked();

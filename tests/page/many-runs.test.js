@@ -299,7 +299,7 @@ test('no line passes through a point without a result or a formula', async () =>
 test('the legend says that Eyal and Sirer assume an endless chain', async () => {
   const plan = planOf('v=2&alg=lottery&n=3&t=1&strategy=selfish', { keys: ['power=0.4'] });
   const entries = legendEntries(plan, finishedCells(plan, await cellsOf(plan.sweep, 1)));
-  assert.ok(entries.some(({ text }) => text === t('runs-formula-eyal-sirer.assumption')));
+  assert.ok(entries.some(({ text }) => /endless chain/.test(text)));
 });
 
 test('a chart can show every measure that a run reports, and each has a name', async () => {

@@ -51,11 +51,11 @@ runs-formula-rosenfeld = Formel von Rosenfeld
         Vorsprung wie in diesen Läufen und genug Zeit aufzuholen.
 runs-nakamoto = Näherung von Nakamoto
     .according = laut Nakamotos Näherung
-runs-formula-eyal-sirer = Formel von Eyal und Sirer
+runs-formula-eyal-sirer = Formel von Eyal und Sirer für eine endlose Kette
     .note = Eyal und Sirer (2014), Gleichung 8, mit derselben Rechenleistung und demselben Verhalten
-        bei Gleichstand wie in diesen Läufen.
-    .assumption = Die Formel nimmt eine endlose Kette an. Diese Ketten sind endlich, deshalb kann sie
-        außerhalb der Intervalle liegen, vor allem bei einem starken Angreifer.
+        bei Gleichstand wie in diesen Läufen. Die Formel nimmt eine endlose Kette an, aber diese Läufe
+        enden. Bei vielen Läufen kann sie deshalb außerhalb des Konfidenzintervalls liegen, vor allem
+        bei einem starken Angreifer.
 runs-formula-power = sein Anteil an der Rechenleistung
     .note = Der Anteil eines ehrlichen Miners an den Blöcken entspricht seinem Anteil an der
         Rechenleistung.

@@ -5,7 +5,7 @@
 import { index } from 'd3-array';
 import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html, nothing } from 'lit';
-import { formatNumber, formatShortPercent, t, tIfDefined } from '../../i18n/index.js';
+import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
 import { paramType } from '../../trace/scenario.js';
 import { runCount } from '../../trace/run-count.js';
 import { lineSymbol, withLegend } from '../stage/legend.js';
@@ -386,7 +386,6 @@ export function legendEntries(plan, cells) {
     error: signs.includes('!') && t('runs-legend.error'),
     bound: bound && t('runs-legend.bound', { bound }),
     formula: !isHeatMap && formula && t(`runs-formula-${formula.name}`),
-    assumption: formula && tIfDefined(`runs-formula-${formula.name}.assumption`),
     nakamoto: cells.some(({ runs }) => nakamotoOf(runs) !== null) && t('runs-nakamoto'),
     baseline: baseline?.label,
   };
