@@ -476,7 +476,7 @@ test('every number, time and choice that has an effect is an axis, and has point
 test('an axis says which value is wrong, or that its setting has no effect', () => {
   const problems = (...keys) =>
     planOf('v=2&alg=neighbours&n=9', { keys }).axes.map(({ problem }) => problem);
-  assert.match(problems('loss=0,2,0.5')[0], /^The value 2 cannot be used\. loss/);
+  assert.match(problems('loss=0.1,2,0.5')[0], /^The value 2 cannot be used\. loss/);
   assert.match(problems('tie=own,coin')[0], /^The value coin .*first, own/);
   assert.match(problems('p=0.1..0.5:0.1')[0], /no effect without .*graph=random/);
   assert.match(problems('nosie=0,0.1')[0], /Did you mean noise/);

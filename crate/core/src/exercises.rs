@@ -184,7 +184,11 @@ impl ExerciseJob {
             let text = self.scenario_with(|i| if i == range { index } else { 0 }).to_string();
             let errors = Scenario::parse(self.registry, &text).err()?;
             let is_impossible = |error: &InputError| {
-                error.reason == Reason::Unknown || matches!(error.allowed, Allowed::Type(_))
+                error.reason == Reason::Unknown
+                    || matches!(
+                        error.allowed,
+                        Allowed::Type(_) | Allowed::Notation { .. } | Allowed::Percentage { .. }
+                    )
             };
             errors.into_iter().find(is_impossible)
         };

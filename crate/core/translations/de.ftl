@@ -20,6 +20,8 @@ core-errors =
         Bivouac simuliert { $allowed }.
     .probably_too_many_messages = In diesem Lauf würden voraussichtlich etwa { $got } Nachrichten
         gesendet, aber Bivouac startet nur Läufe mit schätzungsweise { $allowed }.
+    .too_many_edges = Dieser Graph hätte etwa { $got } Kanten, eine Abstimmung erlaubt aber
+        { $allowed }.
     .program_error = { $key ->
             [properties] Eigenschaften
            *[py] Programm
@@ -34,12 +36,14 @@ core-notices =
             [shares] {" "}Jeder Wert braucht eine eigene Zahl, etwa 0.7,0.3.
            *[power] {""}
         }
+    .DECIMAL_POINT = { $key }: Der Punkt in „{ $got }“ wird als Dezimalpunkt gelesen. Wenn du
+        { $meant } meinst, lass ihn weg.
     .SHARES_LIKE_COUNTS = shares: „{ $got }“ legt Wahrscheinlichkeiten fest, die Anzahlen schwanken
         also von Lauf zu Lauf. Für genau diese Anzahlen schreibe counts={ $got }.
     .E_CUT = Die Prüfsumme dieses Links stimmt nicht. Vermutlich wurde er abgeschnitten oder
         verändert.
-    .REPAIRED = Ein anderes Programm hatte in diesem Link Zeichen eingefügt oder geändert. Bivouac
-        hat den Link repariert.
+    .REPAIRED = Bivouac hat in diesem Szenario störende Zeichen korrigiert. Mail- und Chatprogramme
+        fügen sie manchmal in Links ein.
     .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } voneinander getrennte Gruppen und
         einigen sich deshalb vielleicht nicht.{ $key ->
             [edges] {""}
@@ -205,6 +209,11 @@ core-allowed =
     .counts = eine Zahl von 0 bis { $total } oder { $count } Zahlen mit der Summe { $total }
     .page_nodes = auf dieser Seite höchstens { $max } Knoten. Die Kommandozeile und Python können eine Abstimmung unter mehr Knoten berechnen
     .huge_vote = diese Einstellung nur mit höchstens { $max } Knoten
+    .huge_graph = höchstens { $max }. { $graph ->
+            [complete] Verwende weniger Knoten, oder setze sample und mache keinen Knoten fehlerhaft,
+                damit die Kanten nicht gespeichert werden müssen
+           *[other] Verwende weniger Knoten oder weniger Nachbarn pro Knoten
+        }
     .even_up_to = eine gerade Zahl von 0 bis { $max }
     .choice = einen dieser Werte: { $values }
     .one_of = einen dieser Werte: { $values }
@@ -301,6 +310,14 @@ core-allowed =
     .axis = einen Bereich (n=4..16), einen Bereich mit Schrittweite (loss=0..0.5:0.1 oder
         delay=10ms..1s:10ms), eine Liste (n=4,7,10), Listen in Klammern (faulty=[0,1],[5,6])
         oder n-t=9-3,4-2 für Einstellungen, die gemeinsam variieren
+    .stepped_range = einen aufsteigenden Bereich mit Schrittweite, etwa 0..0.3:0.1 oder 10ms..1s:10ms, und
+        höchstens sechs Nachkommastellen. Nur bei ganzen Zahlen darf die Schrittweite fehlen
+    .one_number_or_two = ein Leerzeichen nach jedem Komma, das Werte trennt. Falls „{ $got }“ eine
+        einzige Zahl ist, schreibe sie ohne Komma: { $meant }
+    .counts_or_shares = entweder Anzahlen von Knoten oder Anteile. 1 bedeutet einen Knoten, für alle
+        Knoten schreibst du 1.0 oder 100%
+    .notation = einen Punkt vor den Nachkommastellen und kein Tausendertrennzeichen: { $meant }
+    .percentage = einen Anteil wie 0.05, oder schreibe { $number }%, wenn du Prozent meinst
     .program = ein Programm mit höchstens { $max } Zeichen, ohne Steuerzeichen
     .program_error = Zeile { $line }, Spalte { $column }: { $problem }
     .expected = SyntaxError: Hier muss „{ $wanted }“ stehen, nicht „{ $found }“

@@ -66,7 +66,7 @@ use crate::cost::Cost;
 use crate::monitor::PropertyInfo;
 use crate::run_result::RunResult;
 use bivouac_scenario::params::Param;
-use bivouac_scenario::{Allowed, ParamReader, ValueName};
+use bivouac_scenario::{Allowed, InputError, ParamReader, ValueName};
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Value};
@@ -176,8 +176,12 @@ pub trait Protocol: Sync {
 
     /// Whether the run is refused if it sends too many messages. That need not be so if both
     /// shortcuts compute it, and their work does not grow with the messages.
-    fn has_message_limit(&self, _scenario: &Scenario) -> bool {
-        true
+    ///
+    /// # Errors
+    ///
+    /// If the run is too large for the shortcuts too, which have a limit of their own.
+    fn has_message_limit(&self, _scenario: &Scenario) -> Result<bool, InputError> {
+        Ok(true)
     }
 
     /// Computes the result of a run without the engine, as a shortcut for sweeps. It must equal the

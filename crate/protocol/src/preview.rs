@@ -192,7 +192,7 @@ fn preview_cost(scenario: &Scenario) -> CostPreview {
     let cost = Cost::of(scenario);
     let suggestion =
         |(key, value, messages)| Nearest { key, value, messages: count_text(messages) };
-    let has_limit = scenario.protocol.has_message_limit(scenario);
+    let has_limit = scenario.protocol.has_message_limit(scenario) != Ok(false);
     let cheaper = if has_limit { cost.cheaper_settings(scenario) } else { Vec::new() };
     CostPreview {
         messages: count_text(cost.messages),

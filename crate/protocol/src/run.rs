@@ -145,7 +145,10 @@ impl Run {
 /// Returns an error if the scenario would send too many messages to run, with suggestions for
 /// smaller settings.
 pub fn too_many_messages_error(scenario: &Scenario, record: Record) -> Option<InputError> {
-    scenario.protocol.has_message_limit(scenario).then(|| too_large_for_engine(scenario, record))?
+    match scenario.protocol.has_message_limit(scenario) {
+        Ok(has_limit) => has_limit.then(|| too_large_for_engine(scenario, record))?,
+        Err(error) => Some(error),
+    }
 }
 
 /// Like [`too_many_messages_error`], for a run that must not take a shortcut.

@@ -40,6 +40,13 @@ pub enum Allowed {
         /// The largest such number of nodes.
         max: u32,
     },
+    /// A graph with at most `max` edges.
+    HugeGraph {
+        /// The largest number of edges.
+        max: u32,
+        /// `complete` if the graph would need no edges with the key `sample`, and otherwise `other`.
+        graph: &'static str,
+    },
     /// A torus only if the nodes fill a grid of at least three rows.
     Torus {
         /// The closest sizes that do, such as `n=12`.
@@ -276,6 +283,27 @@ pub enum Allowed {
     },
     /// A valid sweep axis: a key with the list or range of values over which it varies.
     Axis,
+    /// A rising range with a step, of numbers with at most six decimal places.
+    SteppedRange,
+    /// Two neighbouring values of an axis must be written as one number, or be set apart by a space.
+    OneNumberOrTwo {
+        /// The two values with their comma, such as `1,500`.
+        got: String,
+        /// What they may mean as one number.
+        meant: Vec<String>,
+    },
+    /// An axis may have either numbers of nodes or shares of them, because `1` could be both.
+    CountsOrShares,
+    /// The same number with a decimal point, and without separators between its digits.
+    Notation {
+        /// What the number may mean.
+        meant: Vec<String>,
+    },
+    /// The same number with a per cent sign, because it is too large for a fraction.
+    Percentage {
+        /// The number, without the sign.
+        number: String,
+    },
     /// Any value of the parameter's type.
     #[serde(untagged)]
     Type(ParamType),

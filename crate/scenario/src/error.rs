@@ -55,6 +55,8 @@ pub enum Reason {
     TooManyMessages,
     /// The number of messages is random, and its estimate is too high for the run to start.
     ProbablyTooManyMessages,
+    /// The scenario is valid, but its graph would need too much memory.
+    TooManyEdges,
 }
 
 impl Reason {
@@ -72,7 +74,7 @@ impl Reason {
             Self::Newer => "E_NEWER",
             Self::Damaged => "E_ZIP",
             Self::ProgramError => "E_PROGRAM",
-            Self::TooManyMessages | Self::ProbablyTooManyMessages => "E_COST",
+            Self::TooManyMessages | Self::ProbablyTooManyMessages | Self::TooManyEdges => "E_COST",
         }
     }
 }
@@ -159,6 +161,15 @@ pub enum Notice {
         /// The share that was probably meant, such as `0.4`.
         meant: String,
     },
+    /// A number such as `2.500` may have a point between its thousands. It is still read as a decimal.
+    DecimalPoint {
+        /// The key of the number.
+        key: &'static str,
+        /// The number as the user wrote it.
+        got: String,
+        /// The whole number that may have been meant, such as `2500`.
+        meant: String,
+    },
     /// The key `shares` has whole numbers that add up to n. They look like counts, but are weights.
     SharesLikeCounts {
         /// The list, such as `280,270`.
@@ -167,7 +178,7 @@ pub enum Notice {
     /// The link's checksum does not match its content, so the link was truncated or edited.
     #[serde(rename = "E_CUT")]
     Cut,
-    /// The link was damaged by another program, and has been repaired.
+    /// The text had stray characters, as mail and chat programs add them, and has been repaired.
     Repaired,
     /// Some honest nodes cannot reach each other, so they may decide differently.
     Groups {

@@ -1,7 +1,7 @@
 //! Links to the page, which hold a scenario together with the parameters of the page.
 
 use crate::pairs::Pairs;
-use crate::text::unescape;
+use crate::text::{unescape, without_inner_damage};
 
 /// The keys of a link that configure the page and are not part of the scenario. The type check of
 /// the page fails if its copy in `www/platform/link.js` differs.
@@ -56,7 +56,11 @@ impl Link {
             None => ("", link),
         };
         let query = address.split_once('?').map_or("", |(_, query)| query);
-        let parts = [fragment, &scenario_in_query(query), query].map(Self::split);
+        // The scenario is repaired later, and only if it has errors, because a program may need any character.
+        let parts = [fragment, &scenario_in_query(query), query].map(|text| Self {
+            text: Self::split(text).text,
+            page: Self::split(&without_inner_damage(text)).page,
+        });
         let [fragment, in_query, query] = parts;
         let text = if fragment.text.is_empty() { in_query.text } else { fragment.text };
         Self { text, page: fragment.page.with_defaults(in_query.page).with_defaults(query.page) }

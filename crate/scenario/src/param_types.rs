@@ -6,11 +6,12 @@ use crate::error::GOT_MAX;
 use crate::error::{InputError, Reason};
 use crate::python::Python;
 use crate::text::{escape, escape_item, escape_schedule, unescape, with_safe_end};
-use crate::units::{millionths_text, parse_duration, parse_millionths, time_text};
+use crate::units::{millionths_text, other_readings, parse_duration, parse_millionths, time_text};
 use crate::{Alphabet, labels};
 use bivouac_sim::{MILLION, NodeId, Tick, VALUES_MAX, Value};
 use serde::Serialize;
 use std::ops::RangeInclusive;
+use std::slice;
 
 /// The keyword that lets the seed choose a count or ids, as in `t=random`.
 pub(crate) const RANDOM_KEYWORD: &str = "random";
@@ -182,8 +183,8 @@ impl ParamType {
         let pieces: Option<Vec<String>> = match self {
             Self::Labels { .. } => raw.split(',').map(unescape).collect(),
             // Users write `5%` without escaping the `%`, so fall back to the raw text.
-            Self::Share { .. } | Self::Count { .. } | Self::Weights => {
-                Some(vec![unescape(raw).unwrap_or_else(|| raw.into())])
+            _ if self.is_number() || *self == Self::Weights => {
+                Some(vec![unescape(raw).as_deref().unwrap_or(raw).trim().into()])
             }
             _ => unescape(raw).map(|piece| vec![piece]),
         };
@@ -205,6 +206,20 @@ impl ParamType {
                 self.allowed_values(&got),
             )
         })
+    }
+
+    /// Whether a value of this type is a single number, which may have a unit.
+    pub(crate) fn is_number(&self) -> bool {
+        matches!(
+            self,
+            Self::Int { .. } | Self::Time { .. } | Self::Share { .. } | Self::Count { .. }
+        )
+    }
+
+    /// The valid numbers that `text` stands for if it has grouped digits or a decimal comma.
+    pub(crate) fn valid_readings(&self, text: &str) -> Vec<String> {
+        let is_valid = |text: &String| self.parse_pieces(slice::from_ref(text), None).is_some();
+        other_readings(text).into_iter().filter(|it| self.is_number() && is_valid(it)).collect()
     }
 
     /// If `list` is too long to quote in an error message, finds the first invalid entry to quote
@@ -296,9 +311,15 @@ impl ParamType {
 
     /// Describes the valid values of this type, for an error about the input `raw`.
     pub fn allowed_values(&self, raw: &str) -> Allowed {
+        let meant = self.valid_readings(raw);
+        let percentage = [format!("{raw}%")];
         match self {
             Self::Choice { values } | Self::ChoiceOrValue { values } => {
                 Allowed::one_of(values, raw)
+            }
+            _ if !meant.is_empty() => Allowed::Notation { meant },
+            Self::Share { .. } if self.parse_pieces(&percentage, None).is_some() => {
+                Allowed::Percentage { number: raw.into() }
             }
             _ => Allowed::Type(*self),
         }

@@ -181,9 +181,8 @@ const LINK_DAMAGE: [(&str, &str); 13] = [
     ("%C2%AD", ""),
 ];
 
-/// Undoes the damage that chat and mail programs do to links. Returns `None` if nothing was
-/// changed.
-pub fn repair_link(text: &str) -> Option<String> {
+/// Undoes the damage that chat and mail programs do inside a link.
+pub(crate) fn without_inner_damage(text: &str) -> String {
     let mut plain: String = text.lines().map(str::trim).collect();
     for (damaged, original) in LINK_DAMAGE {
         plain = plain.replace(damaged, original);
@@ -194,6 +193,12 @@ pub fn repair_link(text: &str) -> Option<String> {
             plain = plain.replace(escaped, original).replace(&escaped.to_lowercase(), original);
         }
     }
+    plain
+}
+
+/// Undoes all damage that chat and mail programs do to links. Returns `None` if nothing was changed.
+pub fn repair_link(text: &str) -> Option<String> {
+    let plain = without_inner_damage(text);
     let mut trimmed = plain.as_str();
     // Strip only unbalanced `)`, because a schedule entry may legitimately end with one.
     let mut unmatched = trimmed.matches(')').count().saturating_sub(trimmed.matches('(').count());

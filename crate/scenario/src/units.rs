@@ -45,6 +45,34 @@ pub fn millionths_text(millionths: u64) -> String {
     format_decimal(millionths, MILLION)
 }
 
+/// Lists what a number may mean if it has grouped digits or a decimal comma, in the notation of
+/// scenarios. For example, `1,500 ms` may be `1500ms` or `1.5ms`.
+pub fn other_readings(text: &str) -> Vec<String> {
+    let amount = text.trim_end_matches(|it: char| !it.is_ascii_digit());
+    let unit = text[amount.len()..].trim();
+    let separators = ['.', ',', '\'', '’', '_', ' ', '\u{a0}', '\u{202f}'];
+    let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
+    // The digits of a whole number, if one kind of separator groups them in threes.
+    let ungrouped = |text: &str| {
+        let separator = text.chars().find(|it| separators.contains(it))?;
+        let (first, rest) = text.split_once(separator)?;
+        let is_first = is_digits(first) && first.len() <= 3 && !first.starts_with('0');
+        let is_grouped = rest.split(separator).all(|it| is_digits(it) && it.len() == 3);
+        (is_first && is_grouped).then(|| text.replace(separator, ""))
+    };
+    let decimal = |separator: char| {
+        let (whole, decimals) = amount.split_once(separator).filter(|it| is_digits(it.1))?;
+        let is_plain = separator == ',' && is_digits(whole);
+        let whole = if is_plain { whole.into() } else { ungrouped(whole)? };
+        Some(format!("{whole}.{:0<1}", decimals.trim_end_matches('0')))
+    };
+    [ungrouped(amount), decimal(','), decimal('.')]
+        .into_iter()
+        .flatten()
+        .map(|it| it + unit)
+        .collect()
+}
+
 /// Parses the decimal number `text` and multiplies it by `factor`. Returns `None` unless the
 /// product is an exact integer.
 fn parse_scaled(text: &str, factor: u64) -> Option<u64> {

@@ -1,6 +1,7 @@
 //! The syntax of a sweep's axes, as in `--vary n=4..16`: ranges, lists and keys that vary together.
 
 use crate::grid::{CELL_LIMIT, CELLS_MAX};
+use crate::misread_numbers;
 use bivouac_protocol::Registry;
 use bivouac_protocol::rewriting::is_constant;
 use bivouac_scenario::units::{millionths_text, parse_duration, parse_millionths, time_text};
@@ -21,7 +22,7 @@ impl Axis {
     ///
     /// # Errors
     ///
-    /// If the text is malformed, or its range is too long.
+    /// If the text is malformed or ambiguous, or its range is too long.
     pub fn read(registry: &Registry, text: &str) -> Result<Self, InputError> {
         let invalid = || InputError::bad_value("vary", text, Allowed::Axis);
         let (keys, values) = text.split_once('=').ok_or_else(invalid)?;
@@ -41,10 +42,25 @@ impl Axis {
         let counts_nodes =
             params.any(|it| it.key == keys[0] && matches!(it.kind, ParamType::Count { .. }));
         let decimals = if counts_nodes { SHARES_OF_NODES } else { DECIMALS };
+        let refused = |allowed| InputError::bad_value("vary", text, allowed);
         let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
-            Some((low, rest)) => expand_range(low, rest, decimals)
-                .map_err(|allowed| InputError::bad_value("vary", text, allowed))?,
-            None => split_outside_brackets(values, ',').ok_or_else(invalid)?,
+            Some((low, rest)) => {
+                let (high, step) = rest.split_once(':').unwrap_or((rest, "1"));
+                let parts = [low, high, step].map(str::trim);
+                misread_numbers::in_range(registry, &keys[0], parts).map_err(refused)?;
+                expand_range(parts, rest.contains(':'), decimals).map_err(refused)?
+            }
+            None => {
+                let items = split_outside_brackets(values, ',').ok_or_else(invalid)?;
+                if let [key] = &keys[..] {
+                    misread_numbers::in_list(registry, key, &items).map_err(refused)?;
+                }
+                let has_one = items.iter().any(|item| item.trim() == "1");
+                if counts_nodes && keys.len() == 1 && has_one && values.contains('.') {
+                    return Err(refused(Allowed::CountsOrShares));
+                }
+                items
+            }
         };
         let value = |text: &String| {
             let list = text.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']'));
@@ -111,13 +127,15 @@ const PERCENTAGES: Notation = (
 const TIMES: Notation =
     (|text| if text == "0" { Some(0) } else { parse_duration(text) }, time_text);
 
-/// Lists the values from `low` up to the end in `rest`, which is `high` or `high:step`. The end is
-/// included if a step hits it. Only integers may omit the step.
-fn expand_range(low: &str, rest: &str, decimals: Notation) -> Result<Vec<String>, Allowed> {
-    let (high, step) = rest.split_once(':').unwrap_or((rest, "1"));
-    let parts = [low, high, step].map(str::trim);
+/// Lists the values of a range, whose `parts` are its start, its end and its step. The end is included
+/// if a step hits it. Only integers may omit the step.
+fn expand_range(
+    parts: [&str; 3],
+    has_step: bool,
+    decimals: Notation,
+) -> Result<Vec<String>, Allowed> {
     let notations: &[Notation] = match parts {
-        _ if !rest.contains(':') => &[INTEGERS],
+        _ if !has_step => &[INTEGERS],
         _ if parts.iter().all(|part| *part == "0" || part.ends_with('%')) => &[PERCENTAGES],
         _ => &[INTEGERS, decimals, TIMES],
     };
@@ -125,9 +143,9 @@ fn expand_range(low: &str, rest: &str, decimals: Notation) -> Result<Vec<String>
         let [low, high, step] = parts.map(read);
         Some((low?, high?, step?, write))
     };
-    let (low, high, step, write) = notations.iter().find_map(read).ok_or(Allowed::Axis)?;
+    let (low, high, step, write) = notations.iter().find_map(read).ok_or(Allowed::SteppedRange)?;
     match high.checked_sub(low).and_then(|length| length.checked_div(step)) {
-        None => Err(Allowed::Axis),
+        None => Err(Allowed::SteppedRange),
         Some(steps) if steps >= CELLS_MAX as u64 => Err(CELL_LIMIT),
         Some(steps) => Ok((0..=steps).map(|index| write(low + index * step)).collect()),
     }

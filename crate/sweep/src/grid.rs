@@ -362,7 +362,7 @@ mod tests {
         let mut invalid = 0;
         for (text, axes) in [
             ("v=2&alg=om&n=4&t=1&seed=9", vec!["n=2..9", "t=0..5"]),
-            ("v=2&alg=om&n=4&seed=9&title=two&t=1", vec!["seed=1,02,7,x", "strategy=flip,nothing"]),
+            ("v=2&alg=om&n=4&seed=9&title=two&t=1", vec!["seed=1,-2,7,x", "strategy=flip,nothing"]),
             ("seed=5&v=2&alg=om&n=4", vec!["t=0..2"]),
             ("v=2&alg=om&n=4&seed=3&seed=4", vec!["t=0..2"]),
             (checked.as_str(), vec!["n=4..6"]),

@@ -9,6 +9,7 @@ mod axis;
 mod chart;
 mod columns;
 mod grid;
+mod misread_numbers;
 mod quantity;
 mod sample;
 mod sums;

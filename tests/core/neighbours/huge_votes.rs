@@ -37,10 +37,8 @@ fn a_huge_vote_refuses_what_only_the_engine_can_do() {
         let errors = Scenario::parse(&REGISTRY, &text(10_001)).expect_err(setting);
         assert!(setting.starts_with(&errors[0].key), "{errors:?}");
     }
-    for words in [["run", "graph=complete"], ["run", "graph=random"], ["check", "t=1"]] {
-        let answer = command::call(&[words[0], "neighbours", "n=1000000", words[1]], "");
-        assert!(answer.code != 0 && answer.err.contains("messages"), "{words:?}: {}", answer.err);
-    }
+    let answer = command::call(&["check", "neighbours", "n=1000000", "t=1"], "");
+    assert!(answer.code != 0 && answer.err.contains("messages"), "{}", answer.err);
 }
 
 /// Each round of 3-majority turns a share p of A into 3p² − 2p³, so 60 % become all of 70,000 nodes
@@ -65,5 +63,20 @@ fn a_huge_random_graph_has_binomial_degrees_at_both_ends() {
         let mean = degrees().sum::<f64>() / 1e4;
         let variance = degrees().map(|degree| (degree - mean).powi(2)).sum::<f64>() / 1e4;
         assert!((mean - 10.0).abs() < 0.2 && (variance - 10.0).abs() < 0.7, "{mean}, {variance}");
+    }
+}
+
+#[test]
+fn a_graph_with_too_many_edges_is_refused_with_a_remedy_that_works() {
+    for (graph, remedy, fix) in [
+        ("graph=small_world&degree=34", "fewer neighbours", "graph=small_world&degree=32"),
+        ("graph=random", "fewer neighbours", "graph=random&p=0.00001"),
+        ("graph=complete", "set sample", "graph=complete&sample=3"),
+    ] {
+        let message =
+            command::error_of(&format!("alg=neighbours&n=1000000&{graph}"))["message"].to_string();
+        assert!(message.contains("edges") && message.contains(remedy), "{message}");
+        let fixed = format!("alg=neighbours&n=1000000&{fix}");
+        assert_eq!(bivouac::preview(&REGISTRY, &fixed, bivouac::Source::File).errors, []);
     }
 }

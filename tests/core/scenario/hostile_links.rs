@@ -182,3 +182,14 @@ fn a_repair_keeps_the_backslashes_of_a_program() {
         |text: &str| preview(&REGISTRY, text, Source::Link).parsed.expect("a scenario").scenario;
     assert_eq!(scenario(&text.replace('_', "%5C_")), scenario(text));
 }
+
+#[test]
+fn a_damaged_link_keeps_the_parameters_of_the_page() {
+    let link = "v=2&alg=om&n=4&view=many-runs&against=t=0..1";
+    for damaged in
+        [link.replace('&', "&amp;"), link.replace('-', "\\-"), link.replace('a', "a\u{200b}")]
+    {
+        let page = bivouac::scenario::Link::read(&format!("https://host.example/#{damaged}")).page;
+        assert_eq!(page.to_string(), "view=many-runs&against=t=0..1", "{damaged}");
+    }
+}

@@ -6,3 +6,4 @@ mod hostile_links;
 mod round_trips;
 mod stored_links;
 mod syntax;
+mod typed_numbers;

@@ -8,6 +8,7 @@ use bivouac_scenario::params::groups::{UNTIL, strategy_param};
 use bivouac_scenario::params::{
     DURATION, Needs, POSITIVE_COUNT, Param, SHARE, choice, choice_names, param,
 };
+use bivouac_scenario::units::millionths_text;
 use bivouac_scenario::{Allowed, P2PSIMPY, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::schedule::{self, Action, ScheduleEntry};
 use bivouac_sim::{MILLION, NodeId, Tick};
@@ -264,6 +265,10 @@ fn read_power(reader: &mut ParamReader, &Members { n, faulty, .. }: &Members) ->
         }
         [..=MILLION] if t == 0 && n > 1 => {
             reader.only_with("power", &["t".into(), "faulty".into()]);
+            vec![1; n as usize]
+        }
+        [number] if n > 1 && (MILLION + 1..=100 * MILLION).contains(&number) => {
+            reader.reject_value("power", Allowed::Percentage { number: millionths_text(number) });
             vec![1; n as usize]
         }
         _ => reader.read_weights("power", n),

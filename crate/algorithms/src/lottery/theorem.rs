@@ -51,7 +51,8 @@ fn theorem_conditions(scenario: &Scenario) -> Vec<Condition> {
 fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
     let lottery: &LotteryConfig = scenario.config();
     if lottery.mining == DrawMode::Manual {
-        return vec![Extension::new(LotteryAssumption::RandomWinners)];
+        // Without a block time, no block is late, so the faults of the network are listed instead.
+        return faults.list_broken_assumptions(&[(LotteryAssumption::RandomWinners, false)]);
     }
     let is_attacker = |node: NodeId| faults.byzantine[node as usize];
     let miners =

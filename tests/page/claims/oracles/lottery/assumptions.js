@@ -1,6 +1,6 @@
 // The assumptions of a lottery about computing power, forks and the spread of blocks. A run with a
 // violation states one if and only if it had broken it by then. If the user chooses all winners,
-// there is neither power nor a block time, so only the last assumption applies.
+// there is neither power nor a block time, so only the last assumption and those about the network apply.
 
 import { ticksIn } from '../../record.js';
 import { assumptionOracles } from '../shared/story.js';
@@ -52,7 +52,7 @@ function hasLateBlock(run) {
   });
 }
 
-export const oracles = assumptionOracles(['lottery'], {
+export const oracles = assumptionOracles(['lottery', 'manual'], {
   'Honest miners must have more than half of the hash power.': lacksMajority,
   'Forks must be rare, which requires one winner at a time and an average time between blocks of at least ten times the message delay.':
     hasFrequentForks,

@@ -97,6 +97,9 @@ export function untilViolation(run) {
   return { ...run, end, all, everChosen, faulty, correct };
 }
 
+/** A lottery whose winners are all chosen has assumptions of its own. */
+const modelOf = ({ algorithm, settings }) => (settings.draw === 'manual' ? 'manual' : algorithm);
+
 /**
  * A run with a violation states these assumptions if and only if it had broken them by then.
  * @param {string[]} algorithms that have a theorem
@@ -104,10 +107,10 @@ export function untilViolation(run) {
  */
 export const assumptionOracles = (algorithms, assumptions) => [
   ...Object.entries(assumptions).map(([text, isUnmet]) =>
-    sentence(text, ({ run }) => algorithms.includes(run.algorithm) && isUnmet(untilViolation(run))),
+    sentence(text, ({ run }) => algorithms.includes(modelOf(run)) && isUnmet(untilViolation(run))),
   ),
   fact(`a violation lists the unmet assumptions of ${algorithms}`, ({ story }, run, expect) => {
-    if (!algorithms.includes(run.algorithm) || run.report.violations.length === 0) return;
+    if (!algorithms.includes(modelOf(run)) || run.report.violations.length === 0) return;
     for (const [text, isUnmet] of Object.entries(assumptions))
       expect(
         story[story.length - 1].text.includes(text),
@@ -223,7 +226,7 @@ export const oracles = [
   ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
   ...labels('This run breaks [one|several] of the algorithm’s assumptions:'),
-  ...assumptionOracles(['om', 'om-all', 'sm', 'ben-or'], NETWORK_ASSUMPTIONS),
+  ...assumptionOracles(['om', 'om-all', 'sm', 'ben-or', 'manual'], NETWORK_ASSUMPTIONS),
 
   fact('a headline is one sentence of at most 100 characters', ({ passages }, _, expect) => {
     for (const { view, text: inTerms, shownText: text = inTerms } of passages) {
