@@ -182,7 +182,7 @@ test('100 miners can be typed, and a number out of range gets a notice', async (
   await miners.fill('1');
   await miners.press('Enter');
   await expect(page.locator('.notice')).toContainText(
-    'was set to 2, because 1 is out of range. The range here is 2 to 100.',
+    '1 is out of range, so 2 was used instead. The range here is 2 to 100.',
   );
 });
 

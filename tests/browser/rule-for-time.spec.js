@@ -92,7 +92,7 @@ for (const [name, { text, node, tick }] of sampleOf(Object.entries(RUNS), { quic
     }
     /** @param {Locator} button */
     async function press(button) {
-      const field = button.locator('xpath=preceding-sibling::input[not(@type="number")]');
+      const field = button.locator('xpath=preceding-sibling::input[not(@inputmode)]');
       if (await field.count()) await field.fill('1');
       const picksNodes = await button.evaluate((el) => el.hasAttribute('data-action'));
       await button.click();

@@ -174,10 +174,10 @@ function isScrollable(target) {
 }
 
 /** Text fields, open lists and dialogs. `:is` lets a browser skip `:open` if it lacks that. */
-const KEY_CONSUMER_SELECTOR = `input:not([type=range], [type=checkbox], [type=radio], [type=number]),
+const KEY_CONSUMER_SELECTOR = `input:not([type=range], [type=checkbox], [type=radio], [role=spinbutton]),
   textarea, [contenteditable=true], :is(select:open), dialog[open]`;
 /** The other elements that keep ← and → even on a slide. */
-const ARROW_CONSUMER_SELECTOR = '[type=number], [type=range], [role=slider], [role=tablist]';
+const ARROW_CONSUMER_SELECTOR = '[role=spinbutton], [type=range], [role=slider], [role=tablist]';
 
 /** Whether the page is on a slide, or fills the screen. */
 const isPresenting = () =>

@@ -1,9 +1,9 @@
 // Reads the attributes and the content of a lesson's directives.
 
 import { t } from '../i18n/index.js';
+import { readingsOf } from '../i18n/numbers.js';
 import { sourceLine } from '../markdown/parse.js';
 import { parseTime } from '../trace/time.js';
-import { readingsOf } from './numbers.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */

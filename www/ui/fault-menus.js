@@ -6,7 +6,8 @@ import { range, sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { unappliedFaultText } from '../i18n/core-texts.js';
-import { capitalize, t, tFor } from '../i18n/index.js';
+import { capitalize, formatNumber, t, tFor } from '../i18n/index.js';
+import { readNumber } from '../i18n/numbers.js';
 import {
   addFault,
   isInTransit,
@@ -387,6 +388,20 @@ function alterForm(menu, message) {
   }));
 }
 
+/** The delays that can be typed, in ms. */
+const DELAYS = { min: 0.001, max: 1e9 };
+
+/**
+ * @param {string} text
+ * @returns {number | string} the delay in ms, or what is wrong with the text
+ */
+function readDelay(text) {
+  const ms = readNumber(text, 'decimal');
+  return typeof ms === 'number' && (ms < DELAYS.min || ms > DELAYS.max)
+    ? t('control-range', DELAYS)
+    : ms;
+}
+
 /**
  * @param {Menu} menu
  * @param {number} message
@@ -400,10 +415,20 @@ function messageActions(menu, message) {
    * @param {string} ms
    * @returns {Fault}
    */
-  const delayBy = (ms) => ({ kind: 'delay', message, value: tickOf({ ms: Number(ms) }) });
+  const delayBy = (ms) => ({
+    kind: 'delay',
+    message,
+    value: tickOf({ ms: Number(readDelay(ms)) }),
+  });
   const latency = Math.max(1, arrived[message] - sentAt);
-  const field = html`<input id="delay-value" name="value" class="field" type="number" inputmode="decimal" required
-      min="0.001" max="1000000000" step="0.001" .value=${typedValues.get('delay') ?? String(latency / MS)}>
+  const usual = formatNumber(latency / MS, { useGrouping: false });
+  /** @param {{ target: HTMLInputElement }} event */
+  function validate({ target }) {
+    const ms = readDelay(target.value);
+    target.setCustomValidity(typeof ms === 'string' ? ms : '');
+  }
+  const field = html`<input id="delay-value" name="value" class="field" inputmode="decimal" required
+      .value=${typedValues.get('delay') ?? usual} @input=${validate}>
     <span class="quiet">ms</span>`;
   return html`<div class="buttons">
       ${faultButton(menu, { kind: 'duplicate', message, value: latency })}</div>

@@ -5,15 +5,16 @@ import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
+import { errorText } from '../i18n/core-texts.js';
 import { t } from '../i18n/index.js';
 import { outdatedEditAction } from '../store/commands/edits.js';
 import { nextSeedChanges, visibleControls } from '../store/controls.js';
 import { findExample, EXAMPLES } from '../store/examples.js';
 import { SOURCES } from '../store/scenario-sources.js';
 import { noticeAction, usableSettings } from '../store/state.js';
-import { parseAmount, baseAlgorithm } from '../trace/scenario.js';
-import { clamp } from '../trace/clamp.js';
+import { parseAmount, baseAlgorithm, withParams } from '../trace/scenario.js';
 import { button } from '../ui/buttons.js';
+import { counterField } from '../ui/counter-field.js';
 import { selectOptions } from '../ui/setting-fields.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
@@ -30,8 +31,8 @@ import { defineView, withInputValue } from '../ui/view.js';
  *   value from the values that the control offers, given its current value
  */
 /**
- * @typedef {(control: Control, move: (choice: Choice, notice?: string) => void,
- *   store: import('../store/store.js').Store) => unknown} Form
+ * @typedef {(control: Control, move: (choice: Choice, notice?: string | Promise<string>) => void,
+ *   store: import('../store/store.js').Store, commands: Commands) => unknown} Form
  */
 
 /** @type {Record<'less' | 'more', Choice>} */
@@ -41,13 +42,26 @@ const STEPPER_BUTTONS = {
 };
 
 /**
+ * Says what becomes of a number that is too large for a control: either "All settings" accepts it, or
+ * the core names the limit.
+ * @param {Commands} commands
+ * @param {string} scenario
+ * @param {string} key
+ * @param {number} number
+ */
+async function remedyFor(commands, scenario, key, number) {
+  const { errors } = await commands.preview(withParams(scenario, { [key]: number }), true);
+  const limit = errors.find((error) => error.key === key || error.code === 'E_COST');
+  return limit ? errorText(limit) : t('control-clamped.settings');
+}
+
+/**
  * Renders a number field with minus and plus buttons, which step through the values in
- * `control.choices`. The user may also type a number between two of these. A number that is out
- * of range is clamped, and a notice says so.
+ * `control.choices`. The user may also type a number between two of these.
  * @type {Form}
  */
-function stepper(control, move) {
-  const { name, label, value, choices } = control;
+function stepper(control, move, store, commands) {
+  const { name, key = name, label, value, choices } = control;
   const min = Number(choices[0]);
   const max = Number(choices.at(-1));
   /**
@@ -59,29 +73,16 @@ function stepper(control, move) {
     aria-label=${t(`control-step.${direction}`, { label })} aria-disabled=${!STEPPER_BUTTONS[direction](control)}
     @click=${() => move(STEPPER_BUTTONS[direction])}
     >${direction === 'less' ? icons.minus : icons.plus}</button>`;
-  const onTyped = (/** @type {Event} */ event) => {
-    const field = /** @type {HTMLInputElement} */ (event.target);
-    if (field.value === value) return;
-    const got = Math.round(field.valueAsNumber);
-    const used = field.value === '' ? value : String(clamp(got, min, max));
-    field.value = used;
-    if (got < min || got > max)
-      move(() => used, t('control-clamped', { label, got, used, min, max }));
-    else if (used !== value) move(() => used);
-  };
-  /** @param {KeyboardEvent & { target: HTMLInputElement }} event */
-  function onKey(event) {
-    // While the user is typing, Ctrl+Z takes back the typing and not the last change of the run.
-    if (event.target.value !== value) event.stopPropagation();
-    if (event.key === 'Enter') onTyped(event);
-  }
-  // `change` alone is not enough. A browser omits it if the text is the same as when the typing
-  // began, although the run may have another value by now.
-  return html`<span class="field counter" title=${t('control-range', { min, max })}>${step('less')}
-    <input id="control-${name}" type="number" min=${min} max=${max} .value=${value}
-      data-digits=${value.length} title=${t('control-range', { min, max })}
-      @change=${onTyped} @blur=${onTyped} @keydown=${onKey}>
-    ${step('more')}</span>`;
+  const field = counterField(
+    { id: `control-${name}`, value, min, max },
+    (used, problem, tooLarge) => {
+      const { scenario } = store.state();
+      const remedy = tooLarge && remedyFor(commands, scenario, key, tooLarge).catch(() => '');
+      move(() => used, remedy ? remedy.then((text) => `${problem} ${text}`) : problem);
+    },
+    (direction) => move(STEPPER_BUTTONS[direction]),
+  );
+  return html`<span class="field counter">${step('less')}${field}${step('more')}</span>`;
 }
 
 /** @type {Form} */
@@ -198,7 +199,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
    * clicks on plus therefore add three.
    * @param {Control} shownControl
    * @param {Choice} choice
-   * @param {string} [notice] shown with the new run
+   * @param {string | Promise<string>} [notice] shown with the new run
    */
   async function move(shownControl, choice, notice) {
     const { ui, preview } = store.state();
@@ -219,7 +220,9 @@ export const mount = defineView(({ store, update }, { commands }) => {
       },
       { name: shownControl.name, ...(shownControl.widget === 'slider' && { drag }) },
     );
-    if (notice) store.dispatch(noticeAction('REPAIRED', notice));
+    // A run that is still being computed would clear the notice.
+    const message = await notice;
+    if (message) commands.afterRun(() => store.dispatch(noticeAction('REPAIRED', message)));
   }
 
   /** @param {Control} control */
@@ -229,7 +232,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
     return html`<div class="control" data-control=${name} data-column=${phoneControls.indexOf(name) + 1}
       ?hidden=${!isExpanded && isBehindMore(control)}>
       <label for="control-${name}">${label}</label>
-      ${WIDGETS[widget](shownControl, (choice, notice) => move(shownControl, choice, notice), store)}</div>`;
+      ${WIDGETS[widget](shownControl, (choice, notice) => move(shownControl, choice, notice), store, commands)}</div>`;
   }
 
   /** @param {string} seed */

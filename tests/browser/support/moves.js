@@ -128,7 +128,7 @@ export const MOVES = {
   },
   async type(user) {
     const { page, pick, links, log } = user;
-    const field = await findElement(user, '.control [type=number]');
+    const field = await findElement(user, '.control [role=spinbutton]');
     if (!field) return;
     const text = pick('0', '1', '2', '3', '5', '7', '2.5', '-1', '');
     const ending = pick('Enter', 'Enter', 'Tab', 'Escape', 'Control+z', pick(...links));

@@ -256,13 +256,12 @@ slowTest(
 test('a nonce is a whole number of 32 bits, and anything else gets a message', async () => {
   const { copy, show } = open(THREE);
   await show();
-  const good = ['0', ' 007 ', '4294967295'];
+  const good = ['0', ' 007 ', '1,000', '4294967295'];
   for (const nonce of [
     ...good,
     '',
     '-1',
     '1.5',
-    '1e3',
     '0x1',
     '٣',
     '4294967296',

@@ -8,10 +8,13 @@ control-delay = Laufzeit im Netz
 control-step =
     .less = { $label }: eins weniger
     .more = { $label }: eins mehr
-control-range = Hier sind { $min } bis { $max } möglich. Unter „Alle Einstellungen“ ist der Bereich
-    größer.
-control-clamped = „{ $label }“ wurde auf { $used } gesetzt, weil { $got } außerhalb des Bereichs
-    liegt. { control-range }
+control-range = Hier sind { $min } bis { $max } möglich.
+control-clamped = { $got } liegt außerhalb des Bereichs, deshalb gilt { $used }. { control-range }
+    .settings = Einen größeren Wert kannst du unter „Alle Einstellungen“ wählen.
+number-problem =
+    .whole = „{ $got }“ ist keine ganze Zahl.
+    .decimal = „{ $got }“ ist keine Zahl.
+    .ambiguous = „{ $got }“ ist mehrdeutig. Schreibe entweder { $whole } oder { $decimal }.
 control-removed = Mit dieser Änderung hast du { $what } entfernt. Du kannst das rückgängig machen.
     .setting = die Einstellung „{ $label }“
     .schedule =

@@ -8,9 +8,13 @@ control-delay = Network delay
 control-step =
     .less = { $label }: one fewer
     .more = { $label }: one more
-control-range = The range here is { $min } to { $max }. “All settings” offers a wider range.
-control-clamped = “{ $label }” was set to { $used }, because { $got } is out of range.
-    { control-range }
+control-range = The range here is { $min } to { $max }.
+control-clamped = { $got } is out of range, so { $used } was used instead. { control-range }
+    .settings = You can choose a larger value in “All settings”.
+number-problem =
+    .whole = “{ $got }” is not a whole number.
+    .decimal = “{ $got }” is not a number.
+    .ambiguous = “{ $got }” is ambiguous. Write either { $whole } or { $decimal }.
 control-removed = This change removed { $what }. You can undo it.
     .setting = the setting “{ $label }”
     .schedule =

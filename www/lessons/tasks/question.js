@@ -1,7 +1,7 @@
 // Implements the question task, in which the user picks an answer or types a number, and then sees
 // the correct answer.
 
-import { least } from 'd3-array';
+import { least, min } from 'd3-array';
 import { html, nothing } from 'lit';
 import { toString } from 'mdast-util-to-string';
 import { formatNumber, t } from '../../i18n/index.js';
@@ -17,7 +17,6 @@ import {
   splitAtRule,
   textBeforeList,
 } from '../directives.js';
-import { parseNumber } from '../numbers.js';
 import { answerButton, taskFeedback, taskText, watchPart } from './templates.js';
 import { answerField, readNumbers } from './typed-answer.js';
 
@@ -116,17 +115,26 @@ function parseMarkedChoices(node, report) {
 }
 
 /**
+ * Returns the numbers that a choice or a typed text can mean.
+ * @param {Question} question
+ * @param {string} text
+ */
+const numbersIn = ({ ask }, text) =>
+  readNumbers(text, ask.trim().startsWith('percent') ? 'percentage' : 'number');
+
+/**
+ * Returns how far a choice or a typed text is from the answer.
+ * @param {Question} question
  * @param {string} text
  * @param {string | null} answer
- * @param {number} tolerance
- * @returns {boolean} whether both are numbers, and differ by at most `tolerance`
+ * @returns {number | undefined} undefined unless both are numbers that differ by at most the tolerance
  */
-function isWithinTolerance(text, answer, tolerance) {
+function errorWithinTolerance(question, text, answer) {
+  const { tolerance } = question;
   // Allow for floating-point error: 0.4 - 0.3 is slightly more than 0.1.
-  const rounding = tolerance && 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
-  const isNear = (/** @type {number} */ number) =>
-    Math.abs(number - Number(answer)) <= tolerance + rounding;
-  return readNumbers(text, 'number').some(isNear);
+  const rounding = 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
+  const errors = numbersIn(question, text).map((number) => Math.abs(number - Number(answer)));
+  return min(errors.filter((error) => error <= tolerance + (tolerance && rounding)));
 }
 
 /**
@@ -137,15 +145,14 @@ function isWithinTolerance(text, answer, tolerance) {
  * @param {Pick<Core, 'ask'>} core
  * @returns {Promise<QuestionAnswer>}
  */
-export async function findCorrectAnswer({ ask, authorAnswer, answers, tolerance }, scenario, core) {
+export async function findCorrectAnswer(question, scenario, core) {
+  const { ask, authorAnswer, answers } = question;
   if (authorAnswer) return { answer: authorAnswer, scenario: null, runs: [] };
   const result = await core.ask(ask, scenario);
-  const distance = (/** @type {string} */ text) =>
-    Math.abs(Number(parseNumber(text)) - Number(result.answer));
-  const nearChoices = answers
-    .map(({ value }) => value)
-    .filter((value) => isWithinTolerance(value, result.answer, tolerance));
-  return { ...result, answer: least(nearChoices, distance) ?? result.answer };
+  const nearest = least(answers, ({ value }) =>
+    errorWithinTolerance(question, value, result.answer),
+  );
+  return { ...result, answer: nearest?.value ?? result.answer };
 }
 
 /**
@@ -154,8 +161,10 @@ export async function findCorrectAnswer({ ask, authorAnswer, answers, tolerance 
  * @param {string | null} guess
  * @param {string | null} answer
  */
-export const isCorrectAnswer = ({ answers, tolerance }, guess, answer) =>
-  answers.length > 0 ? guess === answer : isWithinTolerance(guess ?? '', answer, tolerance);
+export const isCorrectAnswer = (question, guess, answer) =>
+  question.answers.length > 0
+    ? guess === answer
+    : errorWithinTolerance(question, guess ?? '', answer) !== undefined;
 
 /**
  * @param {Question} task
@@ -168,7 +177,7 @@ async function checkAnswer(task, scenario, core) {
   const choices = task.answers.map(({ value }) => value);
   const { answer } = await findCorrectAnswer(task, scenario, core);
   if (choices.length === 0)
-    return parseNumber(answer) === null
+    return numbersIn(task, answer).length === 0
       ? t('lesson-problem-number', { name: 'ask', got: answer })
       : null;
   if (choices.includes(answer)) return null;
@@ -210,14 +219,18 @@ export async function giveAnswer(task, control, guess) {
 }
 
 /**
+ * Renders the field for a number. If the author's answer is not a fraction, a percentage is refused,
+ * because "25 %" could stand for 25 or for 0.25.
+ * @param {Question} task
  * @param {LessonController} control
  * @param {(guess: string) => unknown} choose
  */
-const numberField = (control, choose) =>
+const numberField = (task, control, choose) =>
   answerField(control, {
     name: 'number',
     hint: t('lesson-number'),
-    isReadable: (text) => readNumbers(text, 'number').length > 0,
+    isReadable: (text) =>
+      readNumbers(text, Number(task.authorAnswer) > 1 ? 'plain' : 'number').length > 0,
     type: (guess) => control.update({ guess }),
     submit: choose,
   });
@@ -279,5 +292,5 @@ function render(task, control, tools) {
     answerButton(renderMarkdown(label), { value }, () => choose(value)),
   );
   const choices = html`<ul class="answers" aria-labelledby="lesson-question">${buttons}</ul>`;
-  return html`${taskText(task)}${buttons.length > 0 ? choices : numberField(control, choose)}`;
+  return html`${taskText(task)}${buttons.length > 0 ? choices : numberField(task, control, choose)}`;
 }

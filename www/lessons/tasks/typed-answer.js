@@ -5,14 +5,16 @@ import { cross } from 'd3-array';
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { formatNumber, t } from '../../i18n/index.js';
+import { readingsOf } from '../../i18n/numbers.js';
 import { withInputValue, withSubmittedValue } from '../../ui/view.js';
-import { readingsOf } from '../numbers.js';
 
 /** @import { AnswerKind } from '../../pkg/types.js' */
 /** @import { LessonController } from '../controller.js' */
 
-/** Splits a text such as `16 2/3 %` into its amount and its unit. */
-const AMOUNT_AND_UNIT = /^(.*\d)\s*(%|\p{L}*)\.?$/u;
+/** Splits a text such as `≈ 16 2/3 %` into its amount and its unit. */
+const AMOUNT_AND_UNIT = /^(?:[≈~=]|about|ca\.|etwa)? ?(.*\d) ?(%|\p{L}*)\.?$/iu;
+/** The ways to write a fraction's bar, as in `3 in 8`. */
+const FRACTION_BAR = /⁄| (in|out of|of|von) /i;
 /** A whole number and a fraction of whole numbers, as in `16 2/3`. */
 const MIXED_NUMBER = /^(\d+) (0|[1-9]\d*) ?\/ ?(\d+)$/;
 
@@ -24,7 +26,9 @@ const MIXED_NUMBER = /^(\d+) (0|[1-9]\d*) ?\/ ?(\d+)$/;
 function namesUnit(word, unit) {
   const translation = formatNumber(2, { style: 'unit', unit, unitDisplay: 'long' });
   const names = [`${unit}s`, translation.replace(/^2\s/, '').toLowerCase()];
-  return word !== '' && names.some((name) => name.startsWith(word.toLowerCase()));
+  // An abbreviation may have a plural, as in "secs".
+  const stem = word.toLowerCase().replace(/(?<=..)s$/, '');
+  return stem !== '' && names.some((name) => name.startsWith(stem));
 }
 
 /**
@@ -41,15 +45,15 @@ function readAmount(text) {
 /**
  * Reads a typed number, such as 0.208, 0,208, 26/125, 16 2/3 %, 3,609 or 20 seconds.
  * @param {string} text
- * @param {AnswerKind | 'number'} kind the expected kind of number. Questions pass `number`, because
- *   they do not know the unit
+ * @param {AnswerKind | 'number' | 'percentage' | 'plain'} kind the expected kind of number. `25 %` is
+ *   0.25 as a `number`, 25 as a `percentage`, and not a `plain` number
  * @returns {number[]} every valid interpretation of the text; empty if there is none
  */
 export function readNumbers(text, kind) {
   const plainText = text
     .replace(/[¼-¾⅐-⅞]/, (fraction) => ` ${fraction.normalize('NFKD')}`)
-    .replace('⁄', '/')
-    .replace(/\s+/g, ' ');
+    .replace(/\s+/g, ' ')
+    .replace(FRACTION_BAR, '/');
   const [, amount = '', unit] = AMOUNT_AND_UNIT.exec(plainText.trim()) ?? [];
   const values = readAmount(amount).filter(Number.isFinite);
   if (values.length === 0) return [];
@@ -57,24 +61,41 @@ export function readNumbers(text, kind) {
   if (unit && !isPercent) return kind === 'seconds' && namesUnit(unit, 'second') ? values : [];
   const shares = isPercent ? values.map((value) => value / 100) : values;
   if (kind === 'probability') return shares.filter((share) => share >= 0 && share <= 1);
-  if (kind === 'number') return [...values, ...shares];
+  if (kind === 'number') return shares;
+  if (kind === 'percentage') return values;
   return isPercent ? [] : values.filter((value) => kind !== 'count' || Number.isInteger(value));
 }
 
 /**
- * Reads typed values, such as `ara`, `[A, R, A]` or `attack, retreat, attack`.
+ * Removes the last word of an answer such as "840 messages", if the question has that word too. Any
+ * other word may change the amount, as in "2 thousand".
+ * @param {string} text
+ * @param {string} question
+ */
+export const withoutCountedNoun = (text, question) =>
+  text.replace(/\p{L}{3,}(?=\.?\s*$)/u, (word) =>
+    RegExp(`(?<!\\p{L})${word}`, 'iu').test(question) ? '' : word,
+  );
+
+/**
+ * Reads typed values, such as `ara`, `A-R-A`, `[A, R, A]` or `attack, retreat, attack`.
  * @param {string} text
  * @returns {string} their letters in upper case. Anything unreadable is kept
  */
 export function readLetters(text) {
-  const orders = new Map([
+  const orders = [
     ['ATTACK', 'A'],
     ['RETREAT', 'R'],
     [t('value-a').toUpperCase(), 'A'],
     [t('value-r').toUpperCase(), 'R'],
-  ]);
-  const words = text.toUpperCase().split(/[\s,;.()[\]{}'"‘’‚“”„]+/);
-  return words.map((word) => orders.get(word) ?? word).join('');
+  ];
+  const letterOf = (/** @type {string} */ word) =>
+    orders.find(([name]) => [name, `${name}S`].includes(word))?.[1] ?? word;
+  return text
+    .toUpperCase()
+    .split(/[\s,;./|\p{Pd}\p{Ps}\p{Pe}\p{Quotation_Mark}]+/u)
+    .map(letterOf)
+    .join('');
 }
 
 /**

@@ -3,6 +3,7 @@
 // before the task is shown.
 
 import { html, nothing } from 'lit';
+import { toString } from 'mdast-util-to-string';
 import { formatList, formatNumber, t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
 import { button } from '../../ui/buttons.js';
@@ -10,7 +11,7 @@ import { replaceMarkup } from '../../ui/values.js';
 import { parseChoices, readAttributes, textBeforeList } from '../directives.js';
 import { percentText } from '../exercise.js';
 import { taskFeedback } from './templates.js';
-import { answerField, readLetters, readNumbers } from './typed-answer.js';
+import { answerField, readLetters, readNumbers, withoutCountedNoun } from './typed-answer.js';
 
 /** @import { Solution } from '../../pkg/types.js' */
 /** @import { Exercise, LessonState } from '../../store/lesson-state.js' */
@@ -148,13 +149,17 @@ function render(task, control) {
   const { kind, answer } = solutions[blank.value];
   const letters = header.values.map((value) => value.toUpperCase()).sort();
   const pattern = RegExp(`^[${letters.join('')}]{${answer.length}}$`);
+  const plain = (/** @type {string} */ text) =>
+    kind === 'count' ? withoutCountedNoun(text, toString(blank.label)) : text;
   const field = answerField(control, {
     name: `${lesson.seed} ${answersOf(lesson).length}`,
     hint: t(`worksheet-hint.${kind}`, { count: answer.length, letters: formatList(letters) }),
     isReadable: (text) =>
-      kind === 'letters' ? pattern.test(readLetters(text)) : readNumbers(text, kind).length > 0,
+      kind === 'letters'
+        ? pattern.test(readLetters(text))
+        : readNumbers(plain(text), kind).length > 0,
     type: (guess) => record(task, control, { guess }),
-    submit: (text) => fillBlank(task, control, text),
+    submit: (text) => fillBlank(task, control, plain(text)),
     ...(kind === 'letters' && { letters }),
   });
   return html`<div class="lesson-question" id="lesson-question"><p>${renderMarkdown(blank.label)}</p></div>

@@ -7,7 +7,7 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { editTick, selectAction } from '../../store/state.js';
+import { editTick, noticeAction, selectAction } from '../../store/state.js';
 import { recordedOutcome } from '../../trace/decode.js';
 import { finalOutcome } from '../../trace/messages.js';
 import { isClient } from '../../trace/client-commands.js';
@@ -22,6 +22,7 @@ import {
 } from '../../trace/fields.js';
 import { hasRecordedStates, stateAt } from '../../trace/node-state.js';
 import { listNeighbours } from '../../trace/run.js';
+import { counterField } from '../../ui/counter-field.js';
 import { selectOptions } from '../../ui/setting-fields.js';
 import { noRunNote } from '../placeholder.js';
 import { sentValue, valueName } from '../../trace/votes.js';
@@ -81,20 +82,25 @@ const LISTED_NODES_MAX = 1000;
 function nodeChoice({ store, run }, node) {
   const { header } = run.trace;
   const name = nodePhraseFor(header);
-  const choose = withInputValue((value) => {
-    const id = clamp(Math.round(Number(value)), 0, header.n - 1);
-    store.dispatch(selectAction('node', id));
-  });
+  const select = (/** @type {number} */ id) =>
+    store.dispatch(selectAction('node', clamp(id, 0, header.n - 1)));
   if (header.n > LISTED_NODES_MAX) {
     // The labels of an edge list are often numbers too, so the label says which is the name and
     // which is the id.
     const label = t(`details-choice.${header.names[node] ? 'named' : 'number'}`, {
       node: name(node),
     });
-    return html`<label class="node-choice">${label}
-      <input class="field" type="number" min="0" max=${header.n - 1} .value=${String(node)}
-        @change=${choose}></label>`;
+    const field = counterField(
+      { id: 'node-id', value: String(node), min: 0, max: header.n - 1 },
+      (id, problem) => {
+        select(Number(id));
+        if (problem) store.dispatch(noticeAction('REPAIRED', problem));
+      },
+      (direction) => select(direction === 'more' ? node + 1 : node - 1),
+    );
+    return html`<label class="node-choice">${label} ${field}</label>`;
   }
+  const choose = withInputValue((id) => select(Number(id)));
   return html`<select class="node-choice" aria-label=${t('details-choice')} @change=${choose}>
     ${guard([run, node], () => selectOptions(range(header.n), node, (id) => capitalize(name(id))))}</select>`;
 }

@@ -1,6 +1,7 @@
 // Holds the user's copy of a run's blocks, in which the user can edit payments and nonces and mine
 // blocks again. The core does all hashing, and the run itself is never changed.
 
+import { readNumber } from '../../../i18n/numbers.js';
 import { requestHashes } from './excerpt.js';
 
 /** @import { BlockContent, HashedBlock } from '../../../pkg/types.js' */
@@ -89,13 +90,12 @@ export class BlockCopy {
     content.payments = content.payments.replace(/[\p{Cc}\p{Cs}]/gu, ' ');
     const draft = { content, nonce: typedNonce ?? old.nonce, hashed: old.hashed };
     this.edits.set(position, draft);
+    const nonce = readNumber(typedNonce ?? '', 'whole');
     if (typedNonce === null) {
       const hashed = await this.commands.queryOnce({ hash_block: { content, nonce: null } });
       Object.assign(draft, toDraft(hashed), { tries: hashed.nonce + 1 });
-    } else if (/^\s*\d+\s*$/.test(typedNonce) && Number(typedNonce) <= NONCE_MAX) {
-      draft.hashed = await this.commands.queryOnce({
-        hash_block: { content, nonce: Number(typedNonce) },
-      });
+    } else if (typeof nonce === 'number' && nonce >= 0 && nonce <= NONCE_MAX) {
+      draft.hashed = await this.commands.queryOnce({ hash_block: { content, nonce } });
     } else draft.hashed = null;
     this.onChange();
   }

@@ -1,4 +1,7 @@
-// Reads numbers as students and authors write them, with a decimal point or a decimal comma.
+// Reads numbers as people type them, with a decimal point or a decimal comma. Every field of the page
+// uses this reader, unless it holds a part of a scenario, which the core reads.
+
+import { formatNumber, t } from './index.js';
 
 /** A number without grouped digits, such as -0.25, 0,25 or 6.72E+03. */
 const PLAIN_NUMBER = /^[-+]?(\d{1,15}([.,]\d{1,20})?|[.,]\d{1,20})(e[-+]?\d\d?)?$/i;
@@ -26,8 +29,18 @@ export function readingsOf(text) {
 }
 
 /**
- * Parses a number in which a single point or comma is the decimal separator.
+ * Reads a typed number. A text such as 2.500 is 2500 where only a whole number makes sense. Elsewhere,
+ * it is 2.5 if the page's language has that decimal separator, and otherwise ambiguous.
  * @param {string} text
- * @returns {number | null} null if the text is not a number
+ * @param {'whole' | 'decimal'} kind
+ * @returns {number | string} the number, or a sentence that says why there is none
  */
-export const parseNumber = (text) => readingsOf(text)[0] ?? null;
+export function readNumber(text, kind) {
+  const readings = readingsOf(text);
+  const [decimal, whole] = readings;
+  const problem = t(`number-problem.${kind}`, { got: text });
+  if (kind === 'whole') return readings.findLast(Number.isInteger) ?? problem;
+  const [, separator] = formatNumber(0.5);
+  if (whole === undefined || text.includes(separator)) return decimal ?? problem;
+  return t('number-problem.ambiguous', { got: text, whole: String(whole), decimal });
+}
