@@ -5,6 +5,7 @@
 // chooses among Bivouac's ordinary views (see rules.js).
 
 import { showsMove } from '../store/scenario-sources.js';
+import { seedOfAnotherExercise } from './exercise.js';
 import { createOpener } from './open.js';
 import { createSession } from './session.js';
 import { startTick } from './settings.js';
@@ -77,9 +78,10 @@ export function createLessonController(store, services) {
     /** Begins the current step again, with newly drawn settings. */
     async drawAnother() {
       const hasMovedOn = session.watchForMovingOn();
-      const seed = await session.freshSeed();
+      const lesson = /** @type {Lesson} */ (session.lesson());
+      const { steps } = lesson;
+      const seed = await seedOfAnotherExercise(lesson, state(), session);
       if (hasMovedOn()) return;
-      const { steps } = /** @type {Lesson} */ (session.lesson());
       const seeds = state().seeds.map((old, i) =>
         steps[i].runLine === step().runLine ? seed : old,
       );

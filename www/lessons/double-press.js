@@ -1,28 +1,38 @@
 // Keeps the second press of a double click or double tap from acting on something that the user has
 // not seen. Most buttons of a lesson put other buttons in their place, such as the next question's
 // answers.
+//
+// A slow device may deliver the second press long after it happened, so its time stamp decides. A
+// click's `detail` would not do instead, because not every browser counts taps.
 
-/** How long the pressed spot ignores further presses, in ms. */
-const SHIELD_MS = 400;
+/** How long the pressed spot ignores further presses once its new content is drawn, in ms. */
+const PAUSE_MS = 400;
+/** The radius of that spot, in px. */
+const SPOT_RADIUS = 36;
 
 const BUTTONS = '#lesson button, .lesson-card';
 /** The buttons in these groups stay in place, and are meant to be pressed several times in a row. */
 const REPEATABLE_GROUPS = '.stepper, .letter-keys, .lesson-moves, .lesson-position, .lies';
 
-/**
- * After a click on a lesson's button, briefly covers that spot with an invisible element. A click's
- * `detail` would not do instead, because not every browser counts taps.
- * @param {MouseEvent} event
- */
-export function shieldFromSecondPress({ target, detail, clientX, clientY }) {
-  const isByKeyboard = detail === 0;
-  const button = target instanceof Element && target.closest(BUTTONS);
-  if (isByKeyboard || !button || button.closest(REPEATABLE_GROUPS)) return;
-  const shield = Object.assign(document.createElement('div'), { className: 'press-shield' });
-  shield.style.translate = `${clientX}px ${clientY}px`;
-  // The second press must not take the focus or select text either.
-  shield.addEventListener('mousedown', (event) => event.preventDefault());
-  document.body.append(shield);
-  // Unlike a timer, an animation starts only when the new content has been drawn.
-  shield.animate(null, SHIELD_MS).finished.then(() => shield.remove());
+/** Makes the page ignore a press that comes right after a click on a lesson's button, at the same spot. */
+export function ignoreSecondPresses() {
+  let spot = { x: 0, y: 0, until: -Infinity };
+  /** @param {MouseEvent} event */
+  function onPress(event) {
+    const { type, target, detail, x, y, timeStamp } = event;
+    const isByKeyboard = type === 'click' && detail === 0;
+    if (isByKeyboard) return;
+    if (timeStamp < spot.until && Math.hypot(x - spot.x, y - spot.y) < SPOT_RADIUS) {
+      event.stopImmediatePropagation();
+      // Cancelling `pointerdown` would suppress `mousedown`, which must not move the focus or select text.
+      if (type !== 'pointerdown') event.preventDefault();
+      return;
+    }
+    const button = type === 'click' && target instanceof Element && target.closest(BUTTONS);
+    if (!button || button.closest(REPEATABLE_GROUPS)) return;
+    spot = { x, y, until: Infinity };
+    requestAnimationFrame(() => setTimeout(() => (spot.until = performance.now() + PAUSE_MS)));
+  }
+  for (const type of /** @type {const} */ (['pointerdown', 'mousedown', 'click']))
+    window.addEventListener(type, onPress, { capture: true });
 }

@@ -26,6 +26,8 @@ const VERBATIM_TYPES = ['formula', 'code', 'inlineCode'];
 /** The edges of a larger graph are not listed, and a longer value is cut off. */
 const LISTED_NODES_MAX = 25;
 const VALUE_LENGTH_MAX = 1000;
+/** After this many seeds with the same exercise, we assume that a step has no other. */
+const SEED_TRIES_MAX = 20;
 
 /** @type {(step: Step) => Choice[]} */
 export const blanksOf = ({ task }) => task?.kind.blanks?.(task) ?? [];
@@ -109,6 +111,31 @@ export async function drawExercise({ steps }, step, seed, core) {
     };
   } catch (error) {
     return { line: step.runLine, problem: requestErrorText(/** @type {Error} */ (error)) };
+  }
+}
+
+/**
+ * What tells an exercise from another: its settings, and its solutions if the seed matters for them.
+ * @param {Exercise | Problem | null} exercise
+ */
+const exerciseKey = (exercise) =>
+  exercise && 'scenario' in exercise
+    ? JSON.stringify([withParams(exercise.scenario, { seed: null }), exercise.solutions])
+    : '';
+
+/**
+ * Returns a fresh seed whose exercise differs from the current one, if the step has another.
+ * @param {Lesson} lesson
+ * @param {import('../store/lesson-state.js').LessonState} current
+ * @param {Pick<import('./session.js').Session, 'core' | 'freshSeed'>} session
+ */
+export async function seedOfAnotherExercise(lesson, { step, exercise }, { core, freshSeed }) {
+  const stepCore = core();
+  for (let tries = 1; ; tries++) {
+    const seed = await freshSeed();
+    const next = await drawExercise(lesson, lesson.steps[step], seed, stepCore);
+    const isRepeated = exercise && exerciseKey(next) === exerciseKey(exercise);
+    if (!isRepeated || tries === SEED_TRIES_MAX) return seed;
   }
 }
 

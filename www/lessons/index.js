@@ -8,7 +8,7 @@ import { unpack } from '../platform/packed-text.js';
 import { splitList } from '../trace/scenario.js';
 import { followLesson, handleClickerPress, lessonPosition } from './clicker.js';
 import { createLessonController } from './controller.js';
-import { shieldFromSecondPress } from './double-press.js';
+import { ignoreSecondPresses } from './double-press.js';
 import { lessonList, LESSONS, loadLesson } from './list.js';
 import * as panel from './panel.js';
 import { PRACTICE } from './practice.js';
@@ -61,7 +61,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
   stepView.mount(byId('step-view'), store, control);
   worlds.mount(byId('worlds'), store, control);
   stepView.pictureSwitch(byId('pictures'), store);
-  document.addEventListener('click', shieldFromSecondPress, { capture: true });
+  ignoreSecondPresses();
 
   /**
    * Opens the default run, with a notice that says why the lesson could not be opened.

@@ -56,3 +56,15 @@ test('the numbered links open their steps, and only those that count are filled'
   await page.reload();
   await expect(filledLinks(page)).toHaveText(['4']);
 });
+
+for (const [step, attempt] of [
+  ['attacks.10', '.stepper [data-step$=more]'],
+  ['attacks.1', '.winners button'],
+])
+  test(`after an attempt at ${step}, its solution can be shown, and counts`, async ({ page }) => {
+    await page.goto(`./#lesson=${step}`);
+    await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
+    await page.locator(attempt).first().click();
+    await page.locator('[data-action=solution]').click();
+    await expect(filledLinks(page)).toHaveText([step.split('.')[1]]);
+  });

@@ -341,7 +341,7 @@ for (const runtime of /** @type {const} */ (['moodle', 'strict']))
     const { lesson, line, record, setOutage } = await goToLastTask(page, runtime);
     await setOutage('down');
     await reachGoal(lesson);
-    await expect(line).toContainText(/may not have reached .* Keep this page open/);
+    await expect(line).toContainText(/may not have reached .* keeps trying/);
     await expect(line).toHaveClass('warning');
     expect(await record()).toMatchObject({ [STATUS]: 'incomplete' });
     await setOutage(null);
@@ -356,7 +356,7 @@ test('in Moodle, a completion arrives on the next visit, but only for the same a
   const first = await goToLastTask(page, 'moodle');
   await first.setOutage('down');
   await reachGoal(first.lesson);
-  await expect(first.line).toContainText('open this activity again');
+  await expect(first.line).toContainText(/If you have to leave .* open the activity again/);
   await first.leave();
   const record = await first.record();
   expect(record).toMatchObject({ [STATUS]: 'incomplete' });
@@ -374,7 +374,7 @@ test('a completion that is lost at the last moment is never reported as sent', a
   const first = await goToLastTask(page, 'moodle');
   await first.setOutage('down at commit');
   await reachGoal(first.lesson);
-  await expect(first.line).toContainText('Keep this page open');
+  await expect(first.line).toContainText('keeps trying');
   await first.setOutage(null);
   await expect(first.line).toContainText(/result may not have reached .* exit this activity/);
   const record = await first.record();
@@ -385,7 +385,7 @@ test('a completion that is lost at the last moment is never reported as sent', a
   await second.lesson.owner().page().close();
 });
 
-for (const status of byLevel([303], [303], [302, 303, 401, 403, 404]))
+for (const status of byLevel([303], [303], [302, 303, 401, 403]))
   test(`after the login has expired (${status}), the student is told to log in, and loses nothing`, async ({
     page,
   }) => {
@@ -409,6 +409,16 @@ for (const status of byLevel([303], [303], [302, 303, 401, 403, 404]))
     expect(await second.record()).toMatchObject(COMPLETED);
   });
 
+test('after the deadline, Moodle hides the package but still gets the completion', async ({
+  page,
+}) => {
+  const { lesson, line, record } = await goToLastTask(page, 'moodle');
+  await page.route('**/index.html', (route) => route.fulfill({ status: 404 }));
+  await reachGoal(lesson);
+  await expect(line).toHaveText(SENT);
+  expect(await record()).toMatchObject(COMPLETED);
+});
+
 test('a host that always refuses the package’s own requests still gets the completion', async ({
   page,
 }) => {
@@ -422,7 +432,7 @@ test('a commit that the platform refuses is repeated', async ({ page }) => {
   const { lesson, line, record, setOutage } = await goToLastTask(page, 'strict');
   await setOutage('commits fail');
   await reachGoal(lesson);
-  await expect(line).toContainText('Keep this page open');
+  await expect(line).toContainText('keeps trying');
   await setOutage(null);
   await expect.poll(record).toMatchObject(COMPLETED);
 });
@@ -434,7 +444,7 @@ test('a host that allows no requests still gets what was done offline', async ({
   const { lesson, line, record } = await goToLastTask(page, 'moodle', { allowsRequests: false });
   await context.setOffline(true);
   await reachGoal(lesson);
-  await expect(line).toContainText('Keep this page open');
+  await expect(line).toContainText('keeps trying');
   await context.setOffline(false);
   await expect.poll(record).toMatchObject(COMPLETED);
 });

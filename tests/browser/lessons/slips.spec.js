@@ -21,52 +21,71 @@ async function expectUnanswered(page, step) {
 }
 
 /**
- * Presses a button, and presses the same spot again once the page has changed. Animations stand still
- * meanwhile, so that the second press counts as quick even on a slow machine.
+ * Presses a button twice, as a slow device delivers it: the second press happened right after the first,
+ * but arrives only when the page has changed and come to rest.
  * @param {Page} page
  * @param {string} button
- * @param {(x: number, y: number) => Promise<void>} press
+ * @param {'tap' | 'click'} kind
  * @param {() => Promise<unknown>} expectEffect what is expected after either press
  */
-async function pressTwice(page, button, press, expectEffect) {
+async function pressTwice(page, button, kind, expectEffect) {
   await page.locator(button).click({ trial: true });
-  const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator(button).boundingBox()) ?? {};
+  const box = await page.locator(button).boundingBox();
   const session = await page.context().newCDPSession(page);
-  await session.send('Animation.setPlaybackRate', { playbackRate: 0 });
+  const timestamp = Date.now() / 1000;
   for (const offset of [0, 3]) {
-    await press(x + width / 2 + offset, y + height / 2);
+    const point = { x: box.x + box.width / 2 + offset, y: box.y + box.height / 2 };
+    const events =
+      kind === 'tap'
+        ? [
+            { type: 'touchStart', touchPoints: [point] },
+            { type: 'touchEnd', touchPoints: [] },
+          ]
+        : ['mousePressed', 'mouseReleased'].map((type) => ({
+            type,
+            ...point,
+            button: 'left',
+            clickCount: 1,
+          }));
+    for (const event of events)
+      await session.send(`Input.dispatch${kind === 'tap' ? 'Touch' : 'Mouse'}Event`, {
+        ...event,
+        timestamp,
+      });
     await page.evaluate(() => new Promise(requestAnimationFrame));
     await expectEffect();
+    await page.evaluate(() =>
+      document
+        .getAnimations()
+        .forEach((one) => one.effect.getTiming().iterations < Infinity && one.finish()),
+    );
   }
-  await session.send('Animation.setPlaybackRate', { playbackRate: 1 });
   await session.detach();
 }
 
+/** Activates a button with the keyboard, after which no press is ignored. */
+const choose = (page, button) => page.locator(button).first().press('Enter');
+
 for (const [name, options] of Object.entries({ tap: PHONE, click: {} }))
   test.describe(`a double ${name}`, () => {
-    test.use({ ...options, keepsPressShields: true, contextOptions: { reducedMotion: 'reduce' } });
-    /** @type {(page: Page) => (x: number, y: number) => Promise<void>} */
-    const pressIn = (page) => (x, y) =>
-      name === 'tap' ? page.touchscreen.tap(x, y) : page.mouse.click(x, y);
+    test.use({ ...options, keepsTimeStamps: true, contextOptions: { reducedMotion: 'reduce' } });
 
     test('goes on or back by one step, and answers nothing', async ({ page }) => {
       await open(page, 'oral-messages.7');
-      await page.locator('.answer').first().click();
-      await page.locator('[data-action=to-end]').click();
+      await choose(page, '.answer');
+      await choose(page, '[data-action=to-end]');
       await page.locator('[data-done]').waitFor();
       const [next, back] = ['next', 'back'].map((action) => `[data-action=lesson-${action}]`);
-      await pressTwice(page, next, pressIn(page), () => expectUnanswered(page, 8));
-      await page.locator('.lesson-mark', { hasText: '4' }).click();
+      await pressTwice(page, next, name, () => expectUnanswered(page, 8));
+      await open(page, 'oral-messages.4');
       await expectUnanswered(page, 4);
-      await pressTwice(page, back, pressIn(page), () => expectUnanswered(page, 3));
+      await pressTwice(page, back, name, () => expectUnanswered(page, 3));
     });
 
     test('answers one blank of the tree', async ({ page }) => {
       await open(page, 'oral-messages.5');
       const openBlanks = page.locator('.worksheet-values li', { hasText: /\?$/ });
-      await pressTwice(page, '[data-answer=a]', pressIn(page), () =>
-        expect(openBlanks).toHaveCount(5),
-      );
+      await pressTwice(page, '[data-answer=a]', name, () => expect(openBlanks).toHaveCount(5));
     });
   });
 

@@ -12,12 +12,11 @@ const TRANSLATION_ERROR = /^Translation /;
 expect(() => t('no-such-key')).toThrow(TRANSLATION_ERROR);
 
 /**
- * A test presses buttons faster than any user, and so would hit the shield against double presses.
- * Playwright would then scroll the page to get around it.
+ * A test presses buttons faster than any user, so a lesson would take its presses for double clicks.
+ * This makes each press seem to come after a long pause.
  */
-function removePressShields() {
-  const remove = () => document.querySelector('.press-shield')?.remove();
-  addEventListener('click', () => setTimeout(remove), { capture: true });
+export function slowDownPresses() {
+  Object.defineProperty(MouseEvent.prototype, 'timeStamp', { value: Infinity });
 }
 
 /** On a busy machine, any chart can reach the time after which it waits for the user. */
@@ -27,11 +26,11 @@ function continueCharts() {
 }
 
 export const test = base.extend({
-  keepsPressShields: [false, { option: true }],
+  keepsTimeStamps: [false, { option: true }],
   keepsChartsStopped: [false, { option: true }],
-  context: async ({ context, keepsPressShields, keepsChartsStopped }, use) => {
+  context: async ({ context, keepsTimeStamps, keepsChartsStopped }, use) => {
     if (!keepsChartsStopped) await context.addInitScript(continueCharts);
-    if (!keepsPressShields) await context.addInitScript(removePressShields);
+    if (!keepsTimeStamps) await context.addInitScript(slowDownPresses);
     const mistakes = new Set();
     context.on('console', (message) => {
       if (TRANSLATION_ERROR.test(message.text())) mistakes.add(message.text());

@@ -3,12 +3,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { html } from 'lit';
 import { toString } from 'mdast-util-to-string';
+import { hasUserResponded } from '../../../www/lessons/steps.js';
 import { recordOf } from '../claims/record.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { lessonNames, lessonOf } from '../support/lessons.js';
 import { byLevel, sampleOf } from '../support/level.js';
 import { chooser, FIRST_SEED } from '../support/random.js';
+import { markupOf } from '../support/template.js';
 import { randomPlayer } from './goals/moves.js';
 import { PREDICATES } from './goals/predicates.js';
 import { momentOf } from './remarks/moment.js';
@@ -73,6 +76,27 @@ test('the task and the explanation of each goal have predicates', () => {
       sentencesOf([...task.text, ...task.explanation]),
     );
 });
+
+for (const { id, name, index, task } of sampleOf(GOALS, { quick: 7 }))
+  test(`${id}: a student who is stuck is offered the solution, and finishes with it`, async () => {
+    const page = lessonPage({ prefersReducedMotion: true });
+    const { control, settle, phase } = page;
+    const isStuck = () => phase() === 'trying' && hasUserResponded(page.store.state());
+    await control.open(name, index);
+    for (let seed = FIRST_SEED; !isStuck(); seed++) {
+      assert.ok(seed < FIRST_SEED + 20, 'every attempt succeeds');
+      await control.go(index);
+      await randomPlayer(page, chooser(seed))();
+      control.jumpToEnd();
+      await settle();
+    }
+    const shown = [task.kind.render(task, control, ''), task.kind.status?.(task, control)];
+    assert.match(markupOf(html`${shown}`), /data-action=solution/);
+    await control.reveal();
+    control.jumpToEnd();
+    await settle();
+    assert.deepEqual([phase(), control.state().isRevealed], ['done', false]);
+  });
 
 for (const goal of sampleOf(GOALS, { quick: 7 })) {
   test(`${goal.id}: the explanation is true of every run that the goal accepts`, async (context) => {

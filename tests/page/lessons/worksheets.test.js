@@ -483,3 +483,17 @@ for (const [blank, needs, ...scenarios] of [
     const expected = RegExp(`“${blank}” does not fit this scenario. It requires ${needs}`, 's');
     testError(`“${blank}” for ${scenario}`, lessonWith(scenario, worksheetOf(blank)), 8, expected);
   }
+
+test('“Another one” never repeats the exercise, even if there are only two', async () => {
+  const run = '::run{scenario="v=2&alg=om&m=1" draw="n=4..5"}';
+  const text = `# Two\n\n## Cost\n\n${run}\n\n:::worksheet\n- \`messages\` How many?\n:::\n`;
+  const { control, commands } = lessonPage({ load: () => parseLesson(text) });
+  let seed = 0;
+  commands.randomSeed = async () => String(++seed);
+  await control.open('two', 0);
+  for (let presses = 0; presses < 12; presses++) {
+    const before = control.state().exercise.header.n;
+    await control.drawAnother();
+    assert.notEqual(control.state().exercise.header.n, before);
+  }
+});

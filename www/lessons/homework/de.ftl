@@ -16,9 +16,10 @@ homework-status =
     .sending = Dein Ergebnis wird gesendet …
     .sent = Dein Ergebnis wurde an die Lernplattform gesendet.
     .changed = Die Lektion wurde geändert, deshalb beginnst du von vorn.
-    .unsent = Dein Fortschritt wurde möglicherweise nicht an die Lernplattform übertragen. Lass
-        diese Seite offen, bis die Warnung verschwindet.
-    .copy = Falls die Warnung bleibt, öffne diese Aktivität später noch einmal im selben Browser.
+    .unsent = Dein Fortschritt wurde möglicherweise noch nicht an die Lernplattform übertragen.
+        Diese Seite versucht es weiter.
+    .copy = Falls du die Seite verlassen musst, bevor die Warnung verschwindet, öffne die Aktivität
+        später noch einmal im selben Browser.
     .expired = Dein neuester Fortschritt wurde nicht gesendet, vermutlich weil deine Anmeldung
         abgelaufen ist. Melde dich bei der Lernplattform an und öffne diese Aktivität im selben
         Browser noch einmal.

@@ -21,8 +21,11 @@ const TOP_BAR_HEIGHT = 64;
 const RETRY_MS = 5000;
 /** A server that takes longer than this to answer counts as unreachable. */
 const ANSWER_MS_MAX = 10_000;
-/** A server answers with these, or with a redirect, if the student is no longer logged in. */
-const REFUSALS = [401, 403, 404];
+/**
+ * A server answers with these, or with a redirect, if the student is no longer logged in. 404 is not
+ * among them: Moodle hides the package after the activity's deadline, but still accepts its results.
+ */
+const REFUSALS = [401, 403];
 const STEP_PATTERN = /^[1-9]\d?$/;
 
 /**

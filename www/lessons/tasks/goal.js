@@ -38,6 +38,7 @@ import {
   checkingProgress,
   hasEndedMove,
   isWaiting,
+  solutionButton,
   taskFeedback,
   taskText,
   watchPart,
@@ -114,13 +115,16 @@ export const goal = {
     ${control.state().phase === 'playing' ? watchPart(control) : nothing}`,
   status: (_, control) => goalStatus(control),
   outcome({ explanation }, { state }) {
-    const { answer, isRevealed } = state();
+    const { answer, revealTicks } = state();
+    const isRevealed = revealTicks.length > 0;
     const reached = isRevealed ? 'lesson-solution' : 'lesson-reached';
     const title = t(answer === 'no' ? 'lesson-unreached' : reached);
     return taskFeedback(!isRevealed, title, renderMarkdown(explanation));
   },
   reveal(task, control) {
     const judge = task.settings.length > 0 ? atOnce : afterTheRun;
+    // The user's other settings could spoil the solution.
+    control.update({ settings: {} });
     return changeSettings(task, control, parseParams(task.solution), judge);
   },
   countsAfterReveal: () => true,
@@ -333,11 +337,12 @@ const settingControls = (task, control) =>
 
 /**
  * Renders the status of a goal task: a note that playback is waiting for the user, a progress bar,
- * or the reason why the last attempt failed.
+ * or the reason why the last attempt failed, with a button that shows the solution.
  * @param {LessonController} control
  * @param {string} [advice] the sentence to show after a failed attempt
  */
-export function goalStatus({ store, state }, advice = t('lesson-not-yet')) {
+export function goalStatus(control, advice = t('lesson-not-yet')) {
+  const { store, state } = control;
   const { phase, problem, settings } = state();
   if (isWaiting(store.state()))
     return html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
@@ -350,5 +355,6 @@ export function goalStatus({ store, state }, advice = t('lesson-not-yet')) {
       : nothing;
   }
   const failure = store.run()?.report.output?.error;
-  return html`<p class="outcome">${problem || (failure ? errorText(failure.error) : advice)}</p>`;
+  return html`<p class="outcome">${problem || (failure ? errorText(failure.error) : advice)}
+    ${solutionButton(control)}</p>`;
 }

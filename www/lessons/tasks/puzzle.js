@@ -5,11 +5,11 @@ import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { movesLeft } from '../../store/move-limit.js';
 import { parseParams } from '../../trace/scenario.js';
-import { button, linkButton } from '../../ui/buttons.js';
+import { button } from '../../ui/buttons.js';
 import { numberAttribute } from '../directives.js';
 import { startTick } from '../settings.js';
 import { goal } from './goal.js';
-import { hasEnded, taskText } from './templates.js';
+import { hasEnded, solutionButton, taskText } from './templates.js';
 
 /** @import { MoveLimit } from '../../store/move-limit.js' */
 /** @import { LessonController } from '../controller.js' */
@@ -84,7 +84,7 @@ export const puzzle = {
     const row = html`<p class="lesson-row puzzle">
       ${button('try-moves', t('lesson-puzzle.play'), control.play, 'primary')}
       <span role="status">${t('lesson-puzzle', { count })}. ${problem}</span>
-      ${linkButton('solution', t('lesson-solution'), control.reveal)}</p>`;
+      ${solutionButton(control)}</p>`;
     return html`${taskText(task)}${phase === 'done' ? nothing : row}`;
   },
   status: undefined,

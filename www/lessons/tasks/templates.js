@@ -38,6 +38,9 @@ export const taskFeedback = (isRight, heading, body) =>
     <p class="outcome-head">${isRight ? icons.verdict.held : nothing}<span>${heading}</span></p>
     ${body}</div>`;
 
+/** @param {import('../controller.js').LessonController} control */
+export const solutionButton = ({ reveal }) => linkButton('solution', t('lesson-solution'), reveal);
+
 /** @param {State} state */
 export const hasEnded = ({ phase, now, ticks }) => phase === 'ready' && now >= ticks;
 
