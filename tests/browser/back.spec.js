@@ -90,3 +90,19 @@ test('a changed run loses its title, unless the reader wrote it', async ({ page 
   await addressHas(page, 'n=5');
   await expect(heading(page)).toHaveText('My own');
 });
+
+test('returning to an algorithm restores the whole view, also after a reload', async ({ page }) => {
+  const wins = [1, 2, 3, 4].map((block) => `win-${block % 2}-at-${block}s`);
+  await page.goto(`./#v=2&alg=lottery&n=3&draw=manual&schedule=${wins}&at=4s&view=details&node=1`);
+  await page.locator('[data-digest]').waitFor({ state: 'attached' });
+  await page.locator('.node-choice').selectOption('2');
+  await addressHas(page, 'node=2');
+  const left = page.url();
+  for (const reloads of [false, true]) {
+    await openAlgorithm(page, 'om');
+    await addressHas(page, 'alg=om');
+    if (reloads) await page.reload();
+    await openAlgorithm(page, 'lottery');
+    await expect(page).toHaveURL(left);
+  }
+});

@@ -221,3 +221,21 @@ test('a link to a file or to a loopback address works only on this machine', () 
   const others = ['https://example.org/localhost', 'https://127.example.org/', 'http://10.0.0.2/'];
   assert.deepEqual([...local, ...others].filter(isLocalLink), local);
 });
+
+test('a link keeps the page’s parameters, whatever damage the core repairs', () => {
+  const link = 'v=2&alg=gossip&n=7&graph_seed=2&view=many-runs&show=full_pm&node=2';
+  for (const damaged of [
+    link.replaceAll('&', '&amp;'),
+    link.replaceAll('&', '&amp;amp;'),
+    link.replace(/[=_-]/g, '%5C$&'),
+    link.replace(/[&=_-]/g, '\\$&'),
+    link.replaceAll('e', 'e%E2%80%8B'),
+    link.replaceAll('w', 'w\u00ad'),
+    encodeURIComponent(link),
+  ]) {
+    const { text, options } = readLink(`${PAGE}#${damaged}`);
+    assert.equal(parse(text).parsed.scenario, 'v=2&alg=gossip&n=7&graph_seed=2', damaged);
+    assert.equal(String(options), 'view=many-runs&show=full_pm&node=2&theme=dark', damaged);
+  }
+  assert.equal(readLink('#lesson=practice.2&amp;seed=7').text, 'lesson=practice.2&seed=7');
+});

@@ -41,8 +41,10 @@ export const PAGE_PARAMETERS = [
 const PAGE_PARAMETER = new RegExp(`^(${PAGE_PARAMETERS.join('|')})=`);
 /** Matches the tracking parameters that mail and chat tools append to links. */
 const TRACKING_PARAMETER = /^(utm_[a-z_]+|fbclid|gclid)=/;
-/** Some tools append them with a `?`, even to a fragment. */
-const SEPARATOR = /&|\?(?=utm_|fbclid=|gclid=)/;
+/** Some tools append them with a `?`, even to a fragment. Others leave `&` escaped as in HTML. */
+const SEPARATOR = /&(?:amp;)*|\?(?=utm_|fbclid=|gclid=)/;
+/** The backslashes of Markdown and the invisible characters that other programs put into links. */
+const INSERTED_CHARACTERS = /\\|%5C|[\u200b\ufeff\u00ad]|%E2%80%8B|%EF%BB%BF|%C2%AD/g;
 /** The end of a sentence can stick to the last parameter of a link. */
 const TRAILING_PUNCTUATION = /[).,;:!?\]]{1,4}$/;
 
@@ -51,10 +53,14 @@ const TRAILING_PUNCTUATION = /[).,;:!?\]]{1,4}$/;
  * @param {string} pairs
  */
 function splitPairs(pairs) {
-  const all = pairs.split(SEPARATOR).filter((pair) => !TRACKING_PARAMETER.test(pair));
+  // A tool may have escaped the separators.
+  const plain = pairs.includes('=') ? pairs : pairs.replace(/%26|%3D/gi, decodeURIComponent);
+  const all = plain.split(SEPARATOR).filter((pair) => !TRACKING_PARAMETER.test(pair));
+  const cleaned = all.map((pair) => pair.replace(INSERTED_CHARACTERS, ''));
   return {
-    options: all.filter((pair) => PAGE_PARAMETER.test(pair)),
-    rest: all.filter((pair) => !PAGE_PARAMETER.test(pair)).join('&'),
+    options: cleaned.filter((pair) => PAGE_PARAMETER.test(pair)),
+    // The core repairs the scenario, because only it can tell whether a program needs such characters.
+    rest: all.filter((_, i) => !PAGE_PARAMETER.test(cleaned[i])).join('&'),
   };
 }
 

@@ -63,7 +63,7 @@ export function createCommands(dependencies) {
   /**
    * Opens the run, lesson or assignment of a link. Every route by which a link arrives ends here.
    * @param {Pick<import('../../platform/link.js').Link, 'text' | 'options'>} link
-   * @param {'link' | 'file'} from
+   * @param {'link' | 'file' | 'example'} from
    * @param {import('../state.js').Notice | null} [notice]
    */
   async function openLink({ text, options }, from, notice) {
