@@ -3,10 +3,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { group, range } from 'd3-array';
+import { t } from '../../www/i18n/index.js';
 import { examObstacle, availableFigures } from '../../www/views/figures.js';
 import { marksOf } from './claims/observe.js';
 import * as benOr from './claims/oracles/ben_or/index.js';
 import * as oral from './claims/oracles/generals/index.js';
+import * as observing from './claims/oracles/generals/observing.js';
 import * as signed from './claims/oracles/generals/signed.js';
 import * as gossip from './claims/oracles/gossip/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
@@ -17,6 +20,7 @@ import { chooser, FIRST_SEED } from './support/random.js';
 import { slowTest } from './support/slow-test.js';
 import { storeAt } from './support/store.js';
 import {
+  count,
   solveArmy,
   solveForks,
   solveTree,
@@ -66,6 +70,32 @@ function gradeGenerals({ name, run, question, solution }) {
   const orders = tree ? { [tree.node]: tree.order } : solveArmy(question);
   for (const id of lieutenants)
     assert.equal(orders[id], letterOf(run, run.index.decision(Infinity, id)), `general ${id}`);
+}
+
+/**
+ * Takes the majority of each column of the table, and then of the vector.
+ * @param {Sheet} sheet
+ */
+function gradeObservers({ run, question, solution }) {
+  const textsOf = (marks, key) => marks.filter(({ data, text }) => text && key in data);
+  const fallback = run.trace.header.settings.default === 'unknown' ? '?' : 'R';
+  const majority = (votes) => votes.find((one) => 2 * count(votes, one) > votes.length) ?? fallback;
+  const columns = group(textsOf(question, 'cell'), ({ data }) => Number(data.cell.split('-')[1]));
+  const isMissing = ({ style }) => style.includes('lost');
+  const vector = range(run.trace.header.n).map((id) =>
+    majority(columns.get(id).map((cell) => (isMissing(cell) ? fallback : cell.text))),
+  );
+  assert.deepEqual(
+    textsOf(solution, 'vote').map(({ text }) => text),
+    vector,
+  );
+  for (const key of ['vote', 'vector', 'action']) assert.deepEqual(textsOf(question, key), [], key);
+  assert.ok(
+    question.every(({ style }) => !/^(lie-corner|flag|plate)/.test(style)),
+    'an answer is marked',
+  );
+  const blanks = textsOf(question, 'result').map(({ text }) => text);
+  assert.deepEqual(blanks, fallback === '?' ? [] : [t('observing-exam.plan')]);
 }
 
 /** @param {Sheet} sheet */
@@ -127,6 +157,7 @@ function* scenariosOf(randomScenario, count) {
 
 for (const [algorithm, { randomScenario }, grade, names] of /** @type {const} */ ([
   ['OM(m)', oral, gradeGenerals, ['diagram', 'stage', 'tree']],
+  ['generals who all observe', observing, gradeObservers, ['stage']],
   ['SM(m)', signed, gradeGenerals, ['diagram', 'stage']],
   ['a vote', neighbours, gradeVote, ['diagram']],
   ['a lottery', lottery, gradeForks, ['tree']],
@@ -156,6 +187,13 @@ test('the largest armies that a figure accepts can be solved, and larger ones ar
       (await sheetsOf(`${army}&n=${size}`)).find((sheet) => sheet.name === name);
     gradeGenerals((await sheetOf(n)) ?? assert.fail(`${name} with ${n} generals is refused`));
     assert.ok(!(await sheetOf(n + 1)), name);
+  }
+});
+
+test('the table of up to ten generals who all observe is a question', async () => {
+  for (const n of [3, 4, 7, 10]) {
+    const [sheet] = await sheetsOf(`v=2&alg=om-all&n=${n}&t=1&strategy=equivocate`);
+    gradeObservers(sheet ?? assert.fail(`${n} generals are refused`));
   }
 });
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { range } from 'd3-array';
+import { cross, group, range } from 'd3-array';
 import { withParams } from '../../www/trace/scenario.js';
 import { marksOf, open } from './claims/observe.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -84,3 +84,44 @@ for (const folder of ['generals', 'neighbours', 'lottery', 'gossip', 'ben_or']) 
     }
   });
 }
+
+// Where names are numbers, as in the example crash-gossip, an id would be taken for another node's name.
+for (const keys of [
+  'om&m=1&t=1',
+  'om-all&t=1&m=1',
+  'neighbours&graph=ring&rounds=1',
+  'neighbours&graph=random&rounds=1',
+  'lottery&blocks=2&client=none',
+])
+  test(`no picture of ${keys} labels named nodes with their ids`, () => {
+    const sizes = keys.startsWith('om-all') ? [5, 9] : byLevel([9, 25], [5, 9, 25, 60]);
+    for (const [n, nameOf] of cross(sizes, [(id) => 701 + id, (id) => `Station ${701 + id}`])) {
+      const scenario = withParams(`v=2&alg=${keys}&n=${n}`, { names: range(n).map(nameOf) });
+      const tick = load(scenario).trace.header.ticks;
+      const visit = open(scenario);
+      for (const size of [0, 1, 2]) {
+        const { pictures, figure } = visit({
+          tick,
+          selection: null,
+          size,
+          nodes: [],
+          messages: [],
+          rows: [],
+        });
+        for (const [view, marks] of Object.entries({ ...pictures, figure }))
+          for (const [style, texts] of group(marks, ({ style }) => style)) {
+            // Counts and rounds have few different values.
+            const ids = new Set(
+              texts
+                .filter(({ text }) => /^(to )?\d+$/.test(text) && text.match(/\d+/) < n)
+                .map(({ text }) => text),
+            );
+            assert.ok(
+              ids.size < 4 ||
+                (/axis|count|time/.test(style) && !texts.some(({ data }) => 'node' in data)),
+              `${view}, ${style}: ${[...ids]}\n${scenario}`,
+            );
+          }
+      }
+    }
+  });

@@ -110,7 +110,7 @@ test('while the run is paused, a lie shows what should be said and what is said'
   assert.doesNotMatch(draw({ ...lying, isPaused: false }).text, /should say A, says R/);
 });
 
-test('given names are shortened to the available room, or replaced by numbers', () => {
+test('given names are shortened to the available room, or to their first letters', () => {
   const scene = {
     ...ringOf(SEVEN),
     names: ['Theodosius Magnus Maximus', '', 'Ann', 'Maximilian Alexander'],
@@ -124,7 +124,7 @@ test('given names are shortened to the available room, or replaced by numbers', 
   assert.match(followed, />Ann<.*>Maxi[^<]*…[^<]*der</s);
   assert.ok(!followed.includes('Maximilian Alexander'));
   const crowd = draw({ ...sceneOf('v=2&alg=om&n=24&m=1&faulty=2'), names: scene.names }).text;
-  assert.ok(crowd.includes('>3<') && !crowd.includes('Maxi'));
+  assert.ok(crowd.includes('>1<') && crowd.includes('>Ma<') && !crowd.includes('Maxi'));
 });
 
 test('long names that differ at their end look different', () => {

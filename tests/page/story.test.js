@@ -254,3 +254,13 @@ test('the Story lists a cycle, an agreement and a common decision only once', ()
     assert.equal(entries.length, 1, scenario);
   }
 });
+
+test('the sentence about an edit does not hide a failure at the same moment', () => {
+  for (const keys of ['sm&n=4&t=1', 'sm&n=3&t=1']) {
+    const run = load(`v=2&alg=${keys}&schedule=crash-1-at-5ms,restart-1-at-25ms`);
+    const { ticks } = run.trace.header;
+    const withEdit = sentenceAt(run, ticks, { edit: { kind: 'restart', node: 1, tick: ticks } });
+    assert.ok(withEdit.startsWith(`${sentenceAt(run, ticks)} `), withEdit);
+    assert.ok(run.report.violations.length > 0);
+  }
+});

@@ -7,7 +7,7 @@
 // `Exam`.
 
 import { wrapText } from '../draw/text-layout.js';
-import { t } from '../i18n/index.js';
+import { tFor } from '../i18n/index.js';
 import { withFollowedNode } from '../store/followed-node.js';
 import { sideBySideRuns } from '../store/state.js';
 import { FIGURE_SIZE } from '../ui/picture.js';
@@ -67,7 +67,8 @@ function figureScene(run, state) {
  * @param {string} name the name of the figure
  */
 export const examObstacle = (run, state, name) =>
-  run.ui.exam?.obstacles[name]?.(figureScene(run, state)) ?? t('exam-obstacle');
+  run.ui.exam?.obstacles[name]?.(figureScene(run, state)) ??
+  tFor(run.trace.header, 'exam-obstacle');
 
 /**
  * The two runs of a comparison, one above the other, so that each has the whole width of the paper.

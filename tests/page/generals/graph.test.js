@@ -13,6 +13,8 @@ import { arrangeCamps } from '../../../www/algorithms/generals/stage/layout.js';
 import { bundleAt, drawGraph } from '../../../www/algorithms/generals/graph/draw.js';
 import { formOf } from '../../../www/algorithms/generals/graph/form.js';
 import { layOutGraph } from '../../../www/algorithms/generals/graph/layout.js';
+import { currentGraph, hintText } from '../../../www/algorithms/generals/graph/view.js';
+import { t } from '../../../www/i18n/index.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { availableFigures } from '../../../www/views/figures.js';
 import { marksOf } from '../claims/observe.js';
@@ -24,7 +26,7 @@ import { measure, troublesOf } from '../support/placed.js';
 import { scenarios } from '../support/scenarios.js';
 import { slowTest } from '../support/slow-test.js';
 import { sceneAt } from '../support/stage.js';
-import { load } from '../support/store.js';
+import { load, storeAt } from '../support/store.js';
 
 /** @import { Mark } from '../claims/observe.js' */
 
@@ -365,3 +367,15 @@ for (const values of sampleOf(['', '&values=WWW,mmm', '&values=sea,air'], { quic
     );
     assert.deepEqual(troubles, []);
   });
+
+test('the hint below the graph offers only what is drawn', () => {
+  for (const [keys, key] of [
+    ['n=4&t=1', 'focus'],
+    ['n=4&m=0', 'focus'],
+    ['n=9&t=3&rule=flat', 'matrix'],
+  ]) {
+    const hintAt = (share) =>
+      hintText(currentGraph(storeAt(`v=2&alg=om&${keys}`, share), { width: 600, height: 500 }));
+    assert.deepEqual([0, 1].map(hintAt), ['', t(`graph-hint.${key}`)], keys);
+  }
+});

@@ -35,7 +35,7 @@ test('the sentence about the end has the numbers of the run', () => {
   assert.ok(cells < all);
   const share = ((100 * cells) / all).toFixed(1);
   assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
-  assert.match(endingOf(realIndex(IDEAL)), /They agreed on 3 of 3 payments\./);
+  assert.match(endingOf(realIndex(IDEAL)), /For 3 of 3 payments, every one/);
 });
 
 test('delivery is violated only at the end', () => {

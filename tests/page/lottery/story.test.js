@@ -9,7 +9,7 @@ import { createChecker } from '../claims/check.js';
 import * as lottery from '../claims/oracles/lottery/index.js';
 import * as shared from '../claims/oracles/shared/index.js';
 import { parse } from '../support/core.js';
-import { load, momentOf, reasonAt, sentenceAt, storyTexts } from '../support/store.js';
+import { endingOf, load, momentOf, reasonAt, sentenceAt, storyTexts } from '../support/store.js';
 
 const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&confirmations=2';
 
@@ -127,4 +127,12 @@ test('a green badge below rival tips speaks only of their common prefix', () => 
   assert.ok(run.report.measures.heads > 1);
   assert.deepEqual([badge?.verdict, badge?.label], ['held', 'Common prefix']);
   assert.match(badge?.help ?? '', /chains may differ/);
+});
+
+test('a split among chosen winners is named, and so is the wait for the next block', () => {
+  const wins = [0, 1, 2, 3, 3].map((miner, i) => `win-${miner}-at-${i + 1}s`);
+  const schedule = ['isolate-0-1-at-0ms', ...wins, 'heal-at-6s'];
+  const run = load(`v=2&alg=lottery&n=4&draw=manual&confirmations=2&schedule=${schedule}`);
+  assert.match(endingOf(run), /must be chosen at random.* must stay connected/);
+  assert.ok(storyTexts(run).some((text) => text.includes('only with the next block')));
 });

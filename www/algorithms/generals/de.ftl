@@ -223,8 +223,10 @@ node-commander = der Befehlshaber
 graph-commander = B
     .legend = { $commander }: Befehlshaber
 graph-title = Ausführungsgraph. Wähle Nachrichten mit den Pfeiltasten aus.
-graph-hint = Wähle einen Pfeil oder ein Feld, um seine Nachrichten zu sehen.
-    .arrows = Wähle einen Pfeil oder Leutnant.
+graph-hint =
+    .matrix = Wähle ein Feld, um seine Nachrichten zu sehen.
+    .arrows = Wähle einen Pfeil, um seine Nachrichten zu sehen.
+    .focus = Wähle einen Pfeil oder Leutnant.
 graph-form = Die Form des Graphen
     .arrows = Pfeile
     .matrix = Matrix
@@ -356,8 +358,8 @@ stage-bricks = 1 Block = { $count } Stimmen
 
 follow-switch = Wessen Nachrichten zu sehen sind
     .all = Alle
-follow-each = Jeder Leutnant führt eine solche Tabelle.
-    .short = Eine Tabelle pro Leutnant.
+follow-each = Jeder Leutnant zählt seine Berichte genauso.
+    .short = Jeder Leutnant zählt so.
 follow-title = welchen Befehl jeder angeblich erhalten hat
     .short = Befehl laut General
     .rows = berichtet von
@@ -777,8 +779,8 @@ om-all-reason-faulty = Als Verräter muss er sich nicht an den Algorithmus halte
     anderen Generäle belügen.
 om-all-graph-column =
     .votes = Vektor
-om-all-follow-each = Jeder General führt eine solche Tabelle.
-    .short = Eine Tabelle pro General.
+om-all-follow-each = Jeder General bildet seinen Vektor genauso.
+    .short = Jeder General macht das so.
 om-all-follow-title = was jeder angeblich beobachtet hat
     .short = beobachtet von
     .claim = was { $node } angeblich beobachtet hat
@@ -789,6 +791,18 @@ om-all-follow-votes = sein Vektor: ein Eintrag je General
 observing-node = Beobachtung: { $value }
     .vector = Vektor: { $vector }
     .plan = Plan: { $value }
+om-all-exam-obstacle = Diese Abbildung eignet sich nicht als Klausuraufgabe. Geeignet ist das Bild
+    dieses Zeitpunkts, wenn es die Tabelle eines Generals zeigt.
+observing-exam =
+    Trage unter der Tabelle den Vektor ein, den { $node } erhält. { $hasPlans ->
+        [true] Bestimme dann seinen Plan, also die Mehrheit des Vektors.
+       *[false] {""}
+    } Ein Wert braucht mehr als die Hälfte der Stimmen. Erreicht das keiner oder fehlt ein Bericht,
+    gilt { $default }.
+    .plan = Plan: ____________
+    .depth = Nur ein Lauf mit m = 1 eignet sich als Klausuraufgabe, weil die Tabelle sonst schon
+        Antworten enthält.
+    .traitor = Ein Verräter muss sich nicht an den Algorithmus halten. Wähle einen loyalen General.
 observing-own = eigene Beobachtung
 observing-vectors = Unter dem Lager: sein Vektor.
 observing-flags =

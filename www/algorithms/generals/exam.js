@@ -20,11 +20,12 @@ const loyalLieutenants = ({ trace, index, now }) =>
 export const treeOwner = ({ run, selection }) => selection?.id || defaultNode(run) || 1;
 
 /**
+ * Returns why a figure of an army cannot be a question, or false if it can.
  * @param {Scene} scene
  * @param {number[]} generalsMax for each depth m, the largest army for which the figure shows
  *   every message with its order and its path
  */
-function unsuitabilityText(scene, generalsMax) {
+export function unsuitabilityText(scene, generalsMax) {
   const { run, index, now } = scene;
   const { header } = scene.trace;
   if (header.program) return t('exam-obstacle');

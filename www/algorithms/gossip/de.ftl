@@ -230,8 +230,8 @@ reason-gossip = Er hat { $version } zum Zeitpunkt { $time } von { $node } erhalt
 story-gossip = Jeder Knoten behält von einer Zahlung die zuerst angenommene Version.
     .status = Die korrekten Knoten haben { $share } der Zahlungen.
     .none = Es gab keine Zahlungen.
-    .end = Die korrekten Knoten haben { $share } der Zahlungen erhalten. Sie waren sich bei
-        { $agreed } von { event-payments } einig.
+    .end = Die korrekten Knoten haben { $share } der Zahlungen erhalten. Bei { $agreed } von
+        { event-payments } hatte am Ende jeder von ihnen ein Exemplar in derselben Version.
 gossip-story-wrong =
     .convergence = Die korrekten Knoten haben verschiedene Versionen von Zahlung { $item }.
 story-undelivered = Zahlung { $payment } erreichte keinen Knoten.

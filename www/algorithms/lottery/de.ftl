@@ -260,6 +260,8 @@ lottery-stage-byzantine = Angreifer
 lottery-details-role =
     .faulty = Angreifer
 lottery-reason-faulty = Er wird von einem Angreifer gesteuert.
+lottery-event-heal = { event-heal } Miner senden alte Blöcke nicht ungefragt noch einmal, deshalb
+    erfahren die Seiten erst mit dem nächsten Block von der Kette der anderen.
 lottery-event-corrupt = { CAPITALIZE($node) } wurde zum Angreifer.
 lottery-fault-edited =
     .corrupt = { CAPITALIZE($node) } wird zum Angreifer

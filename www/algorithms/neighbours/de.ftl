@@ -356,6 +356,7 @@ reason-vote =
         zu zählen.
     .last-noise = Zuletzt hat er seinen Wert in Runde { $round } geändert, als er wegen des
         Rauschens einen zufälligen Wert annahm.
+    .stubborn = Er ist stur und ignoriert deshalb die Stimmen, die er erhält.
     .keeps = Also behält er { $is }.
     .changes = Also wechselt er von { $was } zu { $is }.
     .unchanged = Sein Anfangswert { $input } hat sich in keiner Abstimmung geändert.

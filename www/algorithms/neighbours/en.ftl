@@ -352,6 +352,7 @@ reason-vote =
         random value.
     .last-noise = It last changed its value in round { $round }, when it adopted a random value
         because of noise.
+    .stubborn = It is stubborn, so it ignores the votes that it receives.
     .keeps = So it keeps { $is }.
     .changes = So it changes from { $was } to { $is }.
     .unchanged = It has kept its initial value, { $input }.

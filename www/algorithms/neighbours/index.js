@@ -17,7 +17,7 @@ import { fieldRenderer } from './field/renderer.js';
 import { hasLocalRounds, isSmallVote, isDrawnAsNetwork, isDrawnAsField } from './stage-choice.js';
 import { manyRuns } from './many-runs.js';
 import { discRenderer, localRoundsRenderer, neighbourRenderer } from './stage/renderer.js';
-import { explainValue, surroundingsText } from './reason.js';
+import { explainValue, isStubborn, surroundingsText } from './reason.js';
 import { hasRestingVotes } from './stage/resting-votes.js';
 import { changesWithSize } from './resize.js';
 import { speedAt } from './speed.js';
@@ -85,6 +85,7 @@ export default {
   details: {
     node: ({ state, run }, node) => ({
       reason: explainValue(run, state.now, node),
+      explainsFault: isStubborn(run, state.now, node),
       sections: note(!run.trace.header.has_messages && t('details-no-messages')),
     }),
     // Messages get no round subtitle: in a majority vote only an outside observer counts rounds.

@@ -64,6 +64,13 @@ function countedText(run, node, turn) {
 }
 
 /**
+ * Whether a node sends its initial value, whatever its own count of the votes says.
+ * @type {(run: Run, tick: number, node: number) => boolean}
+ */
+export const isStubborn = ({ trace, index }, tick, node) =>
+  trace.header.settings.strategy === 'stubborn' && index.faults.isByzantine(tick, node);
+
+/**
  * Explains a node's value by describing the last round in which it counted votes. A trace without
  * messages records only the rounds in which the value changed, so the last of those is used.
  * @param {Run} run
@@ -72,6 +79,7 @@ function countedText(run, node, turn) {
  */
 export function explainValue(run, tick, node) {
   const { header } = run.trace;
+  if (isStubborn(run, tick, node)) return t('reason-vote.stubborn');
   const turn = lastTurn(run, tick, node);
   const decidedText = run.index.decision(tick, node) !== null && t('reason-vote.decided');
   const input = valueText(header, header.inputs[node]);

@@ -13,7 +13,7 @@ import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
 import { valueName } from '../../trace/votes.js';
-import { nodeLabel } from '../../ui/names.js';
+import { nodeLabel, shortLabel } from '../../ui/names.js';
 import { countValues } from '../../ui/values.js';
 import { highlightStyle } from '../../views/stage/scene.js';
 import { hasLocalRounds } from './stage-choice.js';
@@ -362,10 +362,12 @@ function drawCounts(pen, scene, cells, x, y) {
 function drawColumns(pen, scene, table, rows, highlightedNode) {
   const { nodes, cell, left, top, isUpright } = table;
   const room = isUpright ? UPRIGHT.name : cell.width;
-  // A name that is too wide for its column is shortened, or else replaced by the node's id.
+  // A name that is too wide for its column is shortened.
   const names = nodes.map((node) => {
     const name = shortenToFit(nodeLabel(scene.names, node), room - 5, FONT_SIZE_MIN);
-    return estimateTextWidth(name, FONT_SIZE_MIN) + 5 <= room ? name : String(node);
+    return estimateTextWidth(name, FONT_SIZE_MIN) + 5 <= room
+      ? name
+      : shortLabel(scene.names, node);
   });
   const widest = Math.max(...names.map((name) => estimateTextWidth(name, FONT_SIZE_MIN)));
   const stride = Math.ceil((widest + 5) / room);

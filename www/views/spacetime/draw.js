@@ -23,7 +23,7 @@ import { finalOutcome } from '../../trace/messages.js';
 import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { joinSentences } from '../../ui/events.js';
-import { customNames, timeText } from '../../ui/names.js';
+import { customNames, shortLabel, timeText } from '../../ui/names.js';
 import {
   estimateArrowCount,
   drawMessages,
@@ -276,7 +276,7 @@ export const nodePoint = (layout, node) =>
 
 /**
  * Draws the nodes at the start of their lifelines. If the lanes are narrow, it draws only the
- * numbers of some nodes.
+ * short labels of some nodes.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
@@ -290,7 +290,8 @@ function drawNodeHeader(pen, scene, layout) {
     if (isNumber && node % Math.ceil(LANE_HIGHLIGHT_WIDTH / layout.lane) !== 0 && !isFocused)
       continue;
     pen.group({ ...nodePoint(layout, node), data: { node } }, () => {
-      if (isNumber) pen.text(String(node), 0, 4, isFocused ? 'count-strong' : 'count');
+      const label = shortLabel(customNames(scene.trace.header), node);
+      if (isNumber) pen.text(label, 0, 4, isFocused ? 'count-strong' : 'count');
       else drawNode(pen, scene, layout, node);
     });
   }
@@ -313,7 +314,7 @@ function drawNode(pen, scene, layout, node) {
     (layout.isSideways ? layout.time.start - NODE_SIZE.gap : layout.lane) - NODE_SIZE.gap;
   const customName = shortenToFit(customNames(trace.header)[node] ?? '', nameWidthMax, size, 600);
   const hasName = customName !== '' && estimateTextWidth(customName, size, 600) <= nameWidthMax;
-  const name = hasName ? customName : String(node);
+  const name = hasName ? customName : shortLabel(customNames(trace.header), node);
   // A name stretches the circle, away from the lifeline.
   const rx = hasName ? Math.max(r, estimateTextWidth(name, size, 600) / 2 + 3) : r;
   const x = layout.isSideways ? r - rx : 0;

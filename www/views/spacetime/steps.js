@@ -8,6 +8,7 @@ import { t } from '../../i18n/index.js';
 import { shownCounterexample } from '../../store/counterexample.js';
 import { cachedTimeScale } from '../../trace/time-scale.js';
 import { disclosure } from '../../ui/buttons.js';
+import { nodeLabel } from '../../ui/names.js';
 import { entryText, storyList } from '../story/list.js';
 import { currentEntryIndex, displayedStory } from '../story/displayed.js';
 
@@ -42,15 +43,17 @@ export function counterexampleSteps(state, run) {
  * involved, and has a collapsed list of any omitted steps.
  * @param {Step[]} steps
  * @param {Explanation} report
+ * @param {string[]} names the custom names of the nodes
  */
 export const counterexampleHeading = (
   steps,
   { violation, folded: omittedSteps },
+  names,
 ) => html`<div class="check-heading"
   tabindex="0"><p>${entryText(steps[steps.length - 1])}</p>
   ${violation?.states.map(
     ({ node, fields }) =>
-      html`<p class="small">${t('core-violation.state', { node, fields: fields.join(', ') })}</p>`,
+      html`<p class="small">${t('core-violation.state', { node: nodeLabel(names, node), fields: fields.join(', ') })}</p>`,
   )}${
     omittedSteps.length > 0
       ? disclosure(

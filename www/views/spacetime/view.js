@@ -11,6 +11,7 @@ import { clamp } from '../../trace/clamp.js';
 import { choiceButtons } from '../../ui/setting-fields.js';
 import { iconButton } from '../../ui/buttons.js';
 import * as icons from '../../ui/icons.js';
+import { customNames } from '../../ui/names.js';
 import {
   defineView,
   isHovered,
@@ -243,7 +244,7 @@ export const mount = defineView((host) => {
       const steps = counterexampleSteps(state, run);
       const report = steps.length > 0 && shownCounterexample(state);
       return html`<div class="spacetime">
-        ${report ? counterexampleHeading(steps, report) : toolbar(viewState.scale, run ? minZoomFor(run) : 0, Boolean(run?.index.votes.hasRounds), setScale)}
+        ${run && report ? counterexampleHeading(steps, report, customNames(run.trace.header)) : toolbar(viewState.scale, run ? minZoomFor(run) : 0, Boolean(run?.index.votes.hasRounds), setScale)}
         <div class="canvas-scroll" tabindex="-1" @scroll=${update}>
           ${run && report ? stepList(store, steps, run) : nothing}
           <div class="canvas-whole"><canvas class="canvas-view" role="img" tabindex="0"

@@ -45,7 +45,7 @@ const layoutFor = memoizeLast((run, width, height, isMatrix, focus) =>
  * @param {Store} store
  * @param {Size} graphSpace
  */
-function currentGraph(store, { width, height }) {
+export function currentGraph(store, { width, height }) {
   const run = store.run();
   if (!run) return null;
   const scene = buildScene(run, store.state());
@@ -109,6 +109,16 @@ const formSwitch = (graph, store) =>
     : nothing;
 
 /**
+ * Says what the user can choose in the graph. Empty until it shows a message.
+ * @param {Graph} scene
+ */
+export function hintText(scene) {
+  if (!scene.layout.bundles.some((one) => endedMessages(scene, one).length > 0)) return '';
+  if (scene.layout.isMatrix) return t('graph-hint.matrix');
+  return t(hasBothForms(scene.run) ? 'graph-hint.focus' : 'graph-hint.arrows');
+}
+
+/**
  * @param {Graph | null} scene
  * @param {Store} store
  */
@@ -116,11 +126,7 @@ function messageList(scene, store) {
   const bundle = scene && selectedBundle(scene);
   const title = bundle
     ? html`<b>${t('graph-round', { number: bundle.round })}: ${messageName(scene.trace, bundle.ids[0])}</b>`
-    : t(
-        scene && hasBothForms(scene.run) && !scene.layout.isMatrix
-          ? 'graph-hint.arrows'
-          : 'graph-hint',
-      );
+    : scene && hintText(scene);
   return html`<div class="graph-bar"><p role="status">${title}</p>${formSwitch(scene, store)}</div>
     <ul>${bundle ? endedMessages(scene, bundle).map((id) => messageItem(scene, id)) : nothing}</ul>`;
 }

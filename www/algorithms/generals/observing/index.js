@@ -8,6 +8,7 @@ import { defineView } from '../../../ui/view.js';
 import { chosenGeneral } from '../follow/lieutenant.js';
 import generals, { EXTRA_PLAY_TIME } from '../index.js';
 import { describeGeneral, details } from './details.js';
+import { exam } from './exam.js';
 import { hasStage, noStageRenderer, observingRenderer } from './renderer.js';
 import { story } from './story.js';
 
@@ -34,6 +35,7 @@ export default {
   describeNode: describeGeneral,
   story,
   details,
+  exam,
   views: { toolbar },
   lesson: { extraPlayTime: EXTRA_PLAY_TIME },
 };

@@ -82,11 +82,14 @@ function layOut(scene, size) {
   return { ...layout, city: placeCity(layout) };
 }
 
+/** @type {(frame: ObservingFrame, id: number) => boolean} */
+const hasVector = (frame, id) => frame.hasAnswers && !isByzantine(frame, id);
+
 /** @type {Layer<ObservingFrame>} */
 const vectors = {
   draw(pen, frame) {
     for (const annex of frame.layout.annexes)
-      if (!isByzantine(frame, annex.id)) drawVector(pen, frame, annex);
+      if (hasVector(frame, annex.id)) drawVector(pen, frame, annex);
   },
 };
 
@@ -96,7 +99,7 @@ const vectors = {
  */
 function legend(frame) {
   const { annexes, inbox } = frame.layout;
-  const hasVectors = annexes.some(({ id }) => !isByzantine(frame, id));
+  const hasVectors = annexes.some(({ id }) => hasVector(frame, id));
   const choosesLies =
     frame.gestures.includes('lies') && frame.trace.header.settings.strategy === 'honest';
   const drawMark = (/** @type {Pen} */ pen) => drawObservedMark(pen, boxAround({ x: 0, y: -3 }, 0));
@@ -104,7 +107,7 @@ function legend(frame) {
     (hasVectors || showsVotes(inbox)) &&
       legendEntry(t('observing-own'), drawMark, { width: 2 * OBSERVED_MARK_SIZE }),
     hasVectors && t('observing-vectors'),
-    t('observing-flags', { hasPlans: hasPlans(frame) }),
+    frame.hasAnswers && t('observing-flags', { hasPlans: hasPlans(frame) }),
     choosesLies && inboxTargets(frame).some(({ edit }) => edit) && t('observing-press'),
   ].map(essential);
 }

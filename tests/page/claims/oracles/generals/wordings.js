@@ -82,8 +82,8 @@ const WORDS = {
 
   // The legend.
   each: [
-    'Every lieutenant fills in its own table in the same way.',
-    'Each lieutenant has its own table.',
+    'Every lieutenant counts its own reports in the same way.',
+    'Each lieutenant does the same.',
   ],
   missing: 'missing',
   passing: 'riding to another general',
@@ -126,10 +126,7 @@ const OBSERVING_WORDS = {
   order: ['what it claims to have observed', 'observation'],
   votes: ['its vector: one entry for each general', 'its vector'],
   votesRow: 'Vector',
-  each: [
-    'Every general fills in its own table in the same way.',
-    'Each general has its own table.',
-  ],
+  each: ['Every general finds its own vector in the same way.', 'Each general does the same.'],
   /** @param {number} id */
   claim: (id) => `what General ${id} claims to have observed`,
   decisionEntry: () => /computed the vector/,

@@ -38,13 +38,16 @@ const sentences = [
     'The correct nodes [have|received] {percent} of the payments.',
     ({ run, tick }, share) => Math.abs(share - shareAt(run, tick)) < 0.00051,
   ),
-  sentence('They agreed on {number} of {number} payment[s|].', ({ run, tick }, count, all) => {
-    const versions = versionsAt(run, tick, run.correct);
-    const agreed = versions.filter(
-      (held) => held.length === run.correct.length && new Set(held).size === 1,
-    );
-    return count === agreed.length && all === versions.length;
-  }),
+  sentence(
+    'For {number} of {number} payment[s|], every one of them ended with a copy of the same version.',
+    ({ run, tick }, count, all) => {
+      const versions = versionsAt(run, tick, run.correct);
+      const agreed = versions.filter(
+        (held) => held.length === run.correct.length && new Set(held).size === 1,
+      );
+      return count === agreed.length && all === versions.length;
+    },
+  ),
   sentence('There were no payments.', ({ run }) => paymentsAt(run, run.end).length === 0),
 ];
 

@@ -1,7 +1,7 @@
 // The Story of a lottery, and the headline.
 
 import { ticksIn } from '../../record.js';
-import { areNodes, fact, labels } from '../oracle.js';
+import { areNodes, fact, labels, sentence } from '../oracle.js';
 import {
   claim,
   forkOf,
@@ -467,6 +467,19 @@ const headline = [
     const { tick = 0 } = moment.passages.find(({ view }) => view === 'headline') ?? {};
     expect(longest(tick)[0].height, longest(moment.tick)[0].height, 'the height');
   }),
+  sentence(
+    'Miners do not repeat old blocks unasked, so the sides hear of each other’s chains only with the next block.',
+    ({ run, tick }) => {
+      // After the repair, no correct miner sends anything about blocks until it mines or receives one.
+      const later = run.events.slice(run.at(tick, 'heal')[0].row);
+      const aboutBlocks = later.filter(
+        ({ kind, messageKind }) => kind === 'mine' || /block/.test(messageKind ?? ''),
+      );
+      return run.correct.every(
+        (node) => aboutBlocks.find((one) => one.node === node)?.kind !== 'send',
+      );
+    },
+  ),
   fact('the Story has times, and no rounds', ({ story }, _, expect) => {
     for (const { label = '', text } of story)
       expect(/ m?s$/.test(label) && !/\bround/.test(text), true, `${label}: ${text}`);

@@ -41,6 +41,9 @@ const FLAWS = {
  */
 const nodeOf = ({ node, mark }) => node ?? mark?.data.explains;
 
+const isStubborn = (run, tick, node) =>
+  run.settings.strategy === 'stubborn' && run.isByzantine(tick, node);
+
 /** @type {(run: Context['run'], turn: Turn) => number[]} */
 const downSenders = (run, { votes, tick }) =>
   votes.map(({ from }) => from).filter((node) => run.isDown(tick - 1, node));
@@ -215,11 +218,22 @@ const draws = [
   fact('Details say whom a node asked, and if a vote was missing', (moment, run, expect) => {
     for (const { view, node, text } of moment.passages) {
       const turn = view === 'details' && node !== undefined && lastDraw(run, moment.tick, node);
-      if (!turn) continue;
+      if (!turn || isStubborn(run, moment.tick, node)) continue;
       expect(/ it ask(s|ed) /.test(text), true, text);
       const isMissing = turn.votes.length < new Set(turn.asked).size;
       if (!isWithoutMessages(run)) expect(/ no vote/.test(text), isMissing, text);
     }
+  }),
+];
+
+const stubbornness = [
+  sentence('It is stubborn, so it ignores the votes that it receives[.|,|]', (context) =>
+    isStubborn(context.run, context.tick, nodeOf(context)),
+  ),
+  fact('Details give a stubborn node no value but the one that it sends', (moment, run, expect) => {
+    for (const { view, node, text } of moment.passages)
+      if (view === 'details' && node !== undefined && isStubborn(run, moment.tick, node))
+        expect(/So it (keeps|changes)/.test(text), false, text);
   }),
 ];
 
@@ -234,4 +248,4 @@ const descriptions = [
   }),
 ];
 
-export const oracles = [...draws, ...reasons, ...explanations, ...descriptions];
+export const oracles = [...draws, ...reasons, ...explanations, ...stubbornness, ...descriptions];
