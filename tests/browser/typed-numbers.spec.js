@@ -58,6 +58,20 @@ for (const language of byLevel(['de'], ['de'], ['en', 'de'])) {
     }
   });
 
+  test(`the number of runs (${language})`, async ({ page }) => {
+    await open(page, 'v=2&alg=om&n=4&t=1&view=many-runs&against=t=0,1&runs=5', language);
+    await page.locator('.runs-details summary').click();
+    const field = page.locator('#runs-runs');
+    for (const typed of CASES) {
+      await field.fill(typed.text);
+      await field.press('Enter');
+      const count = typed.text.endsWith('k') ? NaN : countOf(typed);
+      if (count > 0 && count <= 100_000)
+        await expect(page).toHaveURL(new RegExp(`runs=${count}\\b`));
+      else await expect(page.locator('#runs-runs-problem')).not.toBeEmpty();
+    }
+  });
+
   test(`the nonce of a block (${language})`, async ({ page }) => {
     await open(page, 'v=2&alg=lottery&n=3&blocks=3&view=blocks', language);
     const field = page.locator('.block-nonce input').first();

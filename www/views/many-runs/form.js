@@ -4,6 +4,7 @@
 import { html, nothing } from 'lit';
 import { errorText } from '../../i18n/core-texts.js';
 import { capitalize, t } from '../../i18n/index.js';
+import { readNumber } from '../../i18n/numbers.js';
 import { copyText, download } from '../../platform/browser.js';
 import { axisKey, chartableFacts, variedKeys } from '../../store/chart.js';
 import { escapeCell } from '../../trace/csv.js';
@@ -135,6 +136,12 @@ export function createChartDetails(change, update) {
     update();
   }
 
+  /** @param {string} text stays in the field if it is no whole number */
+  function typeRuns(text) {
+    const count = readNumber(text, 'whole');
+    change({ runs: typeof count === 'number' ? String(count) : text });
+  }
+
   return ({ state, subject: { parsed, chart }, sweep, job, plan }) => {
     const names = /** @type {const} */ (['against', 'and']).filter((name) => chart[name]);
     const refusal = job?.results.error;
@@ -168,7 +175,7 @@ export function createChartDetails(change, update) {
       <summary>${t('runs-details')}</summary>
       ${axisFields}
       <p class="quiet small">${t('runs-details.syntax')}</p>
-      ${field('runs', runs, (text) => change({ runs: text.replace(/[\s,.'](?=\d{3}(?!\d))/g, '') }))}
+      ${field('runs', runs, typeRuns)}
       <p class="runs-export">
         <button data-action="save-table" ?disabled=${!canSave(job)} @click=${save}>${t('runs-details.save')}</button>
         <button data-action="copy-command" ?disabled=${!command} @click=${() => copy(command)}>${t('runs-details.copy')}</button></p>
