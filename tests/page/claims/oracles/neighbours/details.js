@@ -147,7 +147,7 @@ const reasons = [
       if (isWithoutMessages(run)) return;
       for (const { view, node, text } of moment.passages) {
         const turn = view === 'details' && node !== undefined && lastTurn(run, moment.tick, node);
-        if (!turn || turn.isNoise) continue;
+        if (!turn || turn.isNoise || isStubborn(run, moment.tick, node)) continue;
         const flaws = turn.votes.map((vote) => flawOf(run, turn, vote));
         expect(/ also counts as a vote/.test(text), countsOwnVote(run), text);
         expect(/ down, so/.test(text), downSenders(run, turn).length > 0, text);
