@@ -19,7 +19,7 @@ jobs:
     # A system that hangs must not hold back the others for long.
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
       - name: Compare the tag with the version
         shell: bash
@@ -29,7 +29,7 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but this version needs the tag v$version."
             exit 1
           fi
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.11"
           cache: pip

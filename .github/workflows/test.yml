@@ -25,9 +25,9 @@ jobs:
         os: [ubuntu-latest, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.11"
           cache: pip
@@ -35,11 +35,15 @@ jobs:
       - run: cargo xtask test
 
   lints-and-all-browsers:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [rest, chromium-1, chromium-2]
     runs-on: ubuntu-latest
     # A Debian where the build driver may install the browsers.
     container: rust:1.100-bookworm
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
       # Firefox does not start as root if HOME belongs to another user.
       - run: chown root "$HOME"
@@ -47,12 +51,12 @@ jobs:
       - name: Choose and print new seeds
         if: github.event_name == 'schedule'
         run: echo "FIRST_SEED=$(date +%s)" | tee --append "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
-      - run: .ci/run ${{ (inputs.long || github.event_name == 'schedule') && '--long' || '' }}
+      - run: .ci/run --part=${{ matrix.part }} ${{ (inputs.long || github.event_name == 'schedule') && '--long' || '' }}
 
   deny:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: EmbarkStudios/cargo-deny-action@v2
         with:
           rust-version: "1.100.1"
@@ -63,11 +67,11 @@ jobs:
     if: inputs.long || github.event_name == 'schedule'
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
         with:
           node-version: latest
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.x"
           check-latest: true
@@ -78,7 +82,7 @@ jobs:
     if: inputs.long || github.event_name == 'schedule'
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: EmbarkStudios/cargo-deny-action@v2
         with:
           rust-version: "1.100.1"

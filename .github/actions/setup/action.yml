@@ -9,11 +9,13 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions-rust-lang/setup-rust-toolchain@v1
+    - uses: actions-rust-lang/setup-rust-toolchain@v2
       with:
         # RUSTFLAGS would replace the flags with which the build driver compiles the core.
         rustflags: ""
-    - uses: actions/setup-node@v6
+        # Only the lints treat warnings as errors, so that a newer compiler cannot break a build.
+        build-warnings: ""
+    - uses: actions/setup-node@v7
       with:
         node-version: ${{ inputs.node-version }}
         cache: npm

@@ -33,6 +33,7 @@ cargo xtask test                 tests the core, the CLI, the package and the pa
                  [AREA]          only generals, neighbours, lottery, programs or lessons
                  [--all]         adds cases, slow tests, lints, Firefox and WebKit; a skip is a failure
                  [--long]        tests all cases, the slow tests, the optimised site and a release
+                 [--part=NAME]   only chromium-1, chromium-2 or the rest, for parallel jobs
 cargo xtask wheel                builds the Python package for this machine, and says how to install it
 cargo xtask links URL            points the links of the README and the guides at a published site
 cargo xtask release              packs the site, the CLI and the wheel for Python into
