@@ -61,6 +61,7 @@ test('a picture, or a link among other text, is not taken for an edge list', asy
   for (const name of ['a.svg', 'a.txt'])
     for (const text of [svg, `<?xml version="1.0"?>\n${svg}\n`])
       await assert.rejects(read(name, text), refusal('file-picture', name));
+  assert.equal((await read('a.md', `# Title\n${svg}`)).kind, 'lesson');
   for (const end of ['#v=2&alg=om&n=4', '#view=events&v=2&z=S8xJ', '#lesson=generals']) {
     const link = `https://example.org/${end}`;
     for (const text of [`Hello Ann\n${link}`, `See ${link}`, `# Sheet 2\n${end}\nBest wishes`])

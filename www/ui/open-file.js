@@ -81,10 +81,12 @@ export async function readFile(file) {
   if (!text.trim()) throw new Error(`${name}: ${t('core-file.empty')}`);
   if (text.includes('\0') || text.startsWith('{\\rtf'))
     throw new Error(`${name}: ${t('core-file.not_text')}`);
-  if (text.trim().endsWith('</svg>')) throw new Error(t('file-picture', { name }));
-  if (kind === 'edges' && LINK.test(text)) throw new Error(t('file-has-link', { name }));
-  // The comments of an edge list may have any encoding, so its parser looks for invalid bytes.
-  if (kind === 'edges') return { kind, text };
+  if (kind === 'edges') {
+    if (text.includes('</svg>')) throw new Error(t('file-picture', { name }));
+    if (LINK.test(text)) throw new Error(t('file-has-link', { name }));
+    // The comments of an edge list may have any encoding, so its parser looks for invalid bytes.
+    return { kind, text };
+  }
   try {
     decode(bytes, { fatal: true });
   } catch {

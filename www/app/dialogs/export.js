@@ -135,11 +135,11 @@ export function createExportSection(store, commands, status, redraw) {
     ];
     const file = `${parts.filter(Boolean).join('-')}.${extension}`;
     const blob = await createBlob();
-    if (blob) download(file, blob);
+    if (!blob) return t('export-no-png');
+    download(file, blob);
     const header = store.run()?.trace.header;
     const isAbridged = extension === 'csv' && (!header?.has_messages || header.fields_truncated);
-    const done = t(isAbridged ? 'export-abridged' : 'export-done', { file });
-    return blob ? `${done} ${sandboxNote()}` : t('export-no-png');
+    return `${t(isAbridged ? 'export-abridged' : 'export-done', { file })} ${sandboxNote()}`;
   }
 
   /** @param {ExportableFile} exportable */
