@@ -6,10 +6,11 @@ import { DECKS } from '../page/support/decks.js';
 import { lessonNames, lessonOf } from '../page/support/lessons.js';
 import { IS_LONG } from '../page/support/level.js';
 import { troubles } from './support/covered-texts.js';
+import { followLink, testInKeptPage as test } from './support/kept-page.js';
 import { LESSON_FRAMES } from './support/lms.js';
 import { outOfView } from './support/out-of-view.js';
 import { PHONE } from './support/stage.js';
-import { expect, test } from './support/test.js';
+import { expect, test as testInNewPage } from './support/test.js';
 import { fillWorksheet, SEED } from './support/worksheets.js';
 
 /** @import { Frame, Page } from '@playwright/test' */
@@ -201,11 +202,11 @@ async function auditLink(frame, fragment) {
  * @param {boolean} [isHomework] true to open it as a homework package does
  */
 async function visit(page, fragment, isHomework) {
-  await page.goto(`./#${isHomework ? 'controls=basic&exits=off&' : ''}${fragment}`);
-  if (page.viewportSize()?.width === PROJECTOR.viewport.width) {
-    await page.locator('[data-digest]').waitFor({ state: 'attached' });
+  await followLink(page, fragment, isHomework ? 'controls=basic&exits=off&' : '');
+  const fullScreen = page.locator('html:fullscreen');
+  if (page.viewportSize()?.width === PROJECTOR.viewport.width && (await fullScreen.count()) === 0) {
     await page.keyboard.press('f');
-    await page.locator('html:fullscreen').waitFor();
+    await fullScreen.waitFor();
   }
   await auditLink(page.mainFrame(), fragment);
 }
@@ -230,16 +231,14 @@ for (const [screen, options] of Object.entries(SCREENS))
   }
 
 if (IS_LONG)
-  test('at 1366 x 680, nine in ten steps need no scrolling', async ({ page }) => {
+  testInNewPage('at 1366 x 680, nine in ten steps need no scrolling', async ({ page }) => {
     test.setTimeout(10 * test.info().timeout);
     await page.setViewportSize({ width: 1366, height: 680 });
     const overflow = () =>
       page.locator('#lesson').evaluate((el) => el.scrollHeight - el.clientHeight);
     const scrolling = [];
     for (const step of steps) {
-      await page.goto('about:blank');
-      await page.goto(`./#lesson=${step}&seed=${SEED}`);
-      await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
+      await followLink(page, `lesson=${step}&seed=${SEED}`);
       const before = await overflow();
       const answers = page.locator('[data-lesson=asking] .answers:not(.trial, .worksheet) .answer');
       if ((await answers.count()) > 0) await answers.first().click();
@@ -260,7 +259,7 @@ for (const { title, file, slides } of DECKS) {
       // The tests above show each lesson in full screen.
       if (!fragment.startsWith('lesson='))
         test(`link ${i + 1} in full screen`, ({ page }) => visit(page, fragment));
-      test(`slide ${i + 1}`, async ({ page }) => {
+      testInNewPage(`slide ${i + 1}`, async ({ page }) => {
         await page.goto(`./${file}#/${i + 1}`);
         const iframe = page.locator('section.present iframe[src]');
         await expect(iframe).toBeInViewport({ ratio: 0.999 });

@@ -1,9 +1,10 @@
-// No text of the page covers another one, and none is cut off: on six screens, at the start, after
+// No text of the page covers another one, and none is cut off: on five screens, at the start, after
 // a step and at the end. The button that plays the run is in view. tests/page/overlap.test.js
 // checks the texts in the animation. TEST_LEVEL=long checks every example.
 
 import { troubles } from './support/covered-texts.js';
-import { expect, test } from './support/test.js';
+import { followLink, testInKeptPage as test } from './support/kept-page.js';
+import { expect } from './support/test.js';
 import { scenarios } from '../page/support/scenarios.js';
 import { IS_LONG } from '../page/support/level.js';
 import { UNSENT } from '../page/support/pictures.js';
@@ -13,7 +14,6 @@ import { UNSENT } from '../page/support/pictures.js';
 const SCREENS = [
   [1440, 900],
   [1024, 768],
-  [390, 664],
   [390, 664],
   [720, 600],
   [740, 330],
@@ -27,8 +27,7 @@ const THIRTEEN = ['thirteen generals', 'v=2&alg=om&n=13&t=2&messengers=lockstep'
 
 for (const [name, scenario] of [...examples, THIRTEEN]) {
   test(`no text covers another one around ${name}`, async ({ page }) => {
-    await page.goto(`./#${scenario}`);
-    await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
+    await followLink(page, scenario);
     for (const [width, height] of SCREENS) {
       await page.setViewportSize({ width, height });
       await page.evaluate(() => window.scrollTo(0, 0));

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { pack } from '../../../www/platform/packed-text.js';
 import { lessonOf } from '../../page/support/lessons.js';
 import { IS_LONG } from '../../page/support/level.js';
+import { followLink } from '../support/kept-page.js';
 import { outOfView } from '../support/out-of-view.js';
 import { holdDownloads } from '../support/slow-network.js';
 import { goToEnd } from '../support/panel.js';
@@ -79,9 +80,7 @@ for (const screen of IS_LONG ? PHONES : [PHONES[0]]) {
       const [name, number] = step.split('.');
       const { show } = lessonOf(name).steps[+number - 1];
       if (show.view === 'none') continue;
-      await page.goto('about:blank');
-      await page.goto(`./#lesson=${step}`);
-      await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
+      await followLink(page, `lesson=${step}`);
       // Two worlds are the exception: they share the room, so that both can be seen at once.
       const count = show.worlds.length === 2 ? 2 : 1;
       await expect(picture, step).toHaveCount(count);
@@ -142,9 +141,7 @@ for (const screen of IS_LONG ? SCROLL_SCREENS : [SCROLL_SCREENS[0]]) {
       return bottom > (await covers())[0].top + 2;
     }
     for (const step of IS_LONG ? namesIn(LESSONS).flatMap(stepsOf) : SCROLL_SAMPLE) {
-      await page.goto('about:blank');
-      await page.goto(`./?lang=de#lesson=${step}`);
-      await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
+      await followLink(page, `lesson=${step}`, 'lang=de&');
       await expect.poll(async () => !(await isCut()) || hasArrow(), step).toBe(true);
       const unreachable = () =>
         lesson.locator(':is(button, input, summary):visible').evaluateAll((all) =>

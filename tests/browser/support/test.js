@@ -15,7 +15,7 @@ expect(() => t('no-such-key')).toThrow(TRANSLATION_ERROR);
  * A test presses buttons faster than any user, so a lesson would take its presses for double clicks.
  * This makes each press seem to come after a long pause.
  */
-export function slowDownPresses() {
+function slowDownPresses() {
   Object.defineProperty(MouseEvent.prototype, 'timeStamp', { value: Infinity });
 }
 
@@ -25,16 +25,26 @@ function continueCharts() {
   new MutationObserver(press).observe(document, { subtree: true, attributeFilter: ['data-sweep'] });
 }
 
+/**
+ * Adapts the pages of a context to the pace of a test.
+ * @param {import('@playwright/test').BrowserContext} context
+ * @returns {Promise<Set<string>>} collects the mistakes in translations that its pages log
+ */
+export async function prepare(context, { keepsTimeStamps, keepsChartsStopped } = {}) {
+  if (!keepsChartsStopped) await context.addInitScript(continueCharts);
+  if (!keepsTimeStamps) await context.addInitScript(slowDownPresses);
+  const mistakes = new Set();
+  context.on('console', (message) => {
+    if (TRANSLATION_ERROR.test(message.text())) mistakes.add(message.text());
+  });
+  return mistakes;
+}
+
 export const test = base.extend({
   keepsTimeStamps: [false, { option: true }],
   keepsChartsStopped: [false, { option: true }],
   context: async ({ context, keepsTimeStamps, keepsChartsStopped }, use) => {
-    if (!keepsChartsStopped) await context.addInitScript(continueCharts);
-    if (!keepsTimeStamps) await context.addInitScript(slowDownPresses);
-    const mistakes = new Set();
-    context.on('console', (message) => {
-      if (TRANSLATION_ERROR.test(message.text())) mistakes.add(message.text());
-    });
+    const mistakes = await prepare(context, { keepsTimeStamps, keepsChartsStopped });
     await use(context);
     expect([...mistakes]).toEqual([]);
   },
