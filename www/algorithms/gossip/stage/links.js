@@ -66,7 +66,7 @@ export function drawSpread(pen, frame) {
  * @param {Scene} scene
  * @returns {number[]} the ids of the messages rejected so far; empty in a large network
  */
-export function rejectedCopies(scene) {
+function rejectedCopies(scene) {
   const { events, messages } = scene.trace;
   const followed = followedPayment(scene);
   if (!followed || followed.order.length > ARROWS_MAX) return [];
