@@ -9,8 +9,6 @@ import { isReplaying, selectAction } from '../../www/store/state.js';
 import { drawFrame } from '../../www/views/stage/frame.js';
 import { hitTest, targetAt } from '../../www/views/stage/targets.js';
 import { marksOf } from './claims/observe.js';
-import { nearest } from './claims/oracles/generals/stage.js';
-import { decisionOf } from './claims/oracles/generals/votes.js';
 import { recordOf } from './claims/record.js';
 import { pageWith } from './support/commands.js';
 import { STAGE_SIZES, stageOf } from './support/gestures.js';
@@ -91,22 +89,12 @@ test('ten quick clicks on labels, masks and the flag give the same run as ten sl
   }
 });
 
-test('the new end is shown at once, and what has changed is highlighted for a moment', async () => {
-  /** @type {((value?: unknown) => void)[]} */
-  const timers = [];
-  const wait = () => new Promise((resolve) => timers.push(resolve));
-  const page = await open('om&n=4&m=1&faulty=0,3&strategy=honest', { parts: { wait } });
+test('the new end is shown at once', async () => {
+  const page = await open('om&n=4&m=1&faulty=0,3&strategy=honest');
   await page.click('lie-0-1-round-1');
-  assert.deepEqual(page.state().changedResults, { nodes: [], properties: [] });
-  // General 1 now hears retreat from both traitors.
   await page.click('lie-3-1-round-2');
-  const { now, ticks, playing, changedResults } = page.state();
-  assert.deepEqual(
-    [now, playing, changedResults],
-    [ticks, false, { nodes: [1], properties: ['agreement'] }],
-  );
-  await Promise.all(timers.map((expire) => expire()));
-  assert.equal(page.state().changedResults, null);
+  const { now, ticks, playing } = page.state();
+  assert.deepEqual([now, playing], [ticks, false]);
 });
 
 test('no click on dice, a gap or a wall is lost, at any moment', async () => {
@@ -230,26 +218,6 @@ test('no mask covers the name of another general', async () => {
       const digit = { x: x - 4, y: y - 9, width: 8, height: 9 };
       if (style.startsWith('name'))
         assert.ok(!masks.some(({ box }) => overlaps(box, digit)), `${text} of ${n}`);
-    }
-  }
-});
-
-test('the highlighted generals are the loyal ones whose recorded decision has changed', async () => {
-  for (const pick of SEEDS.map(chooser)) {
-    const page = await open(randomArmy(pick), { parts: { wait: () => new Promise(() => {}) } });
-    function decisions() {
-      const run = recordOf(page.state().scenario);
-      return run.nodes.map((id) => !run.isByzantine(run.end, id) && decisionOf(run, run.end, id));
-    }
-    for (let step = 0; step < 4; step++) {
-      const before = decisions();
-      await page.click(pick(...page.names()));
-      const frame = page.currentFrame();
-      const highlighted = marksOf((pen) => drawFrame(pen, frame))
-        .filter(({ style }) => style === 'changed')
-        .map((mark) => nearest(frame.layout.nodes, mark));
-      const changed = decisions().flatMap((value, id) => (value && value !== before[id] ? id : []));
-      assert.deepEqual(highlighted, changed, page.state().scenario);
     }
   }
 });

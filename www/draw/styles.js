@@ -60,7 +60,6 @@ const STYLES = {
   'count-strong': { fill: 'ink', weight: 700, anchor: 'middle', halo: 'paper' },
   scroll: { fill: 'surface', stroke: 'ink-2' },
   followed: { fill: 'accent', opacity: 0.13 },
-  changed: { fill: 'gold', opacity: 0.35 },
   // Styles for what a click changes.
   target: { stroke: 'accent', width: 1.5 },
   'target-rim': { stroke: 'surface', width: 4.4 },

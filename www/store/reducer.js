@@ -213,7 +213,6 @@ const REDUCERS = {
       stop: pause === null ? replayStop : { now: pause },
     };
   },
-  highlight: (_, { changedResults = null }) => ({ changedResults }),
   failed: (state, { notice }) => ({
     phase: 'failed',
     progress: null,

@@ -170,8 +170,6 @@ import { clamp } from '../trace/clamp.js';
  * @property {StageOptions} stage
  * @property {number | null} brush the code of the value that a drag paints; null if it paints nothing
  * @property {EditPreview | null} editPreview
- * @property {import('./changed-results.js').ChangedResults | null} changedResults is set for a moment
- *   after a change has shown its new end without a replay
  * @property {string} view the name of the view that is open in the side panel, such as `story`
  * @property {import('./chart.js').Chart | null} chart the user's chart in the tab "Many runs"; null
  *   for the opening chart
@@ -202,7 +200,6 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'progress', progress: State['progress'] }
  *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number,
  *       moment?: string | null, comparison?: State['comparison'], pause?: number | null }
- *   | { type: 'highlight', changedResults?: State['changedResults'] }
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
  *   | { type: 'programsLoaded', programs: State['programs'] }
@@ -256,7 +253,6 @@ export const RUN_STATE_DEFAULTS = Object.freeze({
   hover: null,
   picked: null,
   editPreview: null,
-  changedResults: null,
   progress: null,
 });
 

@@ -55,7 +55,6 @@ function figureScene(run, state) {
     hasPeople: false,
     storyNode: null,
     editPreview: null,
-    changedNodes: [],
   };
 }
 

@@ -11,7 +11,7 @@ import { truncate, programMessageKind } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import {
   BELOW_LINKS,
-  HALOS,
+  followedHalo,
   links,
   messageDots,
   messageFigures,
@@ -62,7 +62,7 @@ export const cardsRenderer = {
   layers: [
     ...BELOW_LINKS,
     links(drawLinks),
-    ...HALOS,
+    followedHalo,
     messageDots(drawDots),
     // A card says by itself that its node has crashed.
     { draw: drawCards, legend, obstacles: ({ layout }) => layout.boxes },

@@ -26,7 +26,6 @@ import {
 } from '../../trace/scenario.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { defaultStartTick, LINK_LENGTH_MAX, splitComparison } from '../address.js';
-import { compareResults, HIGHLIGHT_MS, resultsOf } from '../changed-results.js';
 import { EXAMPLES } from '../examples.js';
 import { currentStep } from '../history.js';
 import {
@@ -154,8 +153,6 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
   let latestOpening = { controller: new AbortController(), timeouts: [] };
   /** @type {Set<string>} the scenarios of the runs that were shown */
   const shownScenarios = new Set();
-  /** @type {import('../changed-results.js').Results | undefined} the results of the last one */
-  let lastResults;
 
   /**
    * Parses a scenario, runs it and shows the run. Failures are shown as notices.
@@ -321,12 +318,6 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
       moment,
       comparison,
     });
-    const results = resultsOf(run);
-    if (lastResults && request.at === Infinity && !comparison) {
-      dispatch({ type: 'highlight', changedResults: compareResults(lastResults, results) });
-      wait(HIGHLIGHT_MS).then(() => signal.aborted || dispatch({ type: 'highlight' }));
-    }
-    lastResults = results;
   }
 
   /**

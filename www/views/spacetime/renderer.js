@@ -12,7 +12,12 @@ import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
 import { cachedTimeScale } from '../../trace/time-scale.js';
-import { HALOS, offlineStrokes, partitionNumerals, partitionTints } from '../stage/layers.js';
+import {
+  followedHalo,
+  offlineStrokes,
+  partitionNumerals,
+  partitionTints,
+} from '../stage/layers.js';
 import {
   essential,
   legendEntry,
@@ -67,7 +72,7 @@ const diagram = {
 /** @type {Renderer<ReturnType<typeof layOut>>} */
 export const spacetimeRenderer = {
   layOut,
-  layers: [diagram, partitionTints, ...HALOS, offlineStrokes, partitionNumerals],
+  layers: [diagram, partitionTints, followedHalo, offlineStrokes, partitionNumerals],
 };
 
 const stageScene = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {

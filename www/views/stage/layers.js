@@ -85,19 +85,9 @@ export function drawHalo(pen, { layout: { nodes, centers = nodes, outline } }, n
 }
 
 /** @type {Layer<NodeFrame>} */
-const followedHalo = {
+export const followedHalo = {
   draw(pen, frame) {
     if (frame.followedNode !== null) drawHalo(pen, frame, frame.followedNode, 'followed');
-  },
-};
-
-/**
- * Marks the nodes whose results the user's last edit has changed.
- * @type {Layer<NodeFrame>}
- */
-export const changedHalos = {
-  draw(pen, frame) {
-    for (const node of frame.changedNodes) drawHalo(pen, frame, node, 'changed');
   },
 };
 
@@ -230,8 +220,6 @@ export const partitionNumerals = {
 
 /** The layers that usually lie directly below the links. */
 export const BELOW_LINKS = [partitionTints, cutLinks, relayPath];
-/** The layers that usually lie directly below the nodes. */
-export const HALOS = [followedHalo, changedHalos];
 /** The layers that usually lie directly above the nodes. */
 export const ABOVE_NODES = [targetOutlines, offlineStrokes, crashCrosses, partitionNumerals];
 

@@ -160,7 +160,6 @@ export function buildScene(run, state) {
     hasExpressions: !rules.hidesExpressions,
     /** Only the stage itself allows any, so figures and side-by-side runs have no controls. */
     gestures: /** @type {GestureKind[]} */ ([]),
-    changedNodes: state.changedResults?.nodes ?? [],
     isSummary: rules.parts.includes('summary') && !rules.isFrozen,
     hasIds: rules.parts.includes('ids'),
   };
@@ -204,7 +203,6 @@ export const sceneInputs = (store) => [
   'stage',
   'brush',
   'editPreview',
-  'changedResults',
   'rules',
   store.run,
   (state) => shownEntry(state, store.run())?.node,

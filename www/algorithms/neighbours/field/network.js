@@ -9,7 +9,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { listNeighbours } from '../../../trace/run.js';
-import { ABOVE_NODES, HALOS, partitionTints } from '../../../views/stage/layers.js';
+import { ABOVE_NODES, followedHalo, partitionTints } from '../../../views/stage/layers.js';
 import { paintLinks } from '../../../views/stage/links.js';
 import { forceLayout } from './force-layout.js';
 import { squareState } from './neighbour-panel.js';
@@ -69,7 +69,7 @@ export const networkRenderer = {
   layers: [
     { draw: drawEdges },
     partitionTints,
-    ...HALOS,
+    followedHalo,
     dots,
     brush,
     ...ABOVE_NODES,

@@ -6,7 +6,7 @@ import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
 import { drawSquares } from '../../../views/stage/dots/nodes.js';
-import { ABOVE_NODES, HALOS, partitionTints } from '../../../views/stage/layers.js';
+import { ABOVE_NODES, followedHalo, partitionTints } from '../../../views/stage/layers.js';
 import { legendEntry, MARGIN } from '../../../views/stage/legend.js';
 import { hasByzantine } from '../../../views/stage/scene.js';
 import { FIELD_GRAPHS } from '../stage-choice.js';
@@ -78,7 +78,7 @@ export const fieldRenderer = {
   layOut,
   layers: [
     partitionTints,
-    ...HALOS,
+    followedHalo,
     squares,
     brush,
     ...ABOVE_NODES,

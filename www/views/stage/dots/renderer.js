@@ -11,7 +11,7 @@ import { literalOf, runningHonestNodes } from '../../../trace/votes.js';
 import {
   ABOVE_NODES,
   BELOW_LINKS,
-  HALOS,
+  followedHalo,
   links,
   messageDots,
   messageFigures,
@@ -58,7 +58,7 @@ export const dotsRenderer = {
   layers: [
     ...BELOW_LINKS,
     links(),
-    ...HALOS,
+    followedHalo,
     messageDots(),
     { draw: drawNodes, legend: discLegend, obstacles: discBoxes },
     ...ABOVE_NODES,
