@@ -78,6 +78,19 @@ test('the chart can be changed', async ({ page }) => {
   await expect(radio(page, 'Generals: 4. 9: messages, on average')).toBeChecked();
 });
 
+test('typed values come back with their axis', async ({ page }) => {
+  await page.goto('./?view=many-runs#v=2&alg=neighbours&n=9');
+  const [against, values] = ['select[name=against]', '#runs-against'].map((it) => page.locator(it));
+  await against.selectOption('noise');
+  await page.locator('.runs-details summary').click();
+  await values.fill('0.01,0.02');
+  await values.press('Enter');
+  await against.selectOption('counts');
+  await expect(values).not.toHaveValue('0.01,0.02');
+  await against.selectOption('noise');
+  await expect(values).toHaveValue('0.01,0.02');
+});
+
 test('an axis brings the quantity that suits it, unless the user has chosen one', async ({
   page,
 }) => {

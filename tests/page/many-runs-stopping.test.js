@@ -104,6 +104,10 @@ function show(context, { msOf, runs = 20, isRequested = false }) {
     shown.leave = view.dispose;
     update();
   };
+  shown.choose = (change) => {
+    state.chart = { ...state.chart, ...change };
+    shown.open();
+  };
   shown.pass = async (seconds) => {
     await settle();
     for (let ms = 0; ms < 1000 * seconds; ms += 250) {
@@ -166,3 +170,12 @@ for (const [runs, seconds, phase] of [
     const shown = show(context, { msOf: timeOfRuns(() => 500), runs, isRequested: true });
     assert.equal(await shown.pass(seconds), phase);
   });
+
+test('a chart keeps its runs while the user looks at another', async (context) => {
+  const shown = show(context, { msOf: timeOfRuns(() => 100), isRequested: true });
+  assert.equal(await shown.pass(10), 'done');
+  shown.choose({ show: 'rounds' });
+  assert.equal(await shown.pass(1), 'running');
+  shown.choose({ show: 'messages' });
+  assert.deepEqual([await shown.pass(0), shown.busyWorkers], ['done', 0]);
+});

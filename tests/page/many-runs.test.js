@@ -8,7 +8,7 @@ import { controls } from '../../www/algorithms/lottery/controls.js';
 import { loadUi } from '../../www/app/algorithms.js';
 import { errorText } from '../../www/i18n/core-texts.js';
 import { hasTranslation, t } from '../../www/i18n/index.js';
-import { chartableFacts } from '../../www/store/chart.js';
+import { chartableFacts, shownChart } from '../../www/store/chart.js';
 import { parseParams, scenarioWith, withParams } from '../../www/trace/scenario.js';
 import { optionLabel } from '../../www/store/setting-labels.js';
 import {
@@ -39,7 +39,7 @@ test('seven are the fewest generals that tolerate two traitors', async () => {
   for (const n of [4, 5, 6])
     assert.match(
       says(n),
-      /0 of 3 runs: all properties hold\. Outside the theoretical bound: more than three/,
+      /0 of 3 runs: all properties hold\. Outside the theoretical bound \(more than three/,
     );
   assert.match(says(7), /3 of 3 runs: all properties hold\.$/);
 });
@@ -503,4 +503,25 @@ test('the curves for γ have their formula, even if the run has a slow network',
     ['19.5', '25', '30.5'],
   );
   assert.match(settingsText(plan), /delay: 10ms/i);
+});
+
+test('a wrong value is blamed on its own axis only', () => {
+  for (const keys of cross(['n=4..6'], ['t=x', 'loss=2,3'])) {
+    const { axes } = planOf('v=2&alg=om&n=4', { keys });
+    assert.deepEqual(
+      axes.map(({ problem }) => problem !== ''),
+      [false, true],
+      String(keys),
+    );
+  }
+});
+
+test('different shares on an axis have different labels', () => {
+  const { axes } = planOf('v=2&alg=neighbours&n=9', { keys: ['loss=0.25%,0.3%,0.07'] });
+  assert.deepEqual(axes[0].labels.map(parseFloat), [0.25, 0.3, 7]);
+});
+
+test('a constant is no axis of a program that does not have it', () => {
+  const chart = { show: 'messages', against: 'PATIENCE=1,2', and: '', runs: '5' };
+  assert.equal(shownChart(chartState('v=2&alg=floodset&n=4', chart)).unfit, 'PATIENCE');
 });

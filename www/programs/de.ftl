@@ -175,6 +175,8 @@ editor-phrase =
 
 ## Drafts
 
+editor-overrides = Dieser Lauf verwendet abweichend vom Programm { $values }.
+    .remove = Die Werte des Programms verwenden
 drafts-not-run = Deine Änderungen wurden noch nicht ausgeführt und fehlen deshalb im Lauf und in
     seinen Ergebnissen.
     .original = Das Programm dieses Laufs zeigen

@@ -169,6 +169,8 @@ editor-phrase =
 
 ## Drafts
 
+editor-overrides = This run overrides the program with { $values }.
+    .remove = Use the program’s own values
 drafts-not-run = Your changes have not been run yet, so the run and its results do not include them.
     .original = Show the program used for this run
 drafts-show = Show your draft of this program

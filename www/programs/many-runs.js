@@ -2,6 +2,7 @@
 // how many nodes are needed to tolerate a given number of faulty ones.
 
 import { t } from '../i18n/index.js';
+import { parseParams } from '../trace/scenario.js';
 import { isFromChecker, statedStrategy } from './settings.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -35,6 +36,8 @@ export function manyRuns(parsed) {
   const stated = statedStrategy(parsed);
   const strategy = (!given.includes('strategy') && HARDER_STRATEGIES[stated]) || stated;
   const hasProperties = properties.length > 0;
+  // The case of an assignment allows only as many rounds as its own number of faulty nodes needs.
+  const limit = parseParams(parsed.scenario).assignment ? { rounds: null } : {};
   return {
     question: hasProperties ? t('runs-question-programs') : '',
     show: hasProperties ? 'all=held' : 'messages',
@@ -42,7 +45,7 @@ export function manyRuns(parsed) {
     measures: [...measures.filter((name) => name.startsWith('measure_')), 'rounds', 'messages'],
     axes: {
       n: { values: [3, 4, 5, 6, 7] },
-      t: { values: [0, 1, 2], changes: { faulty: 'random', strategy } },
+      t: { values: [0, 1, 2], changes: { faulty: 'random', strategy, ...limit } },
       ...Object.fromEntries(constants.map(([name, value]) => [name, constantAxis(value)])),
     },
     settings: {

@@ -87,7 +87,8 @@ export function statedStrategy({ scenario, given, values }) {
 
 /**
  * Applies a `# bivouac:` line that the user has edited to the scenario of the unedited program. The
- * faulty nodes of the run are kept only if they still fit.
+ * faulty nodes of the run are kept only if they still fit, and the requests of clients if their nodes
+ * still exist.
  * @param {string} scenario
  * @param {string} py the edited program
  */
@@ -104,7 +105,11 @@ function withEditedLine(scenario, py) {
   ]);
   const { t: newT, ...changes } = firstLineChanges(programIn(scenario), py);
   const hasFaulty = faultyCount(parseParams(kept)) > 0;
+  const requests = splitList(parseParams(plain).schedule ?? '').filter(
+    (entry) => Number(/^request-(\d+)/.exec(entry)?.[1]) < Number(n),
+  );
   return withParams(kept, {
+    ...(!keepsFaulty && requests.length > 0 && { schedule: requests.join() }),
     ...changes,
     ...line,
     n,
@@ -113,19 +118,32 @@ function withEditedLine(scenario, py) {
 }
 
 /**
+ * Returns the line of a program that defines a constant.
+ * @param {string} program
+ * @param {string} override an entry of the setting `constants`, such as `TIMEOUT:200`
+ */
+const definitionOf = (program, override) =>
+  program.split('\n').find((line) => line.split('=')[0].trimEnd() === override.split(':')[0]);
+
+/**
  * Replaces the program of a scenario with an edited version. If its `# bivouac:` line was edited,
- * the line's settings apply, except in an assignment. A changed example loses its title.
+ * the line's settings apply, except in an assignment. An edited constant is no longer overridden,
+ * and a changed example loses its title.
  * @param {string} scenario
  * @param {string} py
  */
 function withEditedProgram(scenario, py) {
-  const { title, assignment } = parseParams(scenario);
+  const { title, assignment, constants = '' } = parseParams(scenario);
   const before = programIn(scenario);
   if (py === before) return scenario;
   const isLineEdited = !assignment && Object.keys(firstLineChanges(before, py)).length > 0;
   const isExampleTitle = EXAMPLES.some(({ text }) => parseParams(text).title === title);
+  const overrides = splitList(constants).filter(
+    (override) => definitionOf(before, override) === definitionOf(py, override),
+  );
   return withParams(isLineEdited ? withEditedLine(scenario, py) : scenario, {
     py,
+    constants: overrides.join() || null,
     title: isExampleTitle ? null : title,
     d: null,
   });
@@ -164,6 +182,31 @@ export function programWithSettings(scenario) {
     f,
     t: 't' in line || model.t !== (line.t_max ?? f ?? '0') ? model.t : undefined,
   });
+}
+
+/**
+ * Lists the values of a scenario that override what its program states in its first line or as a
+ * constant, as after the user has opened a run from a chart.
+ * @param {string} scenario
+ * @returns {string[]} such as `n=6` and `TIMEOUT=200`
+ */
+export function overridesIn(scenario) {
+  const params = parseParams(scenario);
+  const line = params.assignment ? {} : parseFirstLine(programIn(scenario));
+  const used = parseFirstLine(programWithSettings(scenario));
+  return [
+    ...Object.keys(line).flatMap((key) => (used[key] === line[key] ? [] : `${key}=${used[key]}`)),
+    ...splitList(params.constants ?? '').map((override) => override.replace(':', '=')),
+  ];
+}
+
+/**
+ * Returns a scenario with the values that its program states.
+ * @param {string} scenario
+ */
+export function withoutOverrides(scenario) {
+  const plain = withoutParams(scenario, ['constants', 'd']);
+  return overridesIn(plain).length > 0 ? withEditedLine(plain, programIn(plain)) : plain;
 }
 
 /**

@@ -29,6 +29,7 @@ import { changesRemovingLies } from './fault-schedule.js';
  * @property {string} runs the number of runs for each point
  * @property {string} [text] the scenario to vary, if a link or an opened run has fixed it. Otherwise
  *   it follows from the displayed scenario
+ * @property {Record<string, string>} [typedAxes] the axes that the user has typed, by key
  */
 
 /** The parameters of a link that hold a chart. */
@@ -169,8 +170,10 @@ export function shownChart({ preview, ui, chart }) {
   const parsed = preview?.parsed;
   const offer = parsed && ui?.manyRuns(parsed);
   if (!parsed || !offer) return null;
-  // Weights make an axis only where the algorithm says so, as the power of an attacker does.
-  const isAxis = (/** @type {string} */ key) => key in offer.axes || paramType(key) !== 'weights';
+  // Weights, such as the power of an attacker, and a program's constants, which are in upper case,
+  // make an axis only where the algorithm says so.
+  const isAxis = (/** @type {string} */ key) =>
+    key in offer.axes || (paramType(key) !== 'weights' && !/^[A-Z]/.test(key));
   if (!chart) return { parsed, offer, chart: openingChart(parsed, offer) };
   const canShow = chartableFacts(parsed, offer).includes(chart.show);
   const unfit = canShow ? variedKeys(chart).find((key) => !isAxis(key)) : chart.show;

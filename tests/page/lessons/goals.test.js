@@ -77,7 +77,10 @@ test('the task and the explanation of each goal have predicates', () => {
     );
 });
 
-for (const { id, name, index, task } of sampleOf(GOALS, { quick: 7 }))
+// The only possible move in the first step of this lesson reaches its goal.
+const FAILABLE_GOALS = GOALS.filter(({ id }) => id !== 'signed-messages.1');
+
+for (const { id, name, index, task } of sampleOf(FAILABLE_GOALS, { quick: 7 }))
   test(`${id}: a student who is stuck is offered the solution, and finishes with it`, async () => {
     const page = lessonPage({ prefersReducedMotion: true });
     const { control, settle, phase } = page;

@@ -292,3 +292,19 @@ test('the browser is asked once to keep the storage, when the first draft is sav
   for (const text of [ONE, OTHER]) page.typeProgram(text);
   assert.equal(requests, 1);
 });
+
+test('the list dates a draft by its last edit, and not by its last use', async (context) => {
+  const { timers } = context.mock;
+  timers.enable({ apis: ['Date'], now: 1000 });
+  const tab = tabWith(createStorage());
+  const page = await visit(tab);
+  const saved = () => draftsIn(tabWith(tab.localStorage)).drafts.all()[0];
+  const shownTime = () => saved().editTime ?? saved().time;
+  page.typeProgram(ONE);
+  timers.setTime(2000);
+  await page.runProgram();
+  await page.openProgramDraft(saved());
+  assert.equal(shownTime(), 1000);
+  page.typeProgram(OTHER);
+  assert.equal(shownTime(), 2000);
+});

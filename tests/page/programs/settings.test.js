@@ -11,7 +11,7 @@ import { searchResult } from '../../../www/programs/checker/view.js';
 import { modelRow } from '../../../www/programs/editor/model.js';
 import { LIBRARY, programIn } from '../../../www/programs/library.js';
 import { programSource } from '../../../www/store/state.js';
-import { parseParams, scenarioWith } from '../../../www/trace/scenario.js';
+import { parseParams, scenarioWith, withParams } from '../../../www/trace/scenario.js';
 import { built } from '../../browser/support/site.js';
 import { planOfState } from '../support/charts.js';
 import { pageWithPrograms, stepControl } from '../support/commands.js';
@@ -243,4 +243,55 @@ test('the choices of the checker stay with its counterexample, also in a fresh b
   page.typeProgram(FIXED);
   await page.runProgram();
   assert.equal(digestOf(page), cli('run', fileWith(FIXED)).digest);
+});
+
+const TIMED = `# bivouac: n=3 f=1 faults=crash timing=async problem=consensus
+WAIT = 50
+
+def start(me):
+    me.decide(str(WAIT))
+`;
+
+test('the values of a run from a chart are listed, and can be given up', async () => {
+  const page = await visit('v=2&alg=om&n=4');
+  await page.openFile({ kind: 'python', text: TIMED });
+  assert.deepEqual(page.unexpectedOverrides(), []);
+  const own = page.store.state().scenario;
+  await page.openRun(withParams(own, { n: 6, t: 2, f: null, constants: 'WAIT:200' }));
+  assert.deepEqual(page.unexpectedOverrides(), ['n=6', 'f=2', 'WAIT=200']);
+  await page.removeOverrides();
+  assert.deepEqual(page.unexpectedOverrides(), []);
+  assert.equal(digestOf(page), cli('run', fileWith(TIMED)).digest);
+});
+
+test('an override of a constant lasts until its definition is edited', async () => {
+  const page = await visit(scenarioWith({ alg: 'program', n: 3, py: TIMED, constants: 'WAIT:9' }));
+  for (const [text, constants] of [
+    [`${TIMED}# a comment\n`, 'WAIT:9'],
+    [TIMED.replace('= 50', '= 70'), undefined],
+  ]) {
+    page.typeProgram(text);
+    await page.runProgram();
+    assert.equal(parseParams(page.store.state().scenario).constants, constants);
+  }
+});
+
+test('a change of the fault model keeps the requests to the nodes that remain', async () => {
+  const [x, y] = ["request-0-at-400ms('x')", "request-4-at-600ms('y')"];
+  for (const [change, schedule] of [
+    [{ n: '7' }, `${x},${y}`],
+    [{ n: '3' }, x],
+    [{ f: '0' }, `${x},${y}`],
+  ]) {
+    const page = await visit(`v=2&alg=raft&n=5&until=1s&schedule=${x},crash-1-at-500ms,${y}`);
+    await page.changeFaultModel(change);
+    assert.equal(parseParams(page.store.state().scenario).schedule, schedule);
+  }
+});
+
+test('the chart of an assignment does not keep the limit of rounds of its first case', async () => {
+  const page = await visit('v=2&alg=om&n=4');
+  await page.openAssignment('floodset');
+  assert.match(page.store.state().scenario, /rounds=1/);
+  assert.doesNotMatch(sweepsOf(page).sweep.text, /rounds=/);
 });

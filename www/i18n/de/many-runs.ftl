@@ -56,7 +56,7 @@ runs-legend =
     .held =
         { $hasTicks ->
             [true] ✓ in allen Läufen erfüllt. Die anderen Zellen zeigen, wie oft das zutraf.
-           *[false] Eine Prozentzahl zeigt, wie oft das erfüllt war.
+           *[false] Eine Prozentzahl ist der Anteil der Läufe ohne Verletzung.
         }
     .unproven =
         { $isProgram ->
@@ -66,7 +66,7 @@ runs-legend =
         }
     .interval = Senkrechte Striche zeigen das 95-%-Konfidenzintervall.
     .partial = ○ Läufe ohne Ergebnis fehlen im Mittelwert.
-    .endless = ∞ kein Lauf endet
+    .endless = ∞ kein Lauf endete innerhalb des Limits
     .vacuous = – entfällt
     .error = ! ein Lauf endete mit einem Fehler
     .bound = theoretische Schranke: { $bound }
@@ -82,7 +82,7 @@ runs-legend =
             [true] * ohne die unfertigen Läufe
            *[false] ≥ einige Läufe wurden abgebrochen, bevor das Ergebnis feststand
         }
-runs-beyond = Außerhalb der theoretischen Schranke: { $bound }
+runs-beyond = Außerhalb der theoretischen Schranke ({ $bound })
 runs-setting-n = Knoten
 runs-setting-t = fehlerhafte Knoten
 runs-setting-loss = verlorene Nachrichten
@@ -150,7 +150,7 @@ runs-statistic =
 runs-none =
     .pending = Noch nicht berechnet.
     .impossible = Einstellungen ungültig oder Lauf zu groß
-    .error = haben einen Fehler im Programm oder in einer Eigenschaft
+    .error = ein Fehler im Programm oder in einer Eigenschaft
 runs-formula = laut Formel
 runs-program =
     .faults = Diese Läufe suchen nicht nach dem schlimmsten Fall, etwa einem Absturz mitten in einem

@@ -55,7 +55,7 @@ runs-legend =
     .held =
         { $hasTicks ->
             [true] ✓ held in all runs. Other cells show how often it held.
-           *[false] A percentage shows how often it held.
+           *[false] A percentage is the share of runs without a violation.
         }
     .unproven =
         { $isProgram ->
@@ -64,7 +64,7 @@ runs-legend =
         }
     .interval = Vertical lines show the 95 % confidence interval.
     .partial = ○ The average excludes runs without a result.
-    .endless = ∞ no run ends
+    .endless = ∞ no run ended within the limit
     .vacuous = – does not apply
     .error = ! a run ended with an error
     .bound = theoretical bound: { $bound }
@@ -79,7 +79,7 @@ runs-legend =
             [true] * excludes unfinished runs
            *[false] ≥ some runs were stopped before the result was known
         }
-runs-beyond = Outside the theoretical bound: { $bound }
+runs-beyond = Outside the theoretical bound ({ $bound })
 runs-setting-n = nodes
 runs-setting-t = faulty nodes
 runs-setting-loss = lost messages
@@ -147,7 +147,7 @@ runs-statistic =
 runs-none =
     .pending = Not computed yet.
     .impossible = This scenario is impossible or too large
-    .error = have an error in the program or in a property
+    .error = an error in the program or in a property
 runs-formula = according to the formula
 runs-program =
     .faults = These runs do not search for the worst case, such as a crash in the middle of a

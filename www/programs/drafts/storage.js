@@ -16,7 +16,10 @@ import { isSameRunScenario, parseParams } from '../../trace/scenario.js';
  *   else's
  * @property {boolean} [isReplacement] see `EditedProgram`
  */
-/** @typedef {Draft & { id: string, time: number }} SavedDraft `time` is in ms since 1970 */
+/**
+ * @typedef {Draft & { id: string, time: number, editTime?: number }} SavedDraft `time` is when it was
+ *   last used, and `editTime` when its text last changed, if that was earlier; in ms since 1970
+ */
 /** @typedef {ReturnType<typeof createDrafts>} Drafts */
 
 /** The key in `sessionStorage` for the id of the saved program that this browser tab is editing. */
@@ -84,7 +87,9 @@ export function createDrafts(scope, documents) {
     persistence ??= scope?.navigator.storage?.persist().catch(() => false);
     const [random] = crypto.getRandomValues(new BigUint64Array(1));
     const draft = { id: random.toString(36), text, base, isFromLink, isReplacement };
-    documents.write(kind, draft.id, { ...draft, time: Date.now() }, id);
+    const earlier = current();
+    const editTime = earlier?.text === text ? (earlier.editTime ?? earlier.time) : undefined;
+    documents.write(kind, draft.id, { ...draft, time: Date.now(), editTime }, id);
     return select(draft);
   }
 

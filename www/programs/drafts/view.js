@@ -31,8 +31,14 @@ function draftTitle({ text, base }) {
 }
 
 /** @param {Draft} draft */
-const savedTimeText = ({ time }) =>
-  new Date(time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'medium' });
+const editTimeOf = ({ time, editTime }) => editTime ?? time;
+
+/** @param {Draft} draft */
+const savedTimeText = (draft) =>
+  new Date(editTimeOf(draft)).toLocaleString(language, {
+    dateStyle: 'medium',
+    timeStyle: 'medium',
+  });
 
 /** @param {Draft} draft */
 const draftFileName = (draft) => `${toFileName(draftTitle(draft))}.py`;
@@ -89,7 +95,7 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
     if (store.state().dialog === 'drafts') redraw();
   });
   return () => {
-    const all = drafts.all();
+    const all = drafts.all().sort((one, other) => editTimeOf(other) - editTimeOf(one));
     // Key the rows by id, so that a focused button cannot end up acting on another draft.
     const rows = repeat(all, ({ id }) => id, row);
     return html`<p class="quiet">${t('drafts-intro')}</p>

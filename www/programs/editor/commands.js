@@ -2,8 +2,8 @@
 
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
 import { currentStepScenario } from '../../store/history.js';
-import { isScenarioError, programError, programSource } from '../../store/state.js';
-import { withParams } from '../../trace/scenario.js';
+import { hasUnrunEdit, isScenarioError, programError, programSource } from '../../store/state.js';
+import { parseParams, withParams } from '../../trace/scenario.js';
 import { withSettingsLineFirst } from '../../ui/open-file.js';
 import { t } from '../../i18n/index.js';
 import { parseFirstLine, withFirstLine } from '../first-line.js';
@@ -11,9 +11,11 @@ import { programIn } from '../library.js';
 import {
   editorScenario,
   faultModel,
+  overridesIn,
   programWithSettings,
   scenarioOfDraft,
   withChangeInFirstLine,
+  withoutOverrides,
 } from '../settings.js';
 import { isSameWork, syncEditorWithRuns } from './sync.js';
 
@@ -150,6 +152,11 @@ export function createEditorCommands(store, client, { openRun, afterEdits, after
     return isShown;
   }
 
+  const removeOverrides = () =>
+    afterEdits((open) =>
+      open(withoutOverrides(scenarioBeforeCheck(store.state())), { from: 'settings' }),
+    );
+
   return {
     openProgramDraft,
     /**
@@ -193,6 +200,15 @@ export function createEditorCommands(store, client, { openRun, afterEdits, after
     runProgram,
     lintProgram,
     /**
+     * Lists the overrides that the user may not expect. The controls are meant to override the first
+     * line of a program that is not the user's own.
+     */
+    unexpectedOverrides() {
+      const scenario = scenarioBeforeCheck(store.state());
+      return drafts.isEditing() || parseParams(scenario).constants ? overridesIn(scenario) : [];
+    },
+    removeOverrides,
+    /**
      * Writes a choice from the menus above the editor into the first line, and runs the program.
      * Choosing `f` also resets the number of faulty nodes, and `f` always stays below `n`.
      * @param {Record<string, string>} changes
@@ -208,7 +224,8 @@ export function createEditorCommands(store, client, { openRun, afterEdits, after
           ...(resetsFaulty && { t: undefined, t_max: undefined }),
         }),
       );
-      return runProgram();
+      // The choice may lead back to the first line that the controls have overridden.
+      return hasUnrunEdit(store.state()) ? runProgram() : removeOverrides();
     },
     /**
      * Returns the scenario to open after the user has changed settings. If its program is the

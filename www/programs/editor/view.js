@@ -57,14 +57,20 @@ function errorBoxes(store, editor) {
 }
 
 /**
- * Says that the editor's text has not been run, or else offers a draft of the displayed program.
+ * Says that the editor's text has not been run or that the run overrides its values, or else offers a
+ * draft of the displayed program.
  * @param {State} state
  * @param {Programs} programs
  */
-function draftNote(state, { showInEditor, findEdit, runProgram }) {
+function draftNote(state, programs) {
+  const { showInEditor, findEdit, runProgram, removeOverrides } = programs;
   if (hasUnrunEdit(state))
     return html`<p class="small">${t('drafts-not-run')} ${linkButton('run-draft', t('editor-run'), runProgram)}
       · ${linkButton('close-draft', t('drafts-not-run.original'), () => showInEditor())}</p>`;
+  const values = programs.unexpectedOverrides().join(', ');
+  if (values)
+    return html`<p class="small">${t('editor-overrides', { values })}
+      ${linkButton('remove-overrides', t('editor-overrides.remove'), removeOverrides)}</p>`;
   return (
     findEdit() &&
     html`<p class="small">${linkButton('show-draft', t('drafts-show'), () => showInEditor(findEdit()))}</p>`

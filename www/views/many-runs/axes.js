@@ -1,7 +1,7 @@
 // Lists the settings that can be an axis of a chart, suggests values for them, and names both.
 
 import { range } from 'd3-array';
-import { formatNumber, formatPercent, tIfDefined } from '../../i18n/index.js';
+import { formatNumber, formatPercent, t, tIfDefined } from '../../i18n/index.js';
 import { amountOf, currentValue, suggestedAxis } from '../../store/chart.js';
 import { durationText } from '../../store/controls.js';
 import { relevantParams } from '../../store/relevant-settings.js';
@@ -91,7 +91,9 @@ export function valueLabel(parsed, key, value) {
   const amount = amountOf(key, value);
   if (Number.isNaN(amount)) return optionLabel(parsed, key, value);
   if (parseTime(value) !== null) return durationText(value);
-  const isShare = value.endsWith('%') || ['share', 'weights'].includes(String(paramType(key)));
-  const digits = { maximumFractionDigits: 6 };
-  return isShare ? formatPercent(amount) : formatNumber(amount, digits);
+  // A share of the weights, such as a third, has no exact digits.
+  if (paramType(key) === 'weights') return formatPercent(amount);
+  const isShare = value.endsWith('%') || paramType(key) === 'share';
+  const digits = formatNumber(isShare ? 100 * amount : amount, { maximumFractionDigits: 6 });
+  return isShare ? t('language-percent', { value: digits }) : digits;
 }

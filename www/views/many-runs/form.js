@@ -66,6 +66,7 @@ function groupedOptions(values, selected, nameOf, isUsual, heading) {
  */
 export function chartSelectors({ state, subject: { parsed, offer, chart } }, change) {
   const axes = offeredAxes(parsed, offer, state.description);
+  for (const [key, axis] of axes) axes.set(key, chart.typedAxes?.[key] ?? axis);
   /** @type {(one: string, other: string) => boolean} */
   const overlap = (one, other) => {
     const keys = variedKeys({ ...chart, against: one, and: other });
@@ -155,7 +156,10 @@ export function createChartDetails(change, update) {
       const key = axisKey(chart[name]);
       const label = t('runs-details.values', { setting: capitalize(axisLabel(parsed, key)) });
       const content = { label, value: chart[name].slice(key.length + 1), problem: problems[axis] };
-      return field(name, content, (text) => change({ [name]: `${key}=${text}` }));
+      return field(name, content, (text) => {
+        const typed = `${key}=${text}`;
+        change({ [name]: typed, typedAxes: { ...chart.typedAxes, [key]: typed } });
+      });
     });
     const runs = {
       label: t('runs-details.runs'),

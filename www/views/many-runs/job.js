@@ -36,12 +36,18 @@ const ANNOUNCED_SECONDS_MIN = 5;
 const UNREQUESTED_MS_MAX = 10_000;
 /** A chart that the user has chosen stops as soon as it is expected to take more seconds than this. */
 const REQUESTED_SECONDS_MAX = 600;
+const RECENT_JOBS_MAX = 8;
 
 /**
  * The current sweep. It is kept outside the view, and pauses while another tab is open.
  * @type {Job | undefined}
  */
 let job;
+/**
+ * The latest sweeps, so that the user can return to a chart without losing its runs.
+ * @type {Job[]}
+ */
+let recentJobs = [];
 /** Renders the view that shows the sweep. */
 let updateViewer = () => {};
 
@@ -216,7 +222,11 @@ export function sweepView(commands, update, { subjectOf, isRequested = () => fal
       const sweep = subject && sweepOf(subject);
       if (!sweep || job?.key !== keyOf(sweep)) {
         job?.pause();
-        job = sweep ? createJob(sweep, isRequested(state), commands) : undefined;
+        job = recentJobs.find(({ key }) => sweep && key === keyOf(sweep));
+        if (sweep && !job) {
+          job = createJob(sweep, isRequested(state), commands);
+          recentJobs = [job, ...recentJobs].slice(0, RECENT_JOBS_MAX);
+        }
       }
       job?.resume();
       if (!subject) return html`<p class="notice">${t('runs-without-chance')}</p>`;

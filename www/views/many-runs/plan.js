@@ -104,8 +104,12 @@ function isOnStage({ parsed, offer, chart }, point) {
  * @param {string} key
  * @param {string[]} values
  * @param {ChartPoint[][]} pointsByValue
+ * @param {string[]} keys the keys of all axes
  */
-function axisProblem(key, values, pointsByValue) {
+function axisProblem(key, values, pointsByValue, keys) {
+  const blamesOtherAxis = (/** @type {ChartPoint} */ { error }) =>
+    keys.some((other) => other !== key && other === error?.key);
+  if (pointsByValue.flat().every(blamesOtherAxis)) return '';
   const index = pointsByValue.findIndex((points) => points.every(({ error }) => error));
   const error = pointsByValue[index]?.[0].error;
   if (error) return t('runs-wrong-value', { value: values[index], reason: errorText(error) });
@@ -147,7 +151,7 @@ export function planChart(subject, sweep, { axes: axisValues, points }) {
       values,
       labels: values.map((value) => valueLabel(parsed, key, value)),
       amounts: amounts.every((amount, i) => amount > (amounts[i - 1] ?? -1)) ? amounts : null,
-      problem: axisProblem(key, values, pointsByValue),
+      problem: axisProblem(key, values, pointsByValue, names),
     };
   });
 
