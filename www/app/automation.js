@@ -27,7 +27,10 @@ export function createAutomation(store, commands) {
     await commands.openRun(withParams(scenario, { at }), { from: 'link', confirmed: true });
     const run = store.run();
     const { notices, phase } = store.state();
-    const problem = notices.find(({ key }) => key === 'at' || phase === 'failed');
+    // A time such as `2.500ms` gets a notice, but is valid.
+    const problem = notices.find(
+      ({ key, code }) => (key === 'at' && code !== 'DECIMAL_POINT') || phase === 'failed',
+    );
     if (problem || !run)
       throw new Error(problem?.message ?? plainText(currentHeadline(store.state(), null).text));
     if (at === null) store.dispatch({ type: 'seek', now: Infinity });
