@@ -257,19 +257,10 @@ test('a nonce is a whole number of 32 bits, and anything else gets a message', a
   const { copy, show } = open(THREE);
   await show();
   const good = ['0', ' 007 ', '1,000', '4294967295'];
-  for (const nonce of [
-    ...good,
-    '',
-    '-1',
-    '1.5',
-    '0x1',
-    '٣',
-    '4294967296',
-    '9'.repeat(400),
-  ]) {
+  for (const nonce of [...good, '', '-1', '1.5', '0x1', '٣', '4294967296', '9'.repeat(400)]) {
     await copy.edit(0, {}, nonce);
     const [card] = (await show()).cards;
-    if (good.includes(nonce)) assert.equal(card.nonce, String(Number(nonce)));
+    if (good.includes(nonce)) assert.equal(card.nonce, String(Number(nonce.replace(',', ''))));
     else
       assert.match(card.text, /Own hash ✗ The nonce must be a whole number from 0 to 4294967295.$/);
   }
