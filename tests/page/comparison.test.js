@@ -153,12 +153,17 @@ test('a title names only what the other run does not have', async () => {
     [
       ring,
       (moment) => toggleEdges(moment, [0, 1, 2]),
-      ['Edges only in this run: 0–1', 'Edges only in this run: 0–2'],
+      ['', 'List of connections: 0-3,1-2,2-3,0-2'],
     ],
     [
       ring,
       ({ run, scenario }) => setInputs(run, scenario, [1], 'b'),
-      ['Only in this run: node 1 starts with A', 'Only in this run: node 1 starts with B'],
+      ['Initial values: a,a,a,b', 'Initial values: a,b,a,b'],
+    ],
+    [
+      'v=2&alg=neighbours&n=20&graph=ring',
+      (moment) => toggleEdges(moment, [0, 1, 2]),
+      ['', 'List of connections: not the same as in the other run'],
     ],
     [
       FOUR,

@@ -4,15 +4,12 @@
 
 import { capitalize, t } from '../i18n/index.js';
 import { sideBySideRuns } from '../store/state.js';
-import { listEdges } from '../trace/run.js';
-import { truncate } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
 import { decodeValue, paramKeysWithRole } from '../trace/scenario.js';
 import { hasOnlyRounds } from '../trace/lockstep.js';
 import { faultText } from '../ui/fault-menus.js';
 import { settingLabel, optionLabel } from '../store/setting-labels.js';
-import { nodesPhrase, nodePhrase, timeText } from '../ui/names.js';
-import { valueText, plainText } from '../ui/values.js';
+import { nodesPhrase, timeText } from '../ui/names.js';
 import { firstSentence } from './story/displayed.js';
 import { badges, summaryBadge } from './verdicts.js';
 
@@ -22,41 +19,14 @@ import { badges, summaryBadge } from './verdicts.js';
 
 /** @typedef {{ parsed: ParsedScenario, run: Run }} Side */
 
-/**
- * The title above a compared run names the settings that differ. It lists at most `TITLE_ITEMS_MAX`
- * items of a list, and cuts a value off after `VALUE_LENGTH_MAX` characters.
- */
+/** The title above a compared run names at most this many entries of its schedule. */
 const TITLE_ITEMS_MAX = 3;
+/** Of a longer value, such as a program or a list of edges, the title says only that it differs. */
 const VALUE_LENGTH_MAX = 40;
-/**
- * The edges of a complete graph with more nodes than this are not compared, because that would be
- * too slow.
- */
-const COMPLETE_GRAPH_NODES_MAX = 100;
 
-/**
- * For each setting that is a long list, a function that returns the list's items as texts. The
- * caption of a compared run names only the items that the other run lacks.
- * @type {Record<string, (side: Side) => string[]>}
- */
-const LIST_ITEMS = {
-  edges: ({ run }) => listEdges(run.trace.header).map((ends) => ends.join('–')),
-  inputs({ run }) {
-    const { header } = run.trace;
-    return header.inputs.map((value, node) =>
-      t('comparison-input', {
-        node: nodePhrase(header, node),
-        value: plainText(valueText(header, value)),
-      }),
-    );
-  },
-  schedule: ({ run }) => (run.report.schedule ?? []).map((entry) => faultText(run, entry)),
-  py: ({ parsed }) =>
-    decodeValue(parsed.values.py ?? '')
-      .split('\n')
-      .map((line) => line.trim())
-      .filter(Boolean),
-};
+/** @param {Side} side */
+const scheduleTexts = ({ run }) =>
+  (run.report.schedule ?? []).map((entry) => faultText(run, entry));
 
 /**
  * Describes one setting of a run for its caption, using the label of its control if it has one.
@@ -67,14 +37,12 @@ const LIST_ITEMS = {
  */
 function settingText(key, side, other) {
   const { parsed, run } = side;
-  const isHuge = (/** @type {Side} */ { run: { trace } }) =>
-    trace.header.complete && trace.header.n > COMPLETE_GRAPH_NODES_MAX;
-  if (key in LIST_ITEMS && !(key === 'edges' && [side, other].some(isHuge))) {
-    const others = new Set(LIST_ITEMS[key](other));
-    const extraItems = LIST_ITEMS[key](side).filter((item) => !others.has(item));
+  if (key === 'schedule') {
+    const others = scheduleTexts(other);
+    const extraItems = scheduleTexts(side).filter((item) => !others.includes(item));
     const items = extraItems.slice(0, TITLE_ITEMS_MAX).join('; ');
     const omittedCount = Math.max(0, extraItems.length - TITLE_ITEMS_MAX);
-    return items && t('comparison-only', { key, items, more: omittedCount });
+    return items && t('comparison-only', { items, more: omittedCount });
   }
   const controls = run.ui.controls(parsed);
   if (key === 'faulty') {
@@ -93,8 +61,9 @@ function settingText(key, side, other) {
   return t('comparison-setting', {
     fact: control?.label ?? settingLabel(parsed, key),
     value:
-      control?.formatValue?.(value) ??
-      truncate(optionLabel(parsed, key, decodeValue(value)), VALUE_LENGTH_MAX),
+      value.length > VALUE_LENGTH_MAX
+        ? t('comparison-differs')
+        : (control?.formatValue?.(value) ?? optionLabel(parsed, key, decodeValue(value))),
   });
 }
 

@@ -49,12 +49,9 @@ comparison-ended = { $name } · zu Ende bei { $time }
 comparison-same = Gleiche Einstellungen
 comparison-setting = { $fact }: { $value }
 comparison-none = keine
-comparison-input = { $node } beginnt mit { $value }
+comparison-differs = anders als im anderen Lauf
 comparison-only =
-    { $key ->
-        [edges] Kanten nur in diesem Lauf
-       *[other] Nur in diesem Lauf
-    }: { $items }{ $more ->
+    Nur in diesem Lauf: { $items }{ $more ->
         [0] {""}
        *[other] ; und { $more } weitere
     }

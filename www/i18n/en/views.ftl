@@ -49,12 +49,9 @@ comparison-ended = { $name } · ended at { $time }
 comparison-same = Same settings
 comparison-setting = { $fact }: { $value }
 comparison-none = none
-comparison-input = { $node } starts with { $value }
+comparison-differs = not the same as in the other run
 comparison-only =
-    { $key ->
-        [edges] Edges only in this run
-       *[other] Only in this run
-    }: { $items }{ $more ->
+    Only in this run: { $items }{ $more ->
         [0] {""}
        *[other] ; and { $more } more
     }
