@@ -183,7 +183,7 @@ fn a_link_to_a_chart_is_the_sweep_of_that_chart() {
 fn a_wrong_chart_in_a_link_is_refused_with_what_is_allowed() {
     for (chart, said) in [
         ("against=n", "“n” is not allowed. Use a range"),
-        ("against=n=4..9:0", "a range with a step"),
+        ("against=n=4..9:0", "range with a step"),
         ("against=n=4&and=n=5", "“n” is not allowed"),
         ("against=n=4&runs=0", "runs: “0” is not allowed. Use a whole number from 1"),
         ("against=n=4&runs=%1Bmany", "runs: "),
