@@ -80,7 +80,7 @@ fn a_list_of_cases_is_swept_like_a_grid() {
 fn a_wrong_grid_is_refused_with_what_is_allowed() {
     for (arguments, said) in [
         (["--vary", "n"], "vary: “n” is not allowed"),
-        (["--vary", "n=9..4"], "Use a range (n=4..16)"),
+        (["--vary", "n=9..4"], "Use a rising range"),
         (["--shard", "3/2"], "expected I/N"),
         (["--seeds", "0"], "seeds: “0” is not allowed"),
     ] {
