@@ -84,7 +84,7 @@ fn the_error_about_a_number_names_its_bounds() {
         ("--threads", "100000", "1..=1024"),
         ("--seeds", "-1", "'-1' for '--seeds"),
         ("--seeds", "0", "from 1 to 1000000000"),
-        ("--vary", "n=5..4", "Use a range (n=4..16)"),
+        ("--vary", "n=5..4", "Use a rising range"),
         ("--vary", "n=1..9999999", "at most 1000000 entries"),
     ] {
         refused(&["sweep", FOUR, flag, value], 2, sentence);

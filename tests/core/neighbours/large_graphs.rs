@@ -125,7 +125,7 @@ fn the_command_prints_what_the_nodes_hold() {
     assert!(small.contains(&"3 a: 3, b: 3 b".into()), "{small:?}");
     let large = run("n=300&shares=1,0");
     assert!(large.lines().map(words).any(|line| line == "a 300"), "{large}");
-    assert!(large.contains("not individual messages"), "{large}");
+    assert!(large.contains("omits the individual nodes"), "{large}");
 }
 
 #[test]
