@@ -22,6 +22,14 @@ const shown = (codes) =>
     .sort()
     .join(' ');
 
+/** The page undoes escaped separators itself, to find its own parameters, so the core sees these texts. */
+const UNESCAPED = {
+  'ampersands as a web page writes them': 'v=2&alg=om&n=4&faulty=3',
+  'the same twice over': 'v=2&alg=om&n=4',
+  'its equals signs escaped': 'v=2&alg=om&n=4',
+  'escaped twice': 'v=2&alg=om&n=4',
+};
+
 /** @param {string} text */
 function digestOf(text) {
   const { parsed } = parse(text);
@@ -34,8 +42,9 @@ export function steps() {
   const cases = hostile().filter(({ text, codes }) => text && !codes.includes('E_LONG'));
   return sampleOf(cases, { quick: 4, all: 4 }).flatMap(({ name, text, codes }, position) => {
     const sound = `v=2&alg=om&n=4&m=1&faulty=3&seed=${position + 2}`;
+    const plain = UNESCAPED[name];
     return [
-      { name, text, codes: shown(codes), digest: digestOf(text) },
+      { name, text, codes: plain ? '' : shown(codes), digest: digestOf(plain ?? text) },
       { name: `what follows ${name}`, text: sound, codes: '', digest: digestOf(sound) },
     ];
   });
