@@ -134,7 +134,7 @@ test('a lecturer draws curves with values of their own, and takes the chart alon
   const powers = page.getByLabel('Attacker’s hash power: values');
   const type = async (field, text) => (await field.fill(text), field.press('Enter'));
   await type(powers, '0.2..0.4');
-  await expect(powers).toHaveAccessibleDescription(/a range with a step/);
+  await expect(powers).toHaveAccessibleDescription(/range with a step/);
   await type(powers, '0.2..0.4:0.1');
   const runs = page.getByLabel('Runs for each point');
   await type(runs, '100001');
