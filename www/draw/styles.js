@@ -67,6 +67,7 @@ const STYLES = {
   hint: { fill: 'paper', weight: 600, anchor: 'middle' },
   // Styles for the city that the generals besiege.
   wall: { fill: 'surface', stroke: 'ink-2', width: 1.4 },
+  gate: { fill: 'ink-2' },
   cross: { stroke: 'gold', width: 1.8 },
   // Styles for messages and their routes.
   route: { stroke: 'ink-2', opacity: 0.7 },

@@ -2,7 +2,6 @@
 // how many nodes are needed to tolerate a given number of faulty ones.
 
 import { t } from '../i18n/index.js';
-import { parseParams } from '../trace/scenario.js';
 import { isFromChecker, statedStrategy } from './settings.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -37,7 +36,7 @@ export function manyRuns(parsed) {
   const strategy = (!given.includes('strategy') && HARDER_STRATEGIES[stated]) || stated;
   const hasProperties = properties.length > 0;
   // The case of an assignment allows only as many rounds as its own number of faulty nodes needs.
-  const limit = parseParams(parsed.scenario).assignment ? { rounds: null } : {};
+  const limit = given.includes('assignment') && { rounds: null };
   return {
     question: hasProperties ? t('runs-question-programs') : '',
     show: hasProperties ? 'all=held' : 'messages',

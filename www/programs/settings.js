@@ -105,11 +105,11 @@ function withEditedLine(scenario, py) {
   ]);
   const { t: newT, ...changes } = firstLineChanges(programIn(scenario), py);
   const hasFaulty = faultyCount(parseParams(kept)) > 0;
-  const requests = splitList(parseParams(plain).schedule ?? '').filter(
+  const requests = splitList(parseParams(plain).schedule).filter(
     (entry) => Number(/^request-(\d+)/.exec(entry)?.[1]) < Number(n),
   );
   return withParams(kept, {
-    ...(!keepsFaulty && requests.length > 0 && { schedule: requests.join() }),
+    ...(!keepsFaulty && requests.length > 0 && { schedule: requests }),
     ...changes,
     ...line,
     n,
@@ -133,7 +133,7 @@ const definitionOf = (program, override) =>
  * @param {string} py
  */
 function withEditedProgram(scenario, py) {
-  const { title, assignment, constants = '' } = parseParams(scenario);
+  const { title, assignment, constants } = parseParams(scenario);
   const before = programIn(scenario);
   if (py === before) return scenario;
   const isLineEdited = !assignment && Object.keys(firstLineChanges(before, py)).length > 0;
@@ -191,12 +191,12 @@ export function programWithSettings(scenario) {
  * @returns {string[]} such as `n=6` and `TIMEOUT=200`
  */
 export function overridesIn(scenario) {
-  const params = parseParams(scenario);
-  const line = params.assignment ? {} : parseFirstLine(programIn(scenario));
+  const { assignment, constants } = parseParams(scenario);
+  const line = assignment ? {} : parseFirstLine(programIn(scenario));
   const used = parseFirstLine(programWithSettings(scenario));
   return [
     ...Object.keys(line).flatMap((key) => (used[key] === line[key] ? [] : `${key}=${used[key]}`)),
-    ...splitList(params.constants ?? '').map((override) => override.replace(':', '=')),
+    ...splitList(constants).map((override) => override.replace(':', '=')),
   ];
 }
 

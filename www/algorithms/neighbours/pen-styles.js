@@ -11,6 +11,7 @@ addStyles({
   // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
+  'cell-faulty': { stroke: 'ink-2' },
   'share-text': { fill: 'value', weight: 700 },
   // Styles for the field of squares.
   'field-liar': { fill: 'ink' },

@@ -326,7 +326,7 @@ function drawCells(pen, scene, cells) {
     const width = isNarrow ? Math.min(box.width / 2, SKIPPED_WIDTH_MAX) : box.width;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
     else pen.rect(box.x + (box.width - width) / 2, box.y, width, box.height);
-    pen.paint(!isHonest ? 'hairline' : `cell.${name ?? 'u'}`);
+    pen.paint(!isHonest ? 'cell-faulty' : `cell.${name ?? 'u'}`);
     if (isHonest && hasDecided)
       addRect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     if (isCrashed) pen.group({ x, y }, () => drawCross(pen, r / 2, 'crashed', { width: r / 5 }));

@@ -130,7 +130,7 @@ export function drawCity(pen) {
   drawBattlements(pen, -64, -30, 13, 10.6);
   drawTower(pen, -80, 0, 26, 52);
   drawTower(pen, 80, 0, 26, 52);
-  pen.shape(GATE).paint('note');
+  pen.shape(GATE).paint('gate');
 }
 
 /**
