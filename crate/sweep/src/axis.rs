@@ -43,24 +43,22 @@ impl Axis {
             params.any(|it| it.key == keys[0] && matches!(it.kind, ParamType::Count { .. }));
         let decimals = if counts_nodes { SHARES_OF_NODES } else { DECIMALS };
         let refused = |allowed| InputError::bad_value("vary", text, allowed);
-        let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
-            Some((low, rest)) => {
-                let (high, step) = rest.split_once(':').unwrap_or((rest, "1"));
-                let parts = [low, high, step].map(str::trim);
-                misread_numbers::in_range(registry, &keys[0], parts).map_err(refused)?;
-                expand_range(parts, rest.contains(':'), decimals).map_err(refused)?
+        let range = values.split_once("..").filter(|_| !values.contains(['[', '(']));
+        let cells = if let Some((low, rest)) = range {
+            let (high, step) = rest.split_once(':').unwrap_or((rest, "1"));
+            let parts = [low, high, step].map(str::trim);
+            misread_numbers::in_range(registry, &keys[0], parts).map_err(refused)?;
+            expand_range(parts, rest.contains(':'), decimals).map_err(refused)?
+        } else {
+            let items = split_outside_brackets(values, ',').ok_or_else(invalid)?;
+            if let [key] = &keys[..] {
+                misread_numbers::in_list(registry, key, &items).map_err(refused)?;
             }
-            None => {
-                let items = split_outside_brackets(values, ',').ok_or_else(invalid)?;
-                if let [key] = &keys[..] {
-                    misread_numbers::in_list(registry, key, &items).map_err(refused)?;
-                }
-                let has_one = items.iter().any(|item| item.trim() == "1");
-                if counts_nodes && keys.len() == 1 && has_one && values.contains('.') {
-                    return Err(refused(Allowed::CountsOrShares));
-                }
-                items
+            let has_one = items.iter().any(|item| item.trim() == "1");
+            if counts_nodes && keys.len() == 1 && has_one && values.contains('.') {
+                return Err(refused(Allowed::CountsOrShares));
             }
+            items
         };
         let value = |text: &String| {
             let list = text.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']'));
