@@ -83,14 +83,13 @@ for (const language of byLevel(['de'], ['de'], ['en', 'de'])) {
   });
 }
 
-test('a number that is too large for a counter gets the remedy that exists', async ({ page }) => {
-  for (const [fragment, text, remedy] of [
-    [LARGE_VOTE, '50000', 'The command line and Python'],
-    ['v=2&alg=om&n=4&t=1', '30', 'All settings'],
-  ]) {
+for (const [fragment, text, remedy] of [
+  [LARGE_VOTE, '50000', 'The command line and Python'],
+  ['v=2&alg=om&n=4&t=1', '30', 'All settings'],
+])
+  test(`${text} is too large for a counter, and gets the remedy that exists`, async ({ page }) => {
     await open(page, fragment, 'en');
     await page.locator('#control-n').fill(text);
     await page.locator('#control-n').press('Enter');
     await expect(page.locator('.notice')).toContainText(remedy);
-  }
-});
+  });
