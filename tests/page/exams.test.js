@@ -197,6 +197,12 @@ test('the table of up to ten generals who all observe is a question', async () =
   }
 });
 
+test('generals who all observe are no question if their table does not fit', async () => {
+  const names = 'Ann,Bob,Cyd,Dov,Eve,Fay';
+  const scenario = `v=2&alg=om-all&n=6&m=1&values=WWW,mmm&default=unknown&names=${names}`;
+  assert.deepEqual(await sheetsOf(scenario), []);
+});
+
 test('a tree without majorities has a blank for the decision, which its solution fills in', async () => {
   for (const rule of ['m=2&rule=flat&tie=first', 'm=1&rule=flat', 'm=0']) {
     const sheets = await sheetsOf(`v=2&alg=om&n=6&faulty=0,5&strategy=equivocate&seed=4&${rule}`);

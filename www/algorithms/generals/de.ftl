@@ -800,6 +800,8 @@ observing-exam =
     } Ein Wert braucht mehr als die Hälfte der Stimmen. Erreicht das keiner oder fehlt ein Bericht,
     gilt { $default }.
     .plan = Plan: ____________
+    .wide = Die Tabelle passt nicht in die Abbildung. Verwende weniger Generäle oder kürzere Werte
+        und Namen.
     .depth = Nur ein Lauf mit m = 1 eignet sich als Klausuraufgabe, weil die Tabelle sonst schon
         Antworten enthält.
     .traitor = Ein Verräter muss sich nicht an den Algorithmus halten. Wähle einen loyalen General.

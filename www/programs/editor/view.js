@@ -62,12 +62,14 @@ function errorBoxes(store, editor) {
  * @param {State} state
  * @param {Programs} programs
  */
-function draftNote(state, programs) {
-  const { showInEditor, findEdit, runProgram, removeOverrides } = programs;
+function draftNote(
+  state,
+  { showInEditor, findEdit, runProgram, unexpectedOverrides, removeOverrides },
+) {
   if (hasUnrunEdit(state))
     return html`<p class="small">${t('drafts-not-run')} ${linkButton('run-draft', t('editor-run'), runProgram)}
       · ${linkButton('close-draft', t('drafts-not-run.original'), () => showInEditor())}</p>`;
-  const values = programs.unexpectedOverrides().join(', ');
+  const values = unexpectedOverrides().join(', ');
   if (values)
     return html`<p class="small">${t('editor-overrides', { values })}
       ${linkButton('remove-overrides', t('editor-overrides.remove'), removeOverrides)}</p>`;

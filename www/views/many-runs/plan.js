@@ -104,12 +104,10 @@ function isOnStage({ parsed, offer, chart }, point) {
  * @param {string} key
  * @param {string[]} values
  * @param {ChartPoint[][]} pointsByValue
- * @param {string[]} keys the keys of all axes
+ * @param {string} [otherKey] the key of the other axis, which may be the one to blame
  */
-function axisProblem(key, values, pointsByValue, keys) {
-  const blamesOtherAxis = (/** @type {ChartPoint} */ { error }) =>
-    keys.some((other) => other !== key && other === error?.key);
-  if (pointsByValue.flat().every(blamesOtherAxis)) return '';
+function axisProblem(key, values, pointsByValue, otherKey) {
+  if (pointsByValue.flat().every(({ error }) => error && error.key === otherKey)) return '';
   const index = pointsByValue.findIndex((points) => points.every(({ error }) => error));
   const error = pointsByValue[index]?.[0].error;
   if (error) return t('runs-wrong-value', { value: values[index], reason: errorText(error) });
@@ -151,7 +149,7 @@ export function planChart(subject, sweep, { axes: axisValues, points }) {
       values,
       labels: values.map((value) => valueLabel(parsed, key, value)),
       amounts: amounts.every((amount, i) => amount > (amounts[i - 1] ?? -1)) ? amounts : null,
-      problem: axisProblem(key, values, pointsByValue, names),
+      problem: axisProblem(key, values, pointsByValue, names[1 - axis]),
     };
   });
 

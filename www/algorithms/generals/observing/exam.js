@@ -3,6 +3,7 @@
 
 import { t, tFor } from '../../../i18n/index.js';
 import { nodePhrase } from '../../../ui/names.js';
+import { FIGURE_SIZE } from '../../../ui/picture.js';
 import { isByzantine } from '../../../views/stage/scene.js';
 import { unsuitabilityText } from '../exam.js';
 import { hasPlans, OBSERVING_STAGE } from '../orders.js';
@@ -18,6 +19,8 @@ export const exam = {
       if (header.settings.m !== '1') return t('observing-exam.depth');
       return (
         unsuitabilityText(scene, [0, OBSERVING_STAGE.max]) ||
+        (!scene.run.ui.renderer(scene).layOut(scene, FIGURE_SIZE).inbox.hasTable &&
+          t('observing-exam.wide')) ||
         (isByzantine(scene, Number(scene.followedNode)) && t('observing-exam.traitor'))
       );
     },
