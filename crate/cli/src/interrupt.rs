@@ -16,7 +16,7 @@ use std::{process, thread};
 
 /// The exit code by which a shell reports Ctrl+C.
 const EXIT_INTERRUPTED: i32 = 130;
-/// How long work in progress may go on after a signal.
+/// How long the command waits for unfinished work after a signal.
 const GRACE: Duration = Duration::from_millis(500);
 /// How often a waiting thread looks whether a signal has arrived.
 pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(50);

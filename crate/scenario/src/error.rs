@@ -161,7 +161,8 @@ pub enum Notice {
         /// The share that was probably meant, such as `0.4`.
         meant: String,
     },
-    /// A number such as `2.500` may have a point between its thousands. It is still read as a decimal.
+    /// The point in a number such as `2.500` is read as a decimal point, but the user may have meant
+    /// it as a thousands separator.
     DecimalPoint {
         /// The key of the number.
         key: &'static str,

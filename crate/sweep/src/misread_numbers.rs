@@ -25,7 +25,7 @@ pub(crate) fn in_range(registry: &Registry, key: &str, parts: [&str; 3]) -> Resu
 }
 
 /// Checks the `items` of a list, each with the spaces around it. Two items that could be one number
-/// are refused only if something else suggests that too:
+/// are refused only if the list also has one of these signs of a mistake:
 ///
 /// | sign | example |
 /// |---|---|

@@ -22,8 +22,8 @@ const RETRY_MS = 5000;
 /** A server that takes longer than this to answer counts as unreachable. */
 const ANSWER_MS_MAX = 10_000;
 /**
- * A server answers with these, or with a redirect, if the student is no longer logged in. 404 is not
- * among them: Moodle hides the package after the activity's deadline, but still accepts its results.
+ * The HTTP status codes that, like a redirect, mean that the student is no longer logged in. 404 does
+ * not: Moodle hides the package after the activity's deadline, but still accepts its results.
  */
 const REFUSALS = [401, 403];
 const STEP_PATTERN = /^[1-9]\d?$/;

@@ -91,7 +91,7 @@ function decidePhase({ confirmed }, { preview, comparison }) {
 
 /**
  * Puts a program with an error back into its preview, because the core drops it. The editor, the URL
- * and Share then have the program that the error is about.
+ * and Share then show the program that caused the error.
  * @param {Preview} preview
  * @param {string} text the scenario that was parsed
  * @returns {Promise<Preview>}

@@ -231,8 +231,8 @@ export function pointChartOptions(plan, cells) {
   const curves = { x: 'x', z: 'y', stroke: hasCurves ? colour : undefined };
   const cellsByPlace = index(cells, ({ x, y }) => `${x} ${y}`);
   /**
-   * Lists a number for every point of the chart. A line breaks where it is null, so that it passes
-   * through no point without a result.
+   * Lists a number for every point of the chart. The number is null for a point without a result,
+   * which leaves a gap in the line.
    * @param {(cell: Cell) => number | null} valueOf
    */
   const along = (valueOf) =>
