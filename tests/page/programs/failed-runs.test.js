@@ -24,7 +24,7 @@ test('the error has a badge and is the last sentence, and no property holds', ()
 
 test('many runs count their errors, and each of them opens', () => {
   const runs = sample(ALONE, 'agreement', 5);
-  assert.match(cellText('', runs), /5 of 5 runs: have an error/);
+  assert.match(cellText('', runs), /5 of 5 runs: an error in the program/);
   assert.ok(run(`${runs.scenario}&seed=${runs.seeds[0]}`).report.output?.error);
 });
 
