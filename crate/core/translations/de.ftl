@@ -461,8 +461,8 @@ core-allowed =
         command) ihn erhalten hat
     .apply_result = „apply“ muss den nächsten Zustand und ein Ergebnis zurückgeben, gibt aber
         { $found } zurück
-    .measure_result = „{ $name }“ muss eine nicht negative ganze Zahl oder None zurückgeben, gibt
-        aber { $found } zurück. Wähle eine ausreichend kleine Einheit und verwende round()
+    .measure_result = „{ $name }“ muss None oder eine ganze Zahl von 0 bis 2**53 - 1 zurückgeben,
+        gibt aber { $found } zurück. Wähle eine passende Einheit und verwende round()
     .not_signed = Die Knoten { $signers } haben { $value } nicht signiert. Signaturen lassen sich
         weder fälschen noch ändern
     .value_type = Ein Knoten kann { $found } nicht als Wert annehmen, signieren oder als

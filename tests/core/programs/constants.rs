@@ -90,12 +90,9 @@ fn a_sweep_varies_a_constant_and_has_a_column_for_each_measure() {
 
 #[test]
 fn a_measure_that_is_no_whole_number_from_0_is_an_error() {
-    for result in ["0.5", "-1"] {
+    for result in ["0.5", "-1", "2**53"] {
         let program = format!("def measure_share(nodes): return {result}");
         let answer = with_program("wrong-measure", &program, "run");
-        assert!(
-            answer.code > 0 && answer.err.contains("must return a non-negative integer"),
-            "{answer:?}"
-        );
+        assert!(answer.code > 0 && answer.err.contains("from 0 to 2**53 - 1"), "{answer:?}");
     }
 }

@@ -40,3 +40,21 @@ test('an error in a property is not called an error of the program', () => {
   const sentence = sentenceIn(store);
   assert.match(sentence, /^At 0 ms, the property “odd” raises an error\. .*line 4/);
 });
+
+test('no integer is too large for the page, wherever a program puts it', () => {
+  for (const number of ['2**53 - 1', '2**53', '-2**53', '2**63 - 1', '2**64']) {
+    const py = `N = ${number}
+def start(me):
+    me.kept = N
+    me.send(0, N)
+    me.decide(N)
+def receive(me, message):
+    print(N)
+def measure_n(nodes):
+    return N
+`;
+    const { report } = run(`v=2&alg=program&n=1&py=${encodeValue(py)}`);
+    assert.ok(!report.output.error, number);
+    assert.equal(Boolean(report.property_error), number !== '2**53 - 1', number);
+  }
+});

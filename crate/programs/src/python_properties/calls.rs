@@ -35,6 +35,8 @@ pub(crate) const CONSTANT_FIELDS: [&str; 6] = ["id", "n", "f", "values", "neighb
 const USUAL_READS: usize = 16;
 /// The maximum length of a field or result in the text of a violation, in characters.
 const TEXT_MAX: usize = 120;
+/// The largest value of a measure. Up to here, a JavaScript number is exact.
+const MEASURE_MAX: i64 = (1 << 53) - 1;
 
 /// The interpreter's host for a call of `operation`. It supplies the random numbers of one command.
 struct OperationHost(Draws);
@@ -337,7 +339,7 @@ impl PythonProperties {
             let read = |data: Data| match data {
                 Data::None => Ok(None),
                 Data::Bool(truth) => Ok(Some(u64::from(truth))),
-                Data::Int(count @ 0..) => Ok(Some(count.unsigned_abs())),
+                Data::Int(count @ 0..=MEASURE_MAX) => Ok(Some(count.unsigned_abs())),
                 other => Err(Problem::MeasureResult {
                     name: name.clone(),
                     found: format_shortened(&other),
