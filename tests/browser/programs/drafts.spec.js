@@ -1,6 +1,7 @@
 // Nothing that a reader types is lost. The tests type, leave the page in some way, and then look
 // for the text where a reader would.
 
+import { t } from '../../../www/i18n/index.js';
 import { expect, test } from '../support/test.js';
 import { saved, watchSaves } from '../support/downloads.js';
 import { openView } from '../support/panel.js';
@@ -293,4 +294,31 @@ test('a program with an error cannot be checked, but shared to ask for help', as
   await expectProgram(friend, program);
   await expect(friend.locator('.program-error')).toContainText('line 3');
   await friend.close();
+});
+
+test('Undo in the editor outlasts a visit to another tab', async ({ page }) => {
+  await page.goto(`./?view=code#${RUN}`);
+  await typeProgram(page, '# Mine\n# precious');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.press('Delete');
+  await page.locator('#tab-story').click();
+  await expect(page.locator('.cm-content')).toHaveCount(0);
+  await page.locator('#tab-code').click();
+  await page.locator('.cm-content').press('ControlOrMeta+z');
+  await expectProgram(page, '# Mine\n# precious');
+});
+
+test('a reload does not make the user’s own program one from a link', async ({ page }) => {
+  await page.goto(`./?view=code#${RUN}`);
+  await typeProgram(page, 'def start(me): pass');
+  await press(page, 'run-draft');
+  await expect(page).toHaveURL(/%20pass/);
+  await page.locator('.cm-content').pressSequentially(' # later');
+  await page.reload();
+  await press(page, 'close-draft');
+  await page.locator('.cm-content').press('ControlOrMeta+End');
+  await page.keyboard.insertText(' # other');
+  await press(page, 'show-drafts');
+  await expect(titles(page)).toHaveCount(2);
+  await expect(page.locator('.draft-list')).not.toContainText(t('drafts-from-link'));
 });

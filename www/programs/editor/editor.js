@@ -249,6 +249,5 @@ export function createEditor(el, { label, run, typed, lint }) {
     },
     /** @param {Marks} marks */
     mark: (marks) => view.dispatch({ effects: setMarks.of(marks) }),
-    destroy: () => view.destroy(),
   };
 }

@@ -90,7 +90,14 @@ export function syncEditorWithRuns(store, drafts) {
     ({ preview } = state);
     const { isEdit } = SOURCES[state.opened.from];
     const isLibrary = LIBRARY.some((algorithm) => algorithm.program === program);
-    if (!isEdit) isFromLink = state.opened.from === 'link' && 'py' in parseParams(scenario);
+    // A reload also opens the user's own program from a link.
+    if (!isEdit)
+      isFromLink =
+        state.opened.from === 'link' &&
+        'py' in parseParams(scenario) &&
+        !drafts.find(
+          (draft) => !draft.isFromLink && !draft.isReplacement && isSameWork(draft.base, scenario),
+        );
     if (state.phase === 'invalid') store.dispatch({ type: 'view', view: 'code' });
 
     if (state.opened === request?.opened) {

@@ -33,13 +33,21 @@ import { byId } from '../../platform/browser.js';
 /** @import { ViewServices } from '../../views/index.js' */
 /** @import { Editor } from './editor.js' */
 
+// The editor outlives the view, so that its undo history survives a visit to another tab.
+/** @type {HTMLElement} */
+let container;
+/** @type {Editor | null} */
+let editor = null;
+/** The text currently in the editor. */
+let editorText = '';
+let marksKey = '';
+
 /**
  * Renders the errors in the editor's text or in its run. They appear below the editor, so that they
  * do not move the text while the user types.
  * @param {Store} store
- * @param {Editor | null} editor
  */
-function errorBoxes(store, editor) {
+function errorBoxes(store) {
   const run = store.run();
   const { error } = store.state().program;
   const { output, property_error: propertyError } = run?.report ?? {};
@@ -80,17 +88,13 @@ function draftNote(
 }
 
 /** @type {Mount<ViewServices>} */
-export const mount = defineView(({ store, update, signal }, services) => {
+export const mount = defineView(({ store, update }, services) => {
   const programs = /** @type {Programs} */ (store.state().programs);
-  const container = Object.assign(document.createElement('div'), { className: 'program-editor' });
+  container ??= Object.assign(document.createElement('div'), { className: 'program-editor' });
   const ask = services.commands.createCachedQuery(update);
   const reference = help();
-  let editor = /** @type {Editor | null} */ (null);
   let call = /** @type {ProgramCall | null} */ (null);
   let hideCounterexample = /** @type {(() => void) | null} */ (null);
-  /** The text currently in the editor. */
-  let editorText = '';
-  let marksKey = '';
 
   /**
    * @param {string} text
@@ -104,14 +108,13 @@ export const mount = defineView(({ store, update, signal }, services) => {
 
   async function loadEditor() {
     const module = await withRetry(() => import('./editor.js'));
-    if (signal.aborted) return;
     const options = {
       label: t('editor-editor'),
       run: programs.runProgram,
       typed,
       lint: programs.lintProgram,
     };
-    editor = module.createEditor(container, options);
+    editor ??= module.createEditor(container, options);
     update();
   }
 
@@ -176,7 +179,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
         editor.replace(text);
       }
       return html`<div class="workbench">${tools(store, services, programs)}${container}
-        ${errorBoxes(store, editor)}
+        ${errorBoxes(store)}
         ${guard([state.program, state.scenario], () => draftNote(state, programs))}</div>
         <div class="workbench-more">
           ${assignment && assignmentCases(assignment, store, programs)}
@@ -190,9 +193,6 @@ export const mount = defineView(({ store, update, signal }, services) => {
       showCounterexample(shownCounterexample(state) !== null);
       markLines(state);
     },
-    dispose() {
-      showCounterexample(false);
-      editor?.destroy();
-    },
+    dispose: () => showCounterexample(false),
   };
 });
