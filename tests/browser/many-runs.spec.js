@@ -91,6 +91,20 @@ test('typed values come back with their axis', async ({ page }) => {
   await expect(values).toHaveValue('0.01,0.02');
 });
 
+test('a chart outlasts a reload in another tab, and an edit of its program', async ({ page }) => {
+  await page.goto('./#v=2&alg=floodset&n=3&view=many-runs&against=loss%3D0.01,0.33&runs=3');
+  await isIn(page, 'done');
+  await page.locator('#tab-code').click();
+  await expect(page).toHaveURL(/view=code/);
+  await page.reload();
+  await page.locator('.cm-content').press('ControlOrMeta+End');
+  await page.keyboard.insertText('# Mine');
+  await page.locator('[data-action=run-draft]').click();
+  await expect(page).toHaveURL(/alg=program/);
+  await page.locator('#tab-many-runs').click();
+  await expect(page.locator('#runs-against')).toHaveValue('0.01,0.33');
+});
+
 test('an axis brings the quantity that suits it, unless the user has chosen one', async ({
   page,
 }) => {
@@ -232,6 +246,21 @@ test.describe('a chart that takes long', () => {
     await toggle(page);
     await isIn(page, 'done');
     expect(await runCounts()).toEqual(['runs', '9', '9']);
+  });
+
+  test('stays stopped while the user keeps returning to it from other charts', async ({ page }) => {
+    await page.goto(`./${GENERALS}&show=messages&against=n%3D4&runs=50`);
+    await expect(page.locator('.runs-figure circle')).toHaveCount(1);
+    await toggle(page);
+    await page.getByText('Values, runs and export').click();
+    const runs = page.getByLabel(t('runs-details.runs'));
+    const choose = (count) => runs.fill(`${count}`).then(() => runs.press('Enter'));
+    for (let count = 2; count < 12; count++) {
+      await choose(count);
+      await isIn(page, 'running');
+      await choose(50);
+      await isIn(page, 'stopped');
+    }
   });
 
   test('stops after ten seconds in a lesson, which keeps its figure', async ({ page }) => {

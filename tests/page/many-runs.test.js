@@ -302,6 +302,32 @@ test('the legend says that Eyal and Sirer assume an endless chain', async () => 
   assert.ok(entries.some(({ text }) => /endless chain/.test(text)));
 });
 
+test('the legend says so if and only if a percentage leaves out finished runs', async () => {
+  const seen = new Set();
+  for (const [keys, chosen] of [
+    ['reliable-broadcast&n=4', {}],
+    ['om&n=4&t=1', {}],
+    ['om&n=4&t=1&faulty=random', { show: 'validity=held', keys: ['n=4,5'] }],
+    ['neighbours&n=16', { show: 'winner=a', keys: ['n=4,6'] }],
+    ['neighbours&n=9&graph=complete', { show: 'winner=a', keys: ['n=3,5'] }],
+  ]) {
+    const plan = planOf(`v=2&alg=${keys}`, chosen);
+    const cells = finishedCells(plan, await cellsOf(plan.sweep, 20));
+    const finished = (runs) => resultsOf(runs).filter((result) => result !== 'open').length;
+    const omits = cells.some(({ runs, value }) => value !== null && runs.share.of < finished(runs));
+    const says = legendEntries(plan, cells).some(({ kind }) => kind === 'partial');
+    assert.equal(says, omits, keys);
+    seen.add(omits);
+  }
+  assert.equal(seen.size, 2);
+});
+
+test('two generals always agree at the point at which no messenger is lost', async () => {
+  const plan = planOf('v=2&alg=two-generals&n=2&rounds=5&schedule=drop-0-to-1-msg-3');
+  const [withoutLoss] = await cellsOf(plan.sweep, 5);
+  assert.equal(withoutLoss.share.share, 1);
+});
+
 test('a chart can show every measure that a run reports, and each has a name', async () => {
   for (const keys of [
     'om&n=4&t=1',
@@ -335,6 +361,7 @@ test('a program’s measures can be charted against its constants', async () => 
   assert.equal(cellText('A', cells[0]), 'A. 4: two steps, on average.');
   assert.equal(plan.stageCell, 2);
   assert.doesNotMatch(settingsText(plan), /STEP/);
+  assert.match(settingsText(planOf(text, { keys: ['SHARE'] })), /STEP=8/);
   // The run of a point belongs to that point.
   const ofPoint = { ...plan.chart, text: plan.sweep.text };
   assert.equal(planOfState(chartState(plan.points[4].text, ofPoint)).stageCell, 4);

@@ -131,6 +131,7 @@ export function frameOptions(href) {
 
 /**
  * Returns the URL that shows the state again after a reload: its link, with the page's frame options.
+ * It keeps the user's chart while another tab is open.
  * @param {string} href the page's own URL
  * @param {State} state
  * @returns {{ href: string, text: string | null }} `text` is the fragment, if the URL cannot hold it
@@ -138,7 +139,10 @@ export function frameOptions(href) {
 export function ownAddress(href, state) {
   const frame = frameOptions(href);
   const shown = 'view' in frame ? { ...state, view: frame.view ?? 'stage' } : state;
-  const text = withParams(linkFragment(shown), frame);
+  const text = withParams(linkFragment(shown), {
+    ...(state.chart && chartOptions(state)),
+    ...frame,
+  });
   const link = linkTo(href, state, text);
   if (link) return { href: link, text: null };
   return { href: String(linkTo(href, state, withParams('', frame))), text };

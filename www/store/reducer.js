@@ -70,7 +70,9 @@ function lookAtNewRun(state, next) {
 function chartOfNewRun({ opened, chart, preview }, next) {
   if (opened?.look) return readChart(next, opened.look.chart);
   if (opened?.chart !== undefined) return opened.chart;
-  if (next.preview?.parsed?.algorithm !== preview?.parsed?.algorithm) return null;
+  const algorithm = next.preview?.parsed?.algorithm;
+  const isEditedProgram = algorithm === 'program' && opened?.from === 'settings';
+  if (algorithm !== preview?.parsed?.algorithm && !isEditedProgram) return null;
   return chart?.text ? { ...chart, text: undefined } : chart;
 }
 

@@ -15,7 +15,14 @@ export function manyRuns({ algorithm, n, m, faulty, values }) {
   const loss = { values: [0, 0.1, 0.2, 0.3, 0.4, 0.5] };
   const common = { show: 'all=held', runs: 100, measures: ['messages'] };
   if (m === undefined)
-    return { ...common, question: t('runs-question-loss'), keys: ['loss'], axes: { loss } };
+    return {
+      ...common,
+      question: t('runs-question-loss'),
+      keys: ['loss'],
+      // A messenger that the scenario drops would be lost even at a rate of 0.
+      settings: { schedule: null },
+      axes: { loss },
+    };
   // Unless the scenario sets a different depth, m equals the number of traitors (at most n - 2),
   // and so changes along with that number during the sweep.
   const hasOwnDepth = m !== Math.max(0, Math.min(faulty.length, n - 2));

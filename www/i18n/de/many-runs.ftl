@@ -43,7 +43,8 @@ runs-adjusted =
 runs-left-out = Diese Läufe ignorieren die folgenden Einstellungen: { $settings }.
 runs-varying = { $values }, je nach Punkt
 runs-own-graphs = Jeder Lauf erzeugt seinen eigenen Zufallsgraphen.
-runs-schedule = Jeder Lauf enthält die von Hand gesetzten Fehler und Züge.
+runs-schedule = Jeder Lauf enthält die Fehler und Züge, die dieses Szenario vorgibt.
+runs-constants = Diese Läufe überschreiben das Programm mit { $settings }.
 runs-settings = Diese Läufe verwenden die folgenden Einstellungen: { $settings }.
 runs-strategy = In diesen Läufen steht „{ $who }“ auf „{ $does }“. Andere Strategien können zu
     schlechteren Ergebnissen führen.
@@ -65,22 +66,28 @@ runs-legend =
                 Einstellungen
         }
     .interval = Senkrechte Striche zeigen das 95-%-Konfidenzintervall.
-    .partial = ○ Läufe ohne Ergebnis fehlen im Mittelwert.
+    .partial =
+        { $form ->
+            [cells] Läufe, in denen die Eigenschaft entfällt, werden nicht mitgezählt.
+            [shares] ○ { $fact ->
+                [winner] Läufe ohne Sieger, etwa mit Gleichstand,
+               *[other] Läufe, in denen die Eigenschaft entfällt,
+            } werden nicht mitgezählt.
+           *[means] ○ Läufe ohne Ergebnis fehlen im Mittelwert.
+        }
     .endless = ∞ kein Lauf endete innerhalb des Limits
     .vacuous = – entfällt
     .error = ! ein Lauf endete mit einem Fehler
     .bound = theoretische Schranke: { $bound }
     .open =
-        { $isOmitted ->
-            [true] Ein grauer Balken zeigt den Anteil der unfertigen Läufe, die nicht in die
-                gezeigten Ergebnisse eingehen.
-           *[false] Ein blasser Balken zeigt die Läufe, die abgebrochen wurden, bevor das Ergebnis
-               feststand.
-        }
-    .at-least =
-        { $isOmitted ->
-            [true] * ohne die unfertigen Läufe
-           *[false] ≥ einige Läufe wurden abgebrochen, bevor das Ergebnis feststand
+        { $form ->
+            [cells] ≥ einige Läufe wurden abgebrochen, bevor das Ergebnis feststand
+           *[other] { $fact ->
+                [winner] Ein grauer Balken zeigt den Anteil der unfertigen Läufe, die nicht in die
+                    gezeigten Ergebnisse eingehen.
+               *[other] Ein blasser Balken zeigt die Läufe, die abgebrochen wurden, bevor das Ergebnis
+                   feststand.
+            }
         }
 runs-beyond = Außerhalb der theoretischen Schranke ({ $bound })
 runs-setting-n = Knoten

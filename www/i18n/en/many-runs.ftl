@@ -42,7 +42,8 @@ runs-adjusted =
 runs-left-out = These runs ignore the following settings: { $settings }.
 runs-varying = { $values }, depending on the point
 runs-own-graphs = Each run uses its own random graph.
-runs-schedule = Every run includes the faults and moves that were set by hand.
+runs-schedule = Every run includes the faults and moves that this scenario schedules.
+runs-constants = These runs override the program with { $settings }.
 runs-settings = These runs use the following settings: { $settings }.
 runs-strategy = In these runs, “{ $who }” is set to “{ $does }”. Other strategies may give worse
     results.
@@ -63,21 +64,27 @@ runs-legend =
            *[false] ? held in these runs, but the correctness proof does not cover these settings
         }
     .interval = Vertical lines show the 95 % confidence interval.
-    .partial = ○ The average excludes runs without a result.
+    .partial =
+        { $form ->
+            [cells] Runs to which the property does not apply are not counted.
+            [shares] ○ The percentage excludes runs { $fact ->
+                [winner] without a winner, such as ties
+               *[other] to which the property does not apply
+            }.
+           *[means] ○ The average excludes runs without a result.
+        }
     .endless = ∞ no run ended within the limit
     .vacuous = – does not apply
     .error = ! a run ended with an error
     .bound = theoretical bound: { $bound }
     .open =
-        { $isOmitted ->
-            [true] A grey bar shows the share of unfinished runs, which are not counted in the
-                plotted results.
-           *[false] A pale bar shows the runs that were stopped before the result was known.
-        }
-    .at-least =
-        { $isOmitted ->
-            [true] * excludes unfinished runs
-           *[false] ≥ some runs were stopped before the result was known
+        { $form ->
+            [cells] ≥ some runs were stopped before the result was known
+           *[other] { $fact ->
+                [winner] A grey bar shows the share of unfinished runs, which are not counted in the
+                    plotted results.
+               *[other] A pale bar shows the runs that were stopped before the result was known.
+            }
         }
 runs-beyond = Outside the theoretical bound ({ $bound })
 runs-setting-n = nodes

@@ -2,7 +2,7 @@
 // displayed run, and the limits that can end them early.
 
 import { t } from '../../i18n/index.js';
-import { variedKeys } from '../../store/chart.js';
+import { axisKey, variedKeys } from '../../store/chart.js';
 import { RANDOM_GRAPHS } from '../../store/relevant-settings.js';
 import { optionLabel, settingLabel } from '../../store/setting-labels.js';
 import { decodeValue, parseParams, TOLERANCE_KEYS } from '../../trace/scenario.js';
@@ -54,6 +54,9 @@ export function settingsText({ parsed, chart, sweep, points }) {
     t('runs-result', { fact: label(key), value: valuesText(key) });
   /** @type {(id: string, items: string[]) => string | false} */
   const listText = (id, items) => items.length > 0 && t(id, { settings: items.join('; ') });
+  const constants = (swept.constants?.split(',') ?? [])
+    .map((constant) => constant.replace(':', '='))
+    .filter((constant) => !varied.includes(axisKey(constant)));
   return joinSentences(
     ...adjusted.map((key) => t('runs-adjusted', { setting: label(key), family: parsed.family })),
     variesFaulty &&
@@ -63,10 +66,11 @@ export function settingsText({ parsed, chart, sweep, points }) {
     parsed.has_program && sweep.marked === 'held' && t('runs-program.faults'),
     variesFaulty && t(`runs-placement.${swept.faulty === 'random' ? 'random' : 'last'}`),
     listText('runs-settings', settings.map(settingText)),
+    listText('runs-constants', constants),
     !swept.graph_seed &&
       valuesOf('graph').some((graph) => RANDOM_GRAPHS.includes(graph)) &&
       t('runs-own-graphs'),
-    Boolean(swept.schedule) && t('runs-schedule'),
+    swept.schedule && t('runs-schedule'),
     listText('runs-left-out', leftOut.filter((key) => !settings.includes(key)).map(label)),
   );
 }

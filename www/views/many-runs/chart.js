@@ -158,14 +158,9 @@ const nakamotoOf = ({ formula }) => formula?.nakamoto_pm ?? null;
 /** @param {Cell} cell */
 const hasOpenRuns = ({ runs }) => inconclusiveRunCount(runs) > 0;
 
-/**
- * @param {Plan} plan
- * @returns {(value: number) => string}
- */
-const shortFormat = ({ sweep }) =>
-  sweep.marked
-    ? formatShortPercent
-    : (value) => formatNumber(value, { notation: 'compact', maximumSignificantDigits: 3 });
+/** @param {number} value */
+const formatCompact = (value) =>
+  formatNumber(value, { notation: 'compact', maximumSignificantDigits: 3 });
 
 /**
  * Returns the line segments that divide a sweep's chart into the settings within the algorithm's
@@ -193,16 +188,24 @@ function boundSegments(cells) {
  * @param {number[]} results the number that the chart shows for each combination of settings
  * @returns {ScaleOptions}
  */
-export function resultScale(plan, results) {
-  const { fact, marked } = plan.sweep;
+export function resultScale({ sweep: { fact, marked } }, results) {
   const label = quantityName(fact, marked);
-  const scale = { label, grid: true, nice: true, ticks: 4, tickFormat: shortFormat(plan) };
+  const tickFormat = marked ? formatShortPercent : formatCompact;
+  const scale = { label, grid: true, nice: true, ticks: 4, tickFormat };
   const min = Math.min(...results);
   const max = Math.max(0, ...results);
   if (marked || max === 0) return { ...scale, domain: [0, 1] };
   if (min === 0 || max < LOG_SCALE_RATIO_MIN * min) return { ...scale, zero: true };
   return { ...scale, type: 'log', label: t('runs-logarithmic', { label }) };
 }
+
+/**
+ * Whether the number of a point leaves out some finished runs. A percentage leaves out those to which
+ * its quantity does not apply, and an average those without a number.
+ * @param {Cell} cell
+ */
+const isPartial = ({ runs, value }) =>
+  value !== null && (runs.share ? resultCount(runs, 'vacuous') : nonNumericCount(runs)) > 0;
 
 /**
  * Returns the segments of the bound that a chart draws. Each of several curves may have its own
@@ -254,7 +257,6 @@ export function pointChartOptions(plan, cells) {
     );
   const isJoined = hasCurves && amounts && !cells.some(({ runs }) => runs.formula);
   const baselinePoints = baseline && amounts?.map((amount, x) => [x, baseline.at(amount)]);
-  const isPartial = (/** @type {Cell} */ { runs }) => !sweep.marked && nonNumericCount(runs) > 0;
   const bound = (/** @type {number} */ end) => (/** @type {Cell} */ cell) =>
     Math.max(
       Number(Object(intervalOf(cell.runs))[end]),
@@ -309,18 +311,16 @@ export function cellSymbol({ runs, value, isProven }) {
 
 /**
  * The colour and opacity of a heat-map cell: red in proportion to the failed runs, green if the
- * property held in all runs, and otherwise a shade for the cell's number.
+ * property is known to hold, and otherwise grey.
  * @param {Cell} cell
- * @param {number} max
  * @returns {[string, number]}
  */
-function cellShade(cell, max) {
-  const { runs, value } = cell;
+function cellShade(cell) {
+  const { runs } = cell;
   const failureCount = runCount(runs, (result) => isFailure(runs, result));
   if (failureCount > 0) return ['var(--violated)', 0.15 + (0.35 * failureCount) / runCount(runs)];
   if (cellSymbol(cell) === '✓') return ['var(--held)', 0.25];
-  if (runs.marked || value === null) return ['var(--ink-2)', runCount(runs) > 0 ? 0.1 : 0];
-  return ['var(--accent)', 0.05 + (0.45 * value) / (max || 1)];
+  return ['var(--ink-2)', runCount(runs) > 0 ? 0.1 : 0];
 }
 
 /**
@@ -330,15 +330,13 @@ function cellShade(cell, max) {
  */
 function heatMapOptions(plan, cells) {
   const [xAxis, yAxis] = plan.axes;
-  const max = Math.max(...cells.map(({ value }) => value ?? 0));
-  const openSign = omitsInconclusiveRuns(plan.sweep) ? '*' : '≥';
   const x = axisScale(xAxis);
   /**
    * The text in a cell. It is empty if the cell is too narrow.
    * @param {Cell} cell
    */
   function label(cell) {
-    const cellFigure = (hasOpenRuns(cell) ? openSign : '') + shortFormat(plan)(Number(cell.value));
+    const cellFigure = (hasOpenRuns(cell) ? '≥' : '') + formatShortPercent(Number(cell.value));
     return (
       cellSymbol(cell) ??
       (labelWidth(cellFigure, xAxis.values.length) <= stepWidth(x, cell.x) ? cellFigure : '')
@@ -351,8 +349,8 @@ function heatMapOptions(plan, cells) {
       y1: ({ y }) => y - 0.5,
       y2: ({ y }) => y + 0.5,
       inset: 1,
-      fill: (cell) => cellShade(cell, max)[0],
-      fillOpacity: (cell) => cellShade(cell, max)[1],
+      fill: (cell) => cellShade(cell)[0],
+      fillOpacity: (cell) => cellShade(cell)[1],
     }),
     text(cells, { x: 'x', y: 'y', text: label }),
     link(boundSegments(cells), { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2', strokeWidth: 3 }),
@@ -366,21 +364,21 @@ function heatMapOptions(plan, cells) {
  * @param {Cell[]} cells
  */
 export function legendEntries(plan, cells) {
-  const { isHeatMap, baseline, sweep } = plan;
+  const { isHeatMap, baseline, parsed } = plan;
+  const { fact, marked } = plan.sweep;
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
   const bound = [...new Set(shownBounds(plan, cells).map((border) => border.bound))].join('; ');
-  const isPartial = cells.some(({ runs, value }) => value !== null && nonNumericCount(runs) > 0);
   const signs = cells.map(cellSymbol);
-  const isOmitted = omitsInconclusiveRuns(sweep);
-  const isProgram = plan.parsed.has_program;
+  const form = isHeatMap ? 'cells' : marked ? 'shares' : 'means';
   const entries = {
     held: isHeatMap && t('runs-legend.held', { hasTicks: signs.includes('✓') }),
-    unproven: isHeatMap && signs.includes('?') && t('runs-legend.unproven', { isProgram }),
+    unproven:
+      isHeatMap &&
+      signs.includes('?') &&
+      t('runs-legend.unproven', { isProgram: parsed.has_program }),
     interval: !isHeatMap && cells.some(({ runs }) => intervalOf(runs)) && t('runs-legend.interval'),
-    partial: !isHeatMap && !sweep.marked && isPartial && t('runs-legend.partial'),
-    open:
-      cells.some(hasOpenRuns) &&
-      t(isHeatMap ? 'runs-legend.at-least' : 'runs-legend.open', { isOmitted }),
+    partial: cells.some(isPartial) && t('runs-legend.partial', { form, fact }),
+    open: cells.some(hasOpenRuns) && t('runs-legend.open', { form, fact }),
     endless: signs.includes('∞') && t('runs-legend.endless'),
     vacuous: signs.includes('–') && t('runs-legend.vacuous'),
     error: signs.includes('!') && t('runs-legend.error'),

@@ -44,7 +44,7 @@ const RECENT_JOBS_MAX = 8;
  */
 let job;
 /**
- * The latest sweeps, so that the user can return to a chart without losing its runs.
+ * The sweeps that were shown last, so that the user can return to a chart without losing its runs.
  * @type {Job[]}
  */
 let recentJobs = [];
@@ -223,9 +223,9 @@ export function sweepView(commands, update, { subjectOf, isRequested = () => fal
       if (!sweep || job?.key !== keyOf(sweep)) {
         job?.pause();
         job = recentJobs.find(({ key }) => sweep && key === keyOf(sweep));
-        if (sweep && !job) {
-          job = createJob(sweep, isRequested(state), commands);
-          recentJobs = [job, ...recentJobs].slice(0, RECENT_JOBS_MAX);
+        if (sweep) {
+          job ??= createJob(sweep, isRequested(state), commands);
+          recentJobs = [...new Set([job, ...recentJobs])].slice(0, RECENT_JOBS_MAX);
         }
       }
       job?.resume();
