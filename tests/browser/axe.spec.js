@@ -1,6 +1,7 @@
 // Checks the page with axe, by the rules of WCAG 2.2 AA, in the states that a reader meets.
 
 import { expectAccessible } from './support/axe.js';
+import { followLink } from './support/kept-page.js';
 import { expect, test } from './support/test.js';
 import { openShare } from './support/header.js';
 import { sampleOf } from '../page/support/level.js';
@@ -12,17 +13,6 @@ const GOSSIP =
   'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2&t=3&strategy=tamper';
 
 /** @typedef {import('@playwright/test').Page} Page */
-
-/**
- * Loads the page anew, so that no earlier run can pass for this one.
- * @param {Page} page
- * @param {string} text
- */
-async function open(page, text) {
-  await page.goto('about:blank');
-  await page.goto(`./#${text}`);
-  await page.locator('[data-digest]').first().waitFor();
-}
 
 /**
  * @param {Page} page
@@ -47,7 +37,7 @@ const STATES = {
     await choose(page, 2);
   },
   'with a secret block, a broken link and a bad nonce': async (page) => {
-    await open(page, 'view=blocks&v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&at=2s');
+    await followLink(page, 'view=blocks&v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&at=2s');
     await page.getByLabel('Nonce').first().fill('x');
     await page.getByText('Verify').first().click();
   },
@@ -80,7 +70,7 @@ const STATES = {
     await page.locator('.graph svg').first().waitFor();
   },
   'with many runs of a vote and their histogram': async (page) => {
-    await open(page, VOTE);
+    await followLink(page, VOTE);
     await openView(page, 'many-runs');
     await page.locator('[data-sweep=done]').waitFor();
   },
@@ -134,17 +124,17 @@ const STATES = {
     await page.locator('.notice').first().waitFor();
   },
   'in a network, an item followed': async (page) => {
-    await open(page, `${GOSSIP}&at=2.3s`);
+    await followLink(page, `${GOSSIP}&at=2.3s`);
     await page.locator('[name=follow]').selectOption({ index: 3 });
     await openView(page, 'diagram');
   },
   'in a network, a node selected': async (page) => {
-    await open(page, `${GOSSIP}&at=2.3s`);
+    await followLink(page, `${GOSSIP}&at=2.3s`);
     await choose(page, 4);
     await page.locator('.card > header[data-node="4"]').waitFor();
   },
   'with an edit, and a traitor played by hand': async (page) => {
-    await open(page, 'v=2&alg=om&n=5&t=1&at=4ms');
+    await followLink(page, 'v=2&alg=om&n=5&t=1&at=4ms');
     await choose(page, 2);
     await page.locator('.card > header[data-node="2"]').waitFor();
     await page.locator('[data-fault=turn]').click();
@@ -152,32 +142,32 @@ const STATES = {
     await page.locator('[data-chosen]').first().waitFor();
   },
   'with a comparison': async (page) => {
-    await open(page, 'v=2&alg=om&n=4&t=1');
+    await followLink(page, 'v=2&alg=om&n=4&t=1');
     await page.locator('#control-rule').selectOption('0');
     await page.locator('[data-action=compare]').click();
     await page.locator('.tool-end').click();
     await page.locator('.world-held').first().waitFor();
   },
   'with cards, and the actions of a node': async (page) => {
-    await open(page, 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms');
+    await followLink(page, 'v=2&alg=raft&n=5&schedule=timeout-0-at-1ms&at=60ms');
     await choose(page, 0);
     await page.locator('[data-action=split]').click();
     await page.locator('[data-action=picked]').click();
     await page.locator('[data-action=undo]').waitFor();
   },
   'with the diagram of a vote': async (page) => {
-    await open(page, VOTE);
+    await followLink(page, VOTE);
     await openView(page, 'diagram');
     await page.locator('[role=slider]').click();
     await page.locator('svg.diagram').waitFor();
   },
   'at the end of a vote': async (page) => {
-    await open(page, VOTE);
+    await followLink(page, VOTE);
     await page.keyboard.press('End');
     await page.locator('.verdict-held').first().waitFor();
   },
   'with a node selected and all settings open': async (page) => {
-    await open(page, VOTE);
+    await followLink(page, VOTE);
     await page.keyboard.press('End');
     await choose(page, 2);
     await page.keyboard.press('e');

@@ -2,6 +2,7 @@
 // many more sequences of changes.
 
 import { sampleOf } from '../page/support/level.js';
+import { followLink } from './support/kept-page.js';
 import { expect, test } from './support/test.js';
 import { addressHas, openAlgorithm, openExample } from './support/header.js';
 
@@ -222,8 +223,7 @@ test('on a laptop, the track has 300 px, the links share a line, and the Story d
     'lottery&n=4',
     'lottery&n=8&t=1&strategy=private&power=0.4',
   ]) {
-    await page.goto('about:blank');
-    await open(page, `v=2&alg=${run}&at=0s`);
+    await followLink(page, `v=2&alg=${run}&at=0s`);
     const track = await page.locator('.track').boundingBox();
     expect(track?.width, run).toBeGreaterThanOrEqual(300);
     const middles = await page

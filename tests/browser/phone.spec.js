@@ -2,6 +2,7 @@
 
 import { IS_LONG } from '../page/support/level.js';
 import { addressHas } from './support/header.js';
+import { followLink } from './support/kept-page.js';
 import { expect, test } from './support/test.js';
 
 /** @import { Locator, Page } from '@playwright/test' */
@@ -32,11 +33,8 @@ const SCREENS = [
  * @param {Page} page
  * @param {string} run
  */
-async function open(page, run, lang = 'en') {
-  await page.goto('about:blank');
-  await page.goto(`./?lang=${lang}#v=2&alg=${run}&at=999s`);
-  await page.locator('[data-fonts] [data-digest]').waitFor();
-}
+const open = (page, run, lang = 'en') =>
+  followLink(page, `v=2&alg=${run}&at=999s`, `lang=${lang}&`);
 
 /** @param {Page} page */
 const shownControls = (page) =>

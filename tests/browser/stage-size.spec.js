@@ -2,6 +2,7 @@
 // drawings themselves.
 
 import { IS_LONG } from '../page/support/level.js';
+import { followLink } from './support/kept-page.js';
 import { expect, test } from './support/test.js';
 
 /** The last number is the least share of the height that the stage has with its legend. */
@@ -33,9 +34,7 @@ for (const [controls, windows] of Object.entries(WINDOWS)) {
     page,
   }) => {
     for (const run of RUNS) {
-      await page.goto('about:blank');
-      await page.goto(`./?controls=${controls}#v=2&alg=${run}&at=100s`);
-      await page.locator('[data-fonts] [data-digest]').waitFor();
+      await followLink(page, `v=2&alg=${run}&at=100s`, `controls=${controls}&`);
       for (const [width, height, share] of windows) {
         const where = `${run} at ${width} x ${height}`;
         await page.setViewportSize({ width, height });
@@ -111,8 +110,7 @@ test('at 1280 x 600, Details shows the tree with its decision without scrolling'
 }) => {
   await page.setViewportSize({ width: 1280, height: 600 });
   for (const run of ['n=7&t=2', 'n=10&t=3']) {
-    await page.goto('about:blank');
-    await page.goto(`./?view=details#v=2&alg=om&${run}&at=100s`);
+    await followLink(page, `v=2&alg=om&${run}&at=100s&view=details`);
     await expect(page.locator('[data-fonts] .reason'), run).toContainText('decides');
     await expect(page.locator('svg.tree'), run).toBeInViewport({ ratio: 1 });
     // The root has the votes of the decision above it.
