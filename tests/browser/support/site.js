@@ -57,6 +57,21 @@ const uncompressed = {
 };
 
 /**
+ * Lets the browser cache the files with a hash in their name, as most hosts do. A test's second page
+ * then loads faster.
+ * @type {Plugin}
+ */
+const cachedAssets = {
+  name: 'bivouac-cached-assets',
+  configurePreviewServer({ middlewares }) {
+    middlewares.use(`${BASE}assets/`, (_, response, next) => {
+      response.setHeader('Cache-Control', 'max-age=600');
+      next();
+    });
+  },
+};
+
+/**
  * Answers every request for the core with another one.
  * @param {Buffer} core
  * @returns {Plugin}
@@ -95,7 +110,7 @@ export async function serve({ port = 0, core, folder = '../dist', plugins = [] }
 /** Playwright's set-up: serves the site while the specs run. They read its address from the
  * environment. */
 export default async function setUp() {
-  const { url, close } = await serve();
+  const { url, close } = await serve({ plugins: [cachedAssets] });
   process.env.SITE = url;
   return close;
 }
