@@ -65,7 +65,7 @@ const TYPED_AXES = [
   'loss=0..0.1:0.05',
   'delay=5ms..15ms:5ms',
   'n=3..4',
-  'jitter=0,20%,2',
+  'jitter=0%,20%,2',
   'n-t=4-1,3-5',
 ];
 
