@@ -19,7 +19,7 @@ export function manyRuns({ algorithm, n, m, faulty, values }) {
       ...common,
       question: t('runs-question-loss'),
       keys: ['loss'],
-      // A messenger that the scenario drops would be lost even at a rate of 0.
+      // Remove scheduled faults, or the runs would lose messages even at a loss rate of 0.
       settings: { schedule: null },
       axes: { loss },
     };

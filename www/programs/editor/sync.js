@@ -90,7 +90,7 @@ export function syncEditorWithRuns(store, drafts) {
     ({ preview } = state);
     const { isEdit } = SOURCES[state.opened.from];
     const isLibrary = LIBRARY.some((algorithm) => algorithm.program === program);
-    // A reload also opens the user's own program from a link.
+    // A reload looks like opening a link, so check that the program is not one of the user's drafts.
     if (!isEdit)
       isFromLink =
         state.opened.from === 'link' &&
