@@ -308,7 +308,7 @@ test('the legend says so if and only if a percentage leaves out finished runs', 
     ['reliable-broadcast&n=4', {}],
     ['om&n=4&t=1', {}],
     ['om&n=4&t=1&faulty=random', { show: 'validity=held', keys: ['n=4,5'] }],
-    ['neighbours&n=16', { show: 'winner=a', keys: ['n=4,6'] }],
+    ['neighbours&n=16', { show: 'winner=a', keys: ['counts=[6,10],[8,8]'] }],
     ['neighbours&n=9&graph=complete', { show: 'winner=a', keys: ['n=3,5'] }],
   ]) {
     const plan = planOf(`v=2&alg=${keys}`, chosen);
