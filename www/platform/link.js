@@ -1,5 +1,5 @@
 // Splits a link into its parts, and joins them again. store/address.js says what the parts mean.
-// `Link::read` in the core does the same for the CLI.
+// `Link::read` in the core does the same for the CLI, and tests/data/formats.json has cases for both.
 
 /**
  * @typedef {object} Link
@@ -45,8 +45,16 @@ const TRACKING_PARAMETER = /^(utm_[a-z_]+|fbclid|gclid)=/;
 const SEPARATOR = /&(?:amp;)*|\?(?=utm_|fbclid=|gclid=)/;
 /** The backslashes of Markdown and the invisible characters that other programs put into links. */
 const INSERTED_CHARACTERS = /\\|%5C|[\u200b\ufeff\u00ad]|%E2%80%8B|%EF%BB%BF|%C2%AD/g;
-/** The end of a sentence can stick to the last parameter of a link. */
-const TRAILING_PUNCTUATION = /[).,;:!?\]]{1,4}$/;
+
+/**
+ * Removes the end of a sentence, which can stick to the last parameter of a link. A closing bracket
+ * stays if the parameter has an opening one.
+ * @param {string} pair
+ */
+function withoutPunctuation(pair) {
+  const brackets = (pair.includes('(') ? '' : ')') + (pair.includes('[') ? '' : '\\]');
+  return pair.replace(new RegExp(`[.,;:!?${brackets}]{1,4}$`), '');
+}
 
 /**
  * Sorts the pairs of a fragment or query into the page's parameters and the rest.
@@ -109,9 +117,7 @@ export function readLink(link) {
   return {
     page: otherPairs ? `${path}?${otherPairs}` : path,
     text: parts[0].rest || parts[1].rest,
-    options: new URLSearchParams(
-      options.map((pair) => pair.replace(TRAILING_PUNCTUATION, '')).join('&'),
-    ),
+    options: new URLSearchParams(options.map(withoutPunctuation).join('&')),
   };
 }
 

@@ -10,6 +10,8 @@ import { reportedValue } from './votes.js';
 /** @typedef {(event: number) => string | number} CellReader */
 
 const ROWS_PER_CHUNK = 4000;
+/** Matches a number with a sign, which is no formula. Data tools also read `-inf` as a number. */
+const SIGNED_NUMBER = /^[+-]((\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?|inf|infinity|nan)$/i;
 
 /**
  * Converts the events of a trace to CSV.
@@ -59,7 +61,7 @@ function createCellReader({ header }, key, column) {
  */
 export function escapeCell(cell) {
   const plain = String(cell ?? '');
-  const isFormula = /^ *[=+\-@]/.test(plain) && !Number.isFinite(Number(plain));
+  const isFormula = /^ *[=+\-@]/.test(plain) && !SIGNED_NUMBER.test(plain);
   const text = (isFormula ? `'${plain}` : plain).replace(
     /\p{Cc}|;(?=[ "]*[=+\-@])/gu,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,

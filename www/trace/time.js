@@ -30,7 +30,7 @@ export const tickOf = ({ ms }) => Math.round(ms * MS);
  *   of ticks
  */
 export function parseTime(text = '') {
-  const match = /^(?=\.?\d)(\d{0,20})(?:\.(\d{0,20}))? *(us|ms|s|min|h|d)$/.exec(text);
+  const match = /^(?=\.?\d)(\d{0,20})(?:\.(\d{0,20}))?\s*(us|ms|s|min|h|d)$/.exec(text);
   if (!match) return null;
   const [, whole, fraction = '', unit] = match;
   const product = BigInt(whole + fraction) * BigInt(TICKS_PER_UNIT[unit]);

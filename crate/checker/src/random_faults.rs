@@ -258,7 +258,7 @@ impl RandomFaultSource {
             return None;
         }
         let round = usize::from(message.view.key.round());
-        if let Some(&[node, next]) = self.chain.windows(2).nth(round.saturating_sub(1))
+        if let Some(&[node, next]) = self.chain.array_windows().nth(round.saturating_sub(1))
             && node == sender
             && next != sender
         {

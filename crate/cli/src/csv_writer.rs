@@ -80,22 +80,10 @@ mod tests {
 
     #[test]
     fn no_field_becomes_a_formula_or_several_fields() {
-        for (text, field) in [
-            ("=cmd|'/C calc'!A0", "'=cmd|'/C calc'!A0"),
-            ("+1+1", "'+1+1"),
-            ("-1+1", "'-1+1"),
-            ("-inf", "-inf"),
-            ("@SUM(1)", "'@SUM(1)"),
-            ("\t=1", "\\u0009=1"),
-            ("a\r\nb", "a\\u000d\\u000ab"),
-            ("=1,2", "\"'=1,2\""),
-            ("-5.25", "-5.25"),
-            ("a=b", "a=b"),
-            ("k;=1+1;", "k\\u003b=1+1;"),
-            ("a; b", "a; b"),
-            ("a \"b\"", "\"a \"\"b\"\"\""),
-            ("", ""),
-        ] {
+        let table = include_str!("../../../tests/data/formats.json");
+        let table: serde_json::Value = serde_json::from_str(table).expect("a table of cases");
+        for case in table["cells"].as_array().expect("a list of cases") {
+            let [text, field] = ["text", "cell"].map(|key| case[key].as_str().expect("a text"));
             let mut bytes = Vec::new();
             let mut csv = CsvWriter::new(&mut bytes);
             csv.write_row([text, "next"]).expect("a vector takes any row");

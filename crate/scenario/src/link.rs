@@ -59,7 +59,7 @@ impl Link {
         // The scenario is repaired later, and only if it has errors, because a program may need any character.
         let parts = [fragment, &scenario_in_query(query), query].map(|text| Self {
             text: Self::split(text).text,
-            page: Self::split(&without_inner_damage(text)).page,
+            page: without_punctuation(&Self::split(&without_inner_damage(text)).page),
         });
         let [fragment, in_query, query] = parts;
         let text = if fragment.text.is_empty() { in_query.text } else { fragment.text };
@@ -89,6 +89,20 @@ impl Link {
         let is_assignment = starts_with("assignment") && !self.text.contains('&');
         is_assignment || starts_with("lesson") || starts_with("lesson-text")
     }
+}
+
+/// Removes the end of a sentence, which can stick to the last parameter of a link. A closing bracket
+/// stays if the parameter has an opening one.
+fn without_punctuation(page: &Pairs) -> Pairs {
+    let pairs = page.iter().map(|(key, value)| {
+        let is_stray = |mark| match mark {
+            ')' => !value.contains('('),
+            ']' => !value.contains('['),
+            _ => ".,;:!?".contains(mark),
+        };
+        format!("{key}={}", value.trim_end_matches(is_stray))
+    });
+    Pairs::of(&pairs.collect::<Vec<_>>().join("&"))
 }
 
 /// Whether `text` begins like a URL, which may be relative, and not like a setting.

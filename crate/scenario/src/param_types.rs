@@ -388,7 +388,7 @@ pub(crate) fn parse_int(text: &str, min: u64, max: u64) -> Option<u64> {
 fn parse_ids(text: &str) -> Option<Vec<NodeId>> {
     let mut ids = parse_list(text, parse_id)?;
     ids.sort_unstable();
-    ids.windows(2).all(|pair| pair[0] != pair[1]).then_some(ids)
+    ids.array_windows().all(|[id, next]| id != next).then_some(ids)
 }
 
 /// Reads each item of a list, without the spaces around it. An empty text is an empty list.

@@ -97,23 +97,6 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_needs_a_unit_and_is_written_in_a_short_one() {
-        for (text, ticks, written) in [
-            ("0s", 0, "0ms"),
-            ("1us", 1, "0.001ms"),
-            ("0.01s", 10_000, "10ms"),
-            ("5200 ms", 5_200_000, "5.2s"),
-            ("1000001us", 1_000_001, "1000.001ms"),
-            ("2min", 120_000_000, "120s"),
-            ("0.5h", 1_800_000_000, "1800s"),
-            ("365d", 31_536_000_000_000, "31536000s"),
-        ] {
-            assert_eq!((parse_duration(text), &*time_text(ticks)), (Some(ticks), written));
-        }
-        assert_eq!(["10", "ms", "0.5us", "-1s", "1y"].map(parse_duration), [None; 5]);
-    }
-
-    #[test]
     fn a_share_is_a_decimal_number_or_a_percentage() {
         assert_eq!(["0.0005", "0.05%", ".0005"].map(parse_millionths), [Some(500); 3]);
         assert_eq!([500, 0, 30_000_000].map(millionths_text), ["0.0005", "0", "30"]);

@@ -2,6 +2,7 @@
 
 mod decimal_commas;
 mod edge_lists;
+mod formats;
 mod hostile_links;
 mod round_trips;
 mod stored_links;

@@ -118,7 +118,7 @@ fn add_spreading(
         matching_count += versions.iter().filter(|&&version| version == recorded).count();
         holder_count += versions.len();
         full += usize::from(versions.len() == nodes.len());
-        unanimous += usize::from(versions.windows(2).all(|pair| pair[0] == pair[1]));
+        unanimous += usize::from(versions.array_windows().all(|[one, next]| one == next));
     }
     measures.insert("coverage_pm".into(), per_mille(holder_count, nodes.len() * mature.len()));
     measures.insert("full_pm".into(), per_mille(full, mature.len()));

@@ -7,6 +7,7 @@
 use crate::gossip::ledger::{self, A, Block, BlockId, GENESIS_BLOCK, Payment};
 use bivouac_sim::trace::Trace;
 use bivouac_sim::{NodeId, Tick, to_milliseconds};
+use core::fmt::NumBuffer;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
@@ -64,9 +65,10 @@ impl BlockContent {
     pub fn mine(self) -> HashedBlock {
         // Only the end of the line changes, so the rest is hashed once.
         let start = Sha256::new_with_prefix(self.line_before_nonce());
-        let mut digits = itoa::Buffer::new();
-        let mut nonce = 0;
-        while !meets_target(&start.clone().chain_update(digits.format(nonce)).finalize()) {
+        let mut digits = NumBuffer::new();
+        let mut nonce = 0_u32;
+        while !meets_target(&start.clone().chain_update(nonce.format_into(&mut digits)).finalize())
+        {
             nonce += 1;
         }
         self.with_nonce(nonce)
