@@ -1,5 +1,5 @@
 // The table of peers and items: it follows the moment shown, its sums agree with the rows, two
-// stores are side by side, and the miners of a lottery confirm the same versions.
+// nodes' orders of arrival can be compared, and the miners of a lottery confirm the same versions.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -48,11 +48,11 @@ async function seek(page, share) {
 
 /**
  * @param {Page} page
- * @returns {Promise<number[]>} False of each peer, as the table sums them
+ * @returns {Promise<number[]>} how many payments each node holds in version A, as the table says
  */
 const summed = (page) =>
   page
-    .locator('tr[data-row-of] [data-falses]')
+    .locator('tr[data-row-of] [data-count]')
     .evaluateAll((cells) => cells.map((cell) => Number(cell.textContent)));
 
 /**
@@ -82,22 +82,16 @@ test('the table follows the moment, and its sums are those of the rows', async (
     expect(Math.max(...wrongCount)).toBeGreaterThan(0);
     await expect.poll(() => summed(page)).toEqual(wrongCount);
   }
-  const cells = page.locator('tr[data-row-of="0"] td[data-truth]');
-  await expect(cells).toHaveCount(21);
-  const wrongCount = page.locator('tr[data-row-of="0"] td[data-truth="false"]');
-  await expect(wrongCount).toHaveCount((await summed(page))[0]);
-  await expect(wrongCount.first()).toHaveText(/^A\s+False$/);
+  await expect(page.getByRole('columnheader', { name: 'Holds A' })).toBeVisible();
+  const cells = page.locator('tr[data-row-of="0"]').getByRole('cell', { name: 'A', exact: true });
+  await expect(cells).toHaveCount((await summed(page))[0]);
 });
 
-test('a cell shows what a node holds, and a click on a node’s header selects it', async ({
-  page,
-}) => {
+test('a payment’s header shows its versions, and a node’s header selects it', async ({ page }) => {
   await open(page, GOSSIP, 'diagram');
   await page.locator('.track[aria-disabled=false]').press('End');
-  await page.locator('tr[data-row-of="4"] td[data-truth="true"]').first().click();
-  await expect(page.locator('[data-detail]')).toContainText(
-    /Node 5 received version B of payment \d+/,
-  );
+  await page.locator('thead [data-payment]').nth(2).click();
+  await expect(page.locator('[data-detail]')).toContainText('Payment 3, made at');
   await expect(page.locator('[data-detail] li')).toHaveCount(2);
   await page.locator('tr[data-row-of="6"] th button').click();
   await expect(page.locator('tr[data-row-of="6"] th button')).toHaveAttribute(
@@ -108,28 +102,21 @@ test('a cell shows what a node holds, and a click on a node’s header selects i
   await expect(page.locator('.node-choice')).toHaveValue('6');
 });
 
-test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
+test('nodes 3 and 17 list their payments in order of arrival', async ({ page }) => {
   await open(page, GOSSIP, 'diagram');
   await page.locator('.track[aria-disabled=false]').press('End');
-  await page.locator('[data-choice="stores"]').click();
   const trace = decode(run(GOSSIP).buffer);
-  const items = gossipQueries({ trace }).payments;
-  const stores = [2, 16].map((node) =>
-    Array.from(items.arrivals(trace.header.ticks, node), (row) =>
-      String(items.positionAt(row) + 1),
-    ),
-  );
-  await expect(page.locator('tr[data-rank]')).toHaveCount(
-    Math.max(...stores.map(({ length }) => length)),
-  );
-  for (const [i, line] of (await page.locator('tr[data-rank]').all()).slice(0, 8).entries()) {
-    expect(await line.getByRole('button').allTextContents()).toEqual(
-      stores.map((store) => store[i]),
+  const { arrivals, positionAt } = gossipQueries({ trace }).payments;
+  for (const [side, node] of [2, 16].entries()) {
+    const row = page.locator('.arrivals tr').nth(side);
+    await row.getByRole('combobox').selectOption({ label: String(node + 1) });
+    await expect(row.locator('td')).toHaveText(
+      Array.from(
+        arrivals(Infinity, node),
+        (event) => `${positionAt(event) + 1} ${'AB'[trace.events.value[event]]}`,
+      ),
     );
   }
-  const differ = await page.locator('td[data-differs="version"]').count();
-  expect(differ).toBeGreaterThan(0);
-  await expect(page.locator('[data-stores]')).toContainText(`${differ / 2} in different versions`);
 });
 
 test('the miners of a lottery receive different versions, and confirm the same', async ({
@@ -137,10 +124,9 @@ test('the miners of a lottery receive different versions, and confirm the same',
 }) => {
   await open(page, LOTTERY, 'diagram');
   await page.locator('.track[aria-disabled=false]').press('End');
-  await expect(page.locator('.table-section')).toContainText('each miner has confirmed');
-  await expect.poll(async () => new Set(await summed(page)).size).toBe(1);
-  await page.locator('[data-choice="before"]').click();
-  await expect.poll(() => summed(page)).toEqual(counted(LOTTERY, Infinity));
+  await expect(page.locator('tr[data-row-of] .confirmed')).toHaveCount(7 * 3);
+  expect(new Set(await summed(page)).size).toBe(1);
+  expect(new Set(counted(LOTTERY, Infinity)).size).toBeGreaterThan(1);
 });
 
 test('one click lets an algorithm decide a contested payment, and there is a way back', async ({
@@ -181,18 +167,16 @@ test('the table scrolls in itself alone, and axe finds nothing', async ({ page }
     page.evaluate(
       () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
     );
-  for (const show of ['versions', 'balances', 'stores']) {
-    await page.locator(`[data-choice="${show}"]`).click();
-    expect(await wide(), show).toBe(0);
-    await page.evaluate(AXE);
-    const { violations } = await page.evaluate(
-      (tags) => Reflect.get(window, 'axe').run({ runOnly: tags }),
-      TAGS,
-    );
-    expect(
-      violations.flatMap((/** @type {any} */ { id, nodes }) =>
-        nodes.map((/** @type {any} */ { target }) => `${show} ${id} ${target}`),
-      ),
-    ).toEqual([]);
-  }
+  await expect(page.locator('.held').first()).toBeVisible();
+  expect(await wide()).toBe(0);
+  await page.evaluate(AXE);
+  const { violations } = await page.evaluate(
+    (tags) => Reflect.get(window, 'axe').run({ runOnly: tags }),
+    TAGS,
+  );
+  expect(
+    violations.flatMap((/** @type {any} */ { id, nodes }) =>
+      nodes.map((/** @type {any} */ { target }) => `${id} ${target}`),
+    ),
+  ).toEqual([]);
 });

@@ -3,15 +3,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { sum } from 'd3-array';
 import { decode } from '../../../www/trace/decode.js';
 import { VERSION } from '../../../www/algorithms/gossip/payments.js';
 import { run } from '../support/core.js';
 import { handMadeTrace } from '../support/hand-made-trace.js';
-import {
-  balanceAt,
-  DEFAULT_TABLE,
-  tableModel,
-} from '../../../www/algorithms/gossip/table/model.js';
+import { DEFAULT_TABLE, tableModel } from '../../../www/algorithms/gossip/table/model.js';
 import { runOf } from '../support/store.js';
 import { gossipQueries } from '../../../www/algorithms/gossip/queries.js';
 
@@ -155,13 +152,6 @@ test('what a node holds, since when and from whom, follows the moment', () => {
   assert.equal(items.stored(24), 3);
 });
 
-test('a balance follows from what a node holds', () => {
-  const items = small();
-  assert.equal(balanceAt(items, 99, 0, 100), 1);
-  assert.equal(balanceAt(items, 20, 0, 100), 96);
-  assert.equal(balanceAt(items, 99, 2, 100), 5, 'a version that was tampered with pays nobody');
-});
-
 test('a run without items gives no items', () => {
   const plain = gossipQueries({ trace: decode(run('v=2&alg=om&n=4').buffer) });
   assert.deepEqual(plain.payments.list, []);
@@ -196,12 +186,12 @@ for (const text of [
           if (event !== undefined && events.value[event] !== item.record) wrong++;
           if (event !== undefined) spent += item.versions[events.value[event]]?.amount ?? 0;
         }
-        assert.equal(table.rows[node].wrongCount, wrong);
-        assert.equal(balanceAt(items, tick, node, 100), 100 - spent);
+        assert.equal(sum(table.rows[node].counts), wrong);
+        assert.equal(table.rows[node].balance, 100 - spent);
         wrongCount += wrong;
       }
       if (share === 1 && !text.includes('honest'))
-        assert.ok(wrongCount > 0, 'some cells are False');
+        assert.ok(wrongCount > 0, 'some nodes hold another version than the client');
     }
   });
 }

@@ -3,12 +3,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { range, sum } from 'd3-array';
+import { VERSION } from '../../../www/algorithms/gossip/payments.js';
 import { decode } from '../../../www/trace/decode.js';
 import {
   COLUMNS_MAX,
-  compareStores,
   DEFAULT_TABLE,
-  storedPayments,
   tableModel,
 } from '../../../www/algorithms/gossip/table/model.js';
 import { parse, run as compute } from '../support/core.js';
@@ -16,7 +16,6 @@ import { runOf } from '../support/store.js';
 import { gossipQueries } from '../../../www/algorithms/gossip/queries.js';
 
 /** @import { TableSettings } from '../../../www/algorithms/gossip/table/model.js' */
-/** @import { Payments } from '../../../www/algorithms/gossip/payments.js' */
 
 const BASE = 'v=2&alg=gossip&n=11&client=conflicting&network=p2psimpy&churn=0.2' + '&until=3.5s';
 
@@ -36,103 +35,59 @@ function open(text) {
  */
 const settings = (change) => ({ ...DEFAULT_TABLE, ...change });
 
-test('at every moment cells and sums agree with the rows', () => {
+test('at every moment the cells, the counts and the shares agree with what the nodes hold', () => {
   const { run, items, trace } = open(BASE);
   for (const share of [0.4, 0.7, 1]) {
     const tick = Math.floor(trace.header.ticks * share);
-    const model = tableModel(run, tick, settings());
-    const counted = { rows: 0, wrongCount: 0, missingCount: 0 };
-    for (const row of model.rows) {
-      const wrongCount = row.cells.filter(({ truth }) => truth === 'false' || truth === 'tampered');
-      assert.equal(row.wrongCount, wrongCount.length);
-      assert.equal(row.missingCount, row.cells.filter(({ truth }) => truth === 'none').length);
-      counted.wrongCount += wrongCount.length;
-      counted.missingCount += row.missingCount;
-      row.cells.forEach(({ letter }, i) =>
-        assert.equal(letter, { 0: 'a', 1: 'b' }[items.held(tick, row.node, i)?.value ?? 9] ?? null),
+    const { rows, counted, missing } = tableModel(run, tick, settings());
+    assert.deepEqual(counted, ['A']);
+    for (const { node, cells, counts } of rows) {
+      assert.deepEqual(
+        cells.map(({ value }) => value),
+        range(items.countMadeUntil(tick)).map(
+          (i) => items.held(tick, node, i)?.value ?? VERSION.none,
+        ),
       );
+      assert.deepEqual(counts, [items.holds(tick, node).values[VERSION.a]]);
     }
-    model.columnHeads.forEach(({ wrongCount, missingCount }, i) => {
-      const cells = model.rows.map(({ cells: all }) => all[i].truth);
-      assert.equal(wrongCount, cells.filter((truth) => truth === 'false').length);
-      assert.equal(missingCount, cells.filter((truth) => truth === 'none').length);
-    });
-    assert.deepEqual(
-      [model.wrongCount, model.missingCount],
-      [counted.wrongCount, counted.missingCount],
+    missing.forEach((share, i) =>
+      assert.equal(share, rows.filter(({ node }) => !items.held(tick, node, i)).length / 11),
     );
-    assert.equal(model.cells, 11 * items.countMadeUntil(tick));
   }
-  assert.ok(tableModel(run, trace.header.ticks, settings()).wrongCount > 0);
 });
 
-test('balances agree with the stores', () => {
+test('the client’s balance is that of the core, and the nodes compute different ones', () => {
   const { run, items, trace } = open(BASE);
-  const tick = trace.header.ticks;
-  const balances = tableModel(run, tick, settings({ show: 'balances' }));
-  for (const row of balances.rows) {
-    const left = row.cells.map(({ number }) => number).filter((number) => number !== null);
-    assert.equal(left.at(-1) ?? 100, row.balance, 'the last one is what is left');
-    assert.ok(left.every((number, i) => i === 0 || Number(number) < Number(left[i - 1])));
-  }
+  const { client, rows } = tableModel(run, trace.header.ticks, settings());
   const last = items.list.at(-1);
-  const recorded = last?.versions[last.record].balance;
-  assert.equal(balances.record.at(-1)?.number, recorded, 'the client reckons as the core does');
+  assert.equal(client.balance, last?.versions[last.record].balance);
+  assert.ok(new Set(rows.map(({ balance }) => balance)).size > 1);
 });
 
-test('a store is in the order of arrival, which is not always the order of the client', () => {
-  const { items, trace } = open(BASE);
-  const { events, header } = trace;
-  const stores = Array.from({ length: items.nodeCount }, (_, node) => {
-    const store = storedPayments(items, header.ticks, node, events.value, events.time);
-    const stored = [...events.kind.keys()].filter(
-      (event) => header.kinds[events.kind[event]] === 'store' && events.node[event] === node,
-    );
-    assert.deepEqual(
-      store.map(({ payment }) => payment.id),
-      stored.map((event) => events.about[event]),
-    );
-    return store.map(({ payment }) => payment.counter);
-  });
-  assert.ok(stores.some((counters) => counters.some((counter, i) => counter < counters[i - 1])));
+test('forged versions are counted, and pay nobody', () => {
+  const { run, items } = open('v=2&alg=gossip&n=25&t=7&gossip=push&signatures=off&payments=2');
+  const { rows, counted } = tableModel(run, Infinity, settings());
+  const { cells, balance } = rows.find(({ counts }) => counts[0] > 0) ?? assert.fail('no forgery');
+  const paid = items.list.filter(({ position }) => cells[position].value === VERSION.a);
+  assert.deepEqual([counted, balance], [['T'], 100 - sum(paid, (one) => one.versions[0].amount)]);
 });
 
-test('two stores side by side: what is in both, in which version, at which place', () => {
-  const {
-    items,
-    trace: { events, header },
-  } = open(BASE);
-  const [one, other] = [2, 9].map((node) =>
-    storedPayments(items, header.ticks, node, events.value, events.time),
+test('the order of arrival is not always the order of the client', () => {
+  const { items } = open(BASE);
+  const orders = range(11).map((node) =>
+    Array.from(items.arrivals(Infinity, node), items.positionAt),
   );
-  const found = compareStores(one, other);
-  const twins = one.filter(({ payment }) => other.some((entry) => entry.payment === payment));
-  assert.equal(found.both, twins.length);
-  assert.equal(found.missing, one.length + other.length - 2 * twins.length);
-  assert.equal(
-    found.versions,
-    twins.filter(
-      ({ payment, value }) => other.find((entry) => entry.payment === payment)?.value !== value,
-    ).length,
-  );
-  assert.equal(found.lines.length, Math.max(one.length, other.length));
-  assert.deepEqual(
-    found.lines.map(([left]) => left?.rank).filter(Boolean),
-    one.map((_, i) => i + 1),
-  );
-  assert.deepEqual(compareStores([], []).lines, []);
+  assert.ok(orders.some((order) => order.some((position, i) => position < order[i - 1])));
 });
 
 test('a large table is shown in parts, and its sums cover all of it', () => {
-  const { run, trace, items } = open('v=2&alg=gossip&n=5&gossip=flood&payments=70');
+  const { run, items } = open('v=2&alg=gossip&n=5&gossip=flood&payments=70');
   assert.ok(items.list.length > COLUMNS_MAX);
-  const tick = trace.header.ticks;
-  const first = tableModel(run, tick, settings());
-  const later = tableModel(run, tick, settings({ column: COLUMNS_MAX }));
-  assert.equal(first.columnHeads.length, COLUMNS_MAX);
-  assert.equal(later.columnHeads[0].payment.position, COLUMNS_MAX);
-  assert.equal(first.missingCount, later.missingCount);
-  assert.equal(first.cells, 5 * items.list.length);
+  const first = tableModel(run, Infinity, settings());
+  const later = tableModel(run, Infinity, settings({ column: COLUMNS_MAX }));
+  assert.equal(first.rows[0].cells.length, COLUMNS_MAX);
+  assert.equal(later.payments[0].position, COLUMNS_MAX);
+  assert.equal(first.rows[0].balance, later.rows[0].balance);
 });
 
 test('the page says what each way to decide needs, and where that is not given', () => {

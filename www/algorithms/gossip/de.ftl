@@ -87,43 +87,18 @@ stage-count =
     .payments = alle Zahlungen bei { stage-honest-nodes }
 
 table-title = Welcher Knoten hat welche Version?
-table-show-legend = Was die Tabelle zeigt
-table-show =
-    .versions = Versionen
-    .balances = Guthaben
-    .stores = Zwei Knoten
-table-stage-legend = Welche Versionen die Tabelle zeigt
-table-stage =
-    .before = Zuerst erhalten
-    .after = Bestätigt
-table-versions = „Wahr“ bedeutet, dass der Knoten die Version hat, die der zahlende Client von
-    seinem Guthaben abgezogen hat, und „Falsch“, dass er eine andere hat. Bei einem leeren Feld hat
-    er die Zahlung nicht erhalten.
-table-legend =
-    .balances = Das Guthaben des Clients nach jeder Zahlung, berechnet aus den Versionen des
-        jeweiligen Knotens.
-    .stores = Die Zahlungen zweier Knoten in der Reihenfolge, in der sie ankamen.
+table-note = Jede nummerierte Spalte ist eine Zahlung. „Guthaben“ ist das Geld, das dem Client nach
+    den Versionen in dieser Zeile bleibt.
 table-node-head = Knoten
-table-falses = Falsch
-table-record = Buchung des Clients
+table-client = Client
 table-balance = Guthaben
-table-sum-false = Falsch
-table-sum-none = Keine
-table-share = Keine (%)
-table-true = Wahr
-table-false = Falsch
-table-tampered = Falsch, gefälscht
-table-empty = Keine
-table-empty-key = noch keine
-table-overdraft-mark = überzogen
-table-totals =
-    Von { $cells } { $cells ->
-        [one] Feld
-       *[other] Feldern
-    } { $falses ->
-        [one] ist
-       *[other] sind
-    } { $falses } falsch und { $nones } leer.
+table-holds =
+    { $letter ->
+        [T] Gefälscht
+       *[other] Hat { $letter }
+    }
+table-confirmed = bestätigt
+table-missing = Knoten ohne die Zahlung
 table-page = { $what } { $from } bis { $to } von { $all }
 table-payments = Zahlungen
 table-nodes = Knoten
@@ -135,44 +110,9 @@ table-version =
     { $balance }{ $hasHash ->
         [true] {" "}(Hash { $hash })
        *[false] {""}
-    }.{ $recorded ->
-        [true] {" "}Das ist die Version des Clients.
-       *[false] {""}
-    }
+    }.
 table-overdrawn = Das Konto ist überzogen.
-table-one-version = Es gibt nur eine Version.
-table-cell-holds =
-    { $who } hat Version { $version } der Zahlung { $payment } { $hasSender ->
-        [true] von { $sender } zum Zeitpunkt { $since } erhalten.
-       *[false] zum Zeitpunkt { $since } erhalten.
-    } Der Client hatte sie { $delay } zuvor getätigt.
-table-cell-none = { $who } hat die Zahlung { $payment } noch nicht.
-table-left = Erster Knoten
-table-right = Zweiter Knoten
-table-store-of = Knoten { $name }
-table-other-version = Version
-table-missing = fehlt
-table-elsewhere = Position { $rank }
-table-same = gleich
-table-marks = Anderer Knoten
-table-version-head = Version
-table-since = Seit
-table-stores-sum =
-    Die beiden Knoten haben { $both } { $both ->
-        [one] Zahlung
-       *[other] Zahlungen
-    } gemeinsam ({ $versions } in verschiedenen Versionen, { $places } in anderer Reihenfolge).
-    { $missing } { $missing ->
-        [one] Zahlung hat
-       *[other] Zahlungen haben
-    } nur einen von beiden erreicht.
-table-balances =
-    Das Guthaben des Clients beträgt { $same ->
-        [true] laut Knoten { $one } und Knoten { $other } jeweils { $left }.
-       *[false] { $left } laut Knoten { $one }, aber { $right } laut Knoten { $other }.
-    }
-table-empty-stores = Keiner der beiden Knoten hat bisher eine Zahlung erhalten.
-table-payment-head = Zahlung
+table-order = Zahlungen in der Reihenfolge ihrer Ankunft
 table-no-version = keine
 
 details-type-hello = Ein Hello, das eine Verbindung öffnet

@@ -8,8 +8,8 @@ addStyles({
 
   'inbox-text': { fill: 'ink', weight: 700, halo: 'paper' },
   spread: { stroke: 'value', width: 2, opacity: 0.5 },
+  // The stage paints the dot of a message in the style that is named after its content.
   versions: { fill: 'surface', stroke: 'ink-2' },
-  'pack-more': { fill: 'ink-2', weight: 700, halo: 'paper' },
   'square-all': { fill: 'ink-2', opacity: 0.62 },
   'square-some': { fill: 'line-2' },
 });
