@@ -28,6 +28,6 @@ test('a forked tree is built from no block at all, and its link keeps it', async
   await page.locator('#timeline [role=slider]:not([aria-valuemax="0"])').press('End');
   await expect(headline).toHaveText('All honest miners have the same chain, up to block 3.');
   await expect(page.locator('#panel')).toContainText(
-    'Miner 2 won block 2b before it had heard of block 2a, so the chain forked.',
+    'Miner 2 had not yet heard of block 2a, so its block 2b forked the chain.',
   );
 });

@@ -9,7 +9,7 @@ import { createChecker } from '../claims/check.js';
 import * as lottery from '../claims/oracles/lottery/index.js';
 import * as shared from '../claims/oracles/shared/index.js';
 import { parse } from '../support/core.js';
-import { endingOf, load, momentOf, reasonAt, sentenceAt, storyTexts } from '../support/store.js';
+import { endingOf, load, momentOf, sentenceAt, storyTexts } from '../support/store.js';
 
 const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&confirmations=2';
 
@@ -92,17 +92,6 @@ test('the summary of the badges and the last headline name the double spend firs
   assert.match(sentenceAt(run, run.trace.header.ticks), /^The merchant was cheated/);
 });
 
-test('Details names the winning block of a switch, and its miner', () => {
-  const scenario = 'v=2&alg=lottery&n=4&t=1&strategy=selfish&power=0.4&blocks=8';
-  const run = load(scenario);
-  const entry = run.ui.story(run).find(({ text }) => text.includes('4 blocks instead of 3'));
-  assert.match(
-    reasonAt(run, Number(entry?.tick), 0),
-    /The branch from block 3a \(mined by miner 3\) to block 4 \(mined by miner 3\) replaced block 3b/,
-    scenario,
-  );
-});
-
 test('the Story reports a double spend once, and a link can name its moment', () => {
   const scenario = `${DOUBLE_SPEND}&power=0.4`;
   const run = load(scenario);
@@ -135,4 +124,15 @@ test('a split among chosen winners is named, and so is the wait for the next blo
   const run = load(`v=2&alg=lottery&n=4&draw=manual&confirmations=2&schedule=${schedule}`);
   assert.match(endingOf(run), /must be chosen at random.* must stay connected/);
   assert.ok(storyTexts(run).some((text) => text.includes('only with the next block')));
+});
+
+test('the Story does not repeat a chosen win when its block is secret or forks the chain', () => {
+  for (const [keys, news] of /** @type {const} */ ([
+    ['schedule=win-0-at-5ms,win-1-at-5ms', /its block 1b forked the chain/],
+    ['faulty=1&strategy=selfish&schedule=win-1-at-5ms', /kept its new block 1 secret/],
+  ])) {
+    const texts = storyTexts(load(`v=2&alg=lottery&n=3&draw=manual&${keys}`));
+    assert.equal(texts.filter((text) => /Miner 1 .*(win|won) block/.test(text)).length, 1, keys);
+    assert.match(texts.join(' '), news);
+  }
 });

@@ -89,7 +89,6 @@ blocks-version = Version { $letter }
     .only = Zahlung
 blocks-pool = Pool
 blocks-builds = baut auf
-    .share = { $percent } bauen darauf
 blocks-payment = Zahlung { $name }:
 payments-view-tree = Blockbaum
 exam-forks = Welche Blöcke sind verwaist?
@@ -112,9 +111,7 @@ blocks-hint =
     .split = Das Netz hier teilen
     .heal = Das Netz wieder verbinden
 blocks-legend = Die längste Kette gewinnt.
-    .summary = Rote Blöcke stammen vom Angreifer. Blöcke unter der Kette gehören nicht zu ihr.
     .win = letzter Gewinner
-    .dice = Würfel: Rechenleistung
     .split = Netz teilen
     .dot = Miner, nach Zweig gefärbt
     .version = Version des Miners
@@ -144,14 +141,14 @@ blocks-share =
         [true] ihrer längeren Kette, die gewinnt, sobald alle sie kennen
        *[false] der öffentlichen Kette
     }
-blocks-strip =
-    Die ganze Kette: { $count } { $count ->
+blocks-counts =
+    { $count } { $count ->
         [one] Block
        *[other] Blöcke
+    } in der Kette{ $stale ->
+        [0] {""}
+       *[other] , { $stale } verwaist
     }
-    .newest = Nur die neuesten Blöcke, ab Höhe { $first }
-blocks-stale = Verwaiste Blöcke: { $count }
-    .whose = Verwaist: { $honest } von ehrlichen Minern, { $attackers } von Angreifern
 blocks-bars =
     .power = Angreifer-Rechenleistung: { $percent }
     .chain = Ihr Anteil an der Kette: { $percent }
@@ -178,7 +175,6 @@ hashes-about = Der Hash eines Blocks ist der SHA-256-Wert seines Inhalts. Als Pr
     mit 000 beginnen. Um Zeit zu sparen, lost die Simulation die Gewinner aus (sofern du sie nicht
     selbst gewählt hast) und sucht erst danach eine Nonce, also eine Zahl, mit der der Block einen
     solchen Hash erhält.
-    .copy = Du bearbeitest nur eine Kopie. Deine Änderungen wirken sich nicht auf den Lauf aus.
 hashes-editing = Du bearbeitest eine Kopie der Blöcke dieses Laufs.
 hashes-none = Bisher wurde kein Block geschürft.
 hashes-limit = Hashes werden nur bis zur Höhe { $max } berechnet.
@@ -239,13 +235,10 @@ blocks-winners = Den nächsten Block bekommt
 ## These override the translations that have the same key without “lottery-”.
 
 lottery-table-title = Welcher Miner hat welche Version?
-lottery-table-versions =
-    Die Tabelle zeigt, welche Version jeder Miner { $stage ->
-        [after] bestätigt
-       *[before] zuerst erhalten
-    } hat. Version A geht an den Händler, Version B an jemand anderen. „Wahr“ markiert die Version,
-    die der zahlende Client von seinem Guthaben abgezogen hat. Hat er beide Versionen erzeugt, ist
-    das Version B.
+lottery-table-note = { table-note } Ein ausgefülltes Feld zeigt die Version, die der Miner bestätigt
+    hat, ein blasses die Version, die er zuerst erhalten hat. Version A geht an den Händler,
+    Version B an jemand anderen.
+lottery-table-missing = Miner ohne die Zahlung
 lottery-table-node-head = Miner
 lottery-node-name = Miner { $name }
 lottery-node-list = die Miner { $list }
@@ -271,8 +264,7 @@ lottery-fault-make =
     .faulty = Zum Angreifer machen
 lottery-story-undelivered = Zahlung { $payment } erreichte keinen Miner.
 lottery-story-wrong =
-    .no_double_spend = Der Händler wurde durch einen Double Spend betrogen: Dieselbe Münze wurde
-        zweimal ausgegeben.
+    .no_double_spend = Der Händler wurde betrogen, weil dieselbe Münze zweimal ausgegeben wurde.
 lottery-violation =
     .fork = { CAPITALIZE($first) } und { $last } bestätigten nicht dieselben Blöcke.
     .reversed = { CAPITALIZE($first) } entfernte diesen Block aus seiner Kette.
@@ -313,15 +305,7 @@ reason-chain = Er folgt der längsten gültigen Kette, die er kennt. Sie endet m
     { $miner }.
     .empty = Seine Kette ist leer, weil er noch keinen Block erhalten hat, den er anfügen könnte.
     .secret = Seine Kette ist noch geheim und endet mit Block { $name }.
-    .switch =
-        Zum Zeitpunkt { $time } wechselte er { story-switch.change } Der Zweig { $isLonger ->
-            [true] von Block { $winner } (geschürft von { $miner }) bis Block { $tip } (geschürft
-                von { $tipMiner })
-           *[false] ab Block { $winner } (geschürft von { $miner })
-        } ersetzte { $depth ->
-            [one] Block { $name }
-           *[other] { $depth } Blöcke
-        }.
+    .switch = Zum Zeitpunkt { $time } wechselte er { story-switch.change }
     .relay = Ein anderes Mitglied seines Pools schürft für ihn, deshalb leitet er Blöcke nur weiter.
     .own-branch = Allerdings schürft er einen eigenen Zweig, der auf Block { $name } aufbaut.
     .picked = Er schürft noch auf Block { $name }, den er zu Beginn seines aktuellen Versuchs
@@ -383,17 +367,17 @@ story-status =
        *[other] { $height } Blöcke
     }.
 story-block = { CAPITALIZE($node) } gewann Block { $name }.
-    .secret = { CAPITALIZE($node) } gewann Block { $name } und hielt ihn geheim.
+    .secret = { CAPITALIZE($node) } hielt seinen neuen Block { $name } geheim.
     .given =
         { CAPITALIZE($node) } startete mit { $count ->
             [one] dem geheimen Block { $name }
            *[other] { $count } geheimen Blöcken
         } als Vorsprung.
 story-fork =
-    { CAPITALIZE($node) } gewann Block { $name }{ $isUnaware ->
-        [true] , bevor er Block { $first } kannte:
-       *[false] {" "}auf derselben Höhe wie Block { $first }:
-    } Die Kette gabelte sich.
+    { CAPITALIZE($node) } { $isUnaware ->
+        [true] kannte Block { $first } noch nicht, daher gabelte sein Block { $name } die Kette.
+       *[false] setzte seinen Block { $name } auf dieselbe Höhe wie Block { $first }: Die Kette gabelte sich.
+    }
 story-publication =
     { CAPITALIZE($node) } veröffentlichte seine geheime Kette bis Block { $name }.
 story-switch =

@@ -1,11 +1,10 @@
 // Draws a printable figure of the block tree, without the miners. Also defines the exam question
 // for this figure: which blocks are stale?
 
-import { sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
 import { withLegend } from '../../views/stage/legend.js';
-import { layOutGrid, placeTree, wantedSummaries } from './stage/layout.js';
+import { BARS_HEIGHT, hasBars, layOutGrid, placeTree } from './stage/layout.js';
 import { drawBlockTree, treeLegend } from './stage/renderer.js';
 import { assignLanes } from './stage/tree.js';
 
@@ -18,10 +17,7 @@ const LANE_HEIGHT = 110;
 /** @param {Scene} scene */
 function treeFrame(scene) {
   const { publicLanes, secret } = assignLanes(scene.run);
-  const summaries = wantedSummaries(scene, FIGURE_SIZE.width, Infinity);
-  // With a single lane, a summary would leave too little room for the merchant.
-  const lanes = Math.max(publicLanes + secret, summaries.length > 0 ? 2 : 1);
-  const height = LANE_HEIGHT * lanes + sum(summaries, ({ max }) => max);
+  const height = LANE_HEIGHT * (publicLanes + secret) + (hasBars(scene) ? BARS_HEIGHT.max : 0);
   const size = { ...FIGURE_SIZE, height };
   return /** @type {LotteryFrame} */ ({
     ...scene,

@@ -169,7 +169,7 @@ export function blocksView(store, run, copy) {
   const pause = () => isGrowing && store.dispatch({ type: 'play', on: false });
   return html`<div class="blocks small">${toolbar(context, mined)}${progress(copy, levels.flat())}
     ${note}<div class="block-levels" @focusin=${pause}>${cards}</div>
-    <p class="quiet">${t('hashes-about')} ${t('hashes-about.copy')}</p></div>`;
+    <p class="quiet">${t('hashes-about')}</p></div>`;
 }
 
 /**

@@ -251,7 +251,7 @@ function drawCuboid(pen, front, { plate, depth, faceHeight, isPlain }) {
   addBack().paint('block-side');
   pen.rect(x, y, width, faceHeight).paint('block-face');
   addBack().line(right + depth, y - depth);
-  addRect(pen, front).paint('block-edge');
+  addRect(pen, front).paint('ink-line');
 }
 
 /**
@@ -293,9 +293,9 @@ function drawBlock(pen, tree, position) {
     FONT_SIZE_MIN,
     34,
   );
-  const nameStyle = isPlain ? ink : 'title-honest';
+  const nameStyle = isPlain ? ink : 'node-text';
   drawCenteredText(pen, name, { x: 0, y: front.y + nameHeight / 2 + 0.5 }, nameStyle, size);
-  if (remark) pen.text(remark, 0, front.y + faceHeight - 3, 'title-honest');
+  if (remark) pen.text(remark, 0, front.y + faceHeight - 3, 'node-text', { size: FONT_SIZE_MIN });
   if (!hasFooter) return;
 
   const footer = { ...front, y: front.y + faceHeight, height: footerHeight };

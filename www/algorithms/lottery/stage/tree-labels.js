@@ -1,20 +1,19 @@
 // Draws the annotations of the block tree: the merchant's stall, the confirmations of its payment,
 // and the band behind the blocks that were mined in secret.
 
-import { extent, sum } from 'd3-array';
+import { extent } from 'd3-array';
 import { drawPart, drawPerson } from '../../../draw/cast.js';
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, placeLabel, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
-import { formatPercent, t } from '../../../i18n/index.js';
+import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { nodePhrase } from '../../../ui/names.js';
 import { isByzantine, isCrashed } from '../../../views/stage/scene.js';
 import { paymentName } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
 import { ledgerOf } from '../ledger.js';
-import { isManual, minersOf } from '../miners.js';
 import { gossipQueries } from '../../gossip/queries.js';
 import { blockBox } from './blocks.js';
 import { LABEL_HEIGHT } from './layout.js';
@@ -33,48 +32,18 @@ const BAND_PADDING = 6;
 const STALL_SIDE = 96;
 
 /**
- * Draws the labels of the merchant's payment and of the branches.
+ * Draws the merchant and the labels of its payment.
  * @param {Pen} pen
  * @param {PlacedTree} tree
  * @param {Box[]} obstacles the boxes that labels must not cover, in addition to the blocks
  */
 export function drawTreeLabels(pen, tree, obstacles) {
   const { purchase, blocks } = tree;
+  if (!purchase) return;
   const occupiedBoxes = [...obstacles, ...Array.from(blocks.values(), (at) => blockBox(tree, at))];
-  if (purchase) {
-    drawMerchant(pen, tree, purchase);
-    occupiedBoxes.push(...drawConfirmations(pen, tree, purchase));
-    drawDoubleSpend(pen, tree, purchase, occupiedBoxes);
-  }
-  if (tree.isForked && !isManual(tree.scene)) drawShares(pen, tree, occupiedBoxes);
-}
-
-/**
- * Writes beside each tip which share of the power builds on it.
- * @param {Pen} pen
- * @param {PlacedTree} tree
- * @param {Box[]} occupiedBoxes
- */
-function drawShares(pen, { scene: { run, now }, blocks, chain, grid, minedTips }, occupiedBoxes) {
-  const { ids, isMining, share, tip } = minersOf(run);
-  const mining = ids.filter((id) => isMining(now, id));
-  const powerOf = (/** @type {number[]} */ miners) => sum(miners, (id) => share(now, id));
-  for (const position of minedTips) {
-    const at = blocks.get(position);
-    if (!at) continue;
-    const power = powerOf(mining.filter((id) => tip(now, id) === position));
-    const percent = formatPercent(power / powerOf(mining));
-    const x = at.x + grid.block.width / 2 + grid.depth + 6;
-    const candidates = [t('blocks-builds.share', { percent }), percent].map((text) => {
-      const half = estimateTextWidth(text, TEXT_SIZE) / 2;
-      return { ...boxAround({ x: x + half, y: at.y }, half, TEXT_SIZE / 2), text };
-    });
-    const label = placeLabel(candidates, occupiedBoxes, grid.size);
-    if (label)
-      pen.group({ data: { tip: chain.nameOf(position) } }, () =>
-        pen.text(label.text, x, at.y + 4, 'remark', { size: TEXT_SIZE }),
-      );
-  }
+  drawMerchant(pen, tree, purchase);
+  occupiedBoxes.push(...drawConfirmations(pen, tree, purchase));
+  drawDoubleSpend(pen, tree, purchase, occupiedBoxes);
 }
 
 /**
@@ -91,7 +60,7 @@ export function layOutSecretBand(tree, tags) {
   const [first = 0, last = 0] = extent(centers, ({ x }) => x);
   const [highest = 0, lowest = 0] = extent(centers, ({ y }) => y);
   const text = leadText(tree) || t('blocks-race.past');
-  const width = estimateTextWidth(text, TEXT_SIZE, 650);
+  const width = estimateTextWidth(text, TEXT_SIZE, 700);
   const left = Math.min(first - blockWidth / 2, grid.size.width - grid.margin - width);
   const tagEnds = tags.map((tag) => tag.x + tag.width);
   const right = Math.max(last + blockWidth / 2 + grid.depth, left + width, ...tagEnds);
@@ -118,7 +87,9 @@ export function drawSecretBand(pen, tree, tags) {
   addRoundedRect(pen, band, BAND_PADDING).paint('secret-band');
   // The label is at the right end, so that it does not seem to be about a published one.
   if (placeLabel([label], [...tags]))
-    pen.text(text, label.x + label.width, label.y + TEXT_SIZE + 2, 'secret-label');
+    pen.text(text, label.x + label.width, label.y + TEXT_SIZE + 2, 'axis-end-strong', {
+      size: TEXT_SIZE,
+    });
 }
 
 /**

@@ -141,7 +141,7 @@ export const oracles = [
     ),
   ),
   claim(
-    'The merchant [had already shipped|was cheated by a double spend: the same coin was spent twice].',
+    'The merchant [had already shipped|was cheated, because the same coin was spent twice].',
     ({ run, tick }) => isSpentTwice(run, tick),
   ),
   fact('only a run with a payment has a badge about double spending', (moment, run, expect) => {

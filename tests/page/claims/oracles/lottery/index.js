@@ -7,9 +7,9 @@ import * as diagram from './diagram.js';
 import * as events from './events.js';
 import * as miners from './miners.js';
 import * as story from './story.js';
+import * as summaries from './summaries.js';
 import * as tables from './tables.js';
 import * as tree from './tree.js';
-import * as wholeChain from './whole-chain.js';
 
 export { randomScenario } from './scenarios.js';
 
@@ -21,7 +21,7 @@ export const oracles = [
   events,
   details,
   tree,
-  wholeChain,
+  summaries,
   miners,
   diagram,
 ].flatMap((one) => one.oracles);

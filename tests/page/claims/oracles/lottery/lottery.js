@@ -350,38 +350,19 @@ export function selfishLead(run, tick) {
   return tip(tick, miner).height > longest(tick)[0].height ? tip(tick, miner) : undefined;
 }
 
-/** How the Story and Details describe a change to another branch. The Story names no blocks. */
+/** How the Story and Details describe a change to another branch. */
 export const SWITCH =
   'switched to [a longer chain ({number} blocks instead of {number})|another chain of the same length].' +
-  '[ The branch [from|starting at] block {block} (mined by {node})[ to block {block} (mined by {node})|]' +
-  ' replaced [block {block}|{number} blocks].| This replaced {number} blocks.|]';
+  '[ This replaced {number} blocks.|]';
 
 /**
  * Whether the values of `SWITCH` describe the change from one chain to another.
  * @type {(old: Block, next: Block, said: any[]) => boolean}
  */
-export function isSwitch(old, next, said) {
-  const [
-    length,
-    oldLength,
-    first,
-    miner,
-    tip = next,
-    tipMiner = next.miner,
-    lost = old,
-    count = 1,
-    depth,
-  ] = said;
+export function isSwitch(old, next, [length, oldLength, depth]) {
   const { height } = forkOf(old, next);
   const areLengths = length
     ? length === next.height && oldLength === old.height && length > oldLength
     : next.height === old.height;
-  const areBranches =
-    first === next.chain[height + 1] &&
-    miner === first?.miner &&
-    tip === next &&
-    tipMiner === next.miner &&
-    lost === old &&
-    count === old.height - height;
-  return areLengths && (!first || areBranches) && (!depth || depth === old.height - height);
+  return areLengths && (!depth || depth === old.height - height);
 }

@@ -38,7 +38,7 @@ const miners = [
       const isOutline = isPerson && run.isCrashed(tick, node);
       const isAttacker = run.followsStrategy(tick, node) && !isOutline;
       expect(has(disc, 'figure-outline.u'), isOutline, `the outline of ${node}`);
-      expect(has(disc, 'mask') || has(disc, 'attacker'), isAttacker, `the mask of ${node}`);
+      expect(has(disc, 'mask') || has(disc, 'node-held.red'), isAttacker, `the mask of ${node}`);
       const coat = disc.find(({ style }) => style.startsWith('coat.'));
       expect(coat?.style === 'coat.red', isPerson && isAttacker, `the red coat of ${node}`);
       expect(disc[0].opacity < 1, run.isDown(tick, node) && !isOutline, `the faded ${node}`);
@@ -109,7 +109,7 @@ const miners = [
     if (run.nodes.length > PANELS_MAX) return;
     for (const { block, marks } of drawnBlocks(moment, run).filter((one) => one.block.height > 0)) {
       const disc = marksOf(moment, block.miner).disc.find(
-        ({ style }) => style.startsWith('node-held') || COAT.test(style),
+        ({ style }) => /^node-held\.[a-h]$/.test(style) || COAT.test(style),
       );
       if (disc && kindOf(marks[0]) === 'honest')
         expect(colourOf(marks[0]), colourOf(disc), block.name);
@@ -235,9 +235,8 @@ const legend = [
     'latest winner',
     'the miner’s version',
     'split the network',
-    'dice show hash power',
     'miner, coloured by branch',
-    '[secret|stale|confirmation]',
+    '[stale|confirmation]',
     'Messages are not shown.',
   ),
   claim('pays the [merchant|attacker]', ({ run }) => run.settings.strategy === 'private'),

@@ -48,6 +48,12 @@ const isAttackersShare = (run, share) =>
 const hasJustWon = ({ run, tick }, node, block) =>
   block.miner === node && block.tick === tick && lotteryOf(run).isWon(block);
 
+/** @type {(...args: [...Parameters<typeof hasJustWon>, first: Block]) => unknown} */
+const hasJustForked = (context, node, block, first) =>
+  hasJustWon(context, node, block) &&
+  first.row < block.row &&
+  first.chain.at(-2) === block.chain.at(-2);
+
 /**
  * The chains of the correct miners in the end. They are the honest ones only if none has crashed.
  * @param {RunRecord} run
@@ -175,7 +181,7 @@ const blocks = [
   ),
   claim('{node} won block {block}.', hasJustWon),
   claim(
-    '{node} won block {block} and kept it secret.',
+    '{node} kept its new block {block} secret.',
     (context, node, block) =>
       hasJustWon(context, node, block) && context.lottery.isSecret(context.tick, block),
   ),
@@ -191,20 +197,19 @@ const blocks = [
     },
   ),
   claim(
-    '{node} won block {block} {before it had heard of|at the same height as} block {block}, so the chain forked.',
-    (context, node, block, how, first) => {
+    '{node} had not yet heard of block {block}, so its block {block} forked the chain.',
+    (context, node, first, block) => {
       const { run, lottery } = context;
       const isKnown = run
         .all(run.settings.network === 'p2psimpy' ? 'handle' : 'arrive')
         .filter((one) => one.node === node && one.row < block.row && one.messageKind === 'block')
         .some(({ subject }) => lottery.block(subject) === first);
-      return (
-        hasJustWon(context, node, block) &&
-        first.row < block.row &&
-        first.chain.at(-2) === block.chain.at(-2) &&
-        (how === 'at the same height as' || (!isKnown && first.miner !== node))
-      );
+      return hasJustForked(context, node, block, first) && !isKnown && first.miner !== node;
     },
+  ),
+  claim(
+    '{node} put its block {block} at the same height as block {block}, so the chain forked.',
+    hasJustForked,
   ),
   claim('{node} published its secret chain up to block {block}.', (context, node, block) => {
     const { lottery, tick } = context;

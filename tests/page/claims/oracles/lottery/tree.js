@@ -1,19 +1,7 @@
 // The block tree on the stage: its blocks, their links and their labels.
 
 import { colourOf, cornersOf, fact, labels, take } from '../oracle.js';
-import {
-  claim,
-  forkOf,
-  hasBranches,
-  idOf,
-  isIn,
-  isManual,
-  isShare,
-  lotteryOf,
-  placeOf,
-  publicEnds,
-  sum,
-} from './lottery.js';
+import { claim, forkOf, idOf, isIn, isManual, lotteryOf, placeOf, publicEnds } from './lottery.js';
 
 /** @import { Point } from '../../../../../www/draw/pen.js' */
 /** @import { Mark, Moment } from '../../observe.js' */
@@ -272,23 +260,6 @@ const blocks = [
     // A phone has room for eight columns.
     if (isManual(run) && blocks.every(({ height }) => height < 8))
       expect(drawnBlocks(moment, run).length, mined(moment.tick).length);
-  }),
-
-  fact('a share beside a block is that of the miners that build on it', (moment, run, expect) => {
-    const { tick } = moment;
-    const { mining, tip, share, named } = lotteryOf(run);
-    const power = (/** @type {number[]} */ nodes) => sum(nodes.map((node) => share(tick, node)));
-    const drawn = drawnBlocks(moment, run);
-    const shares = take(moment.pictures.stage, /^remark$/, ({ data }) => 'tip' in data);
-    for (const { text = '', data, x, y } of shares) {
-      expect(hasBranches(lotteryOf(run), tick), true, `branches for ${text}`);
-      const own = named(data.tip);
-      const builders = mining(tick).filter((node) => tip(tick, node) === own);
-      const said = Number(text.match(/^([\d.]+)\s%( build on it)?$/)?.[1]) / 100;
-      expect(isShare(said, power(builders) / power(mining(tick))), true, `${text} at ${data.tip}`);
-      const at = drawn.find((one) => one.block === own) ?? { x: NaN, y: NaN, half: 0 };
-      expect(Math.hypot(at.x - x, at.y - y) < at.half + 20, true, `${text} is near ${data.tip}`);
-    }
   }),
 ];
 
