@@ -31,8 +31,8 @@ const SIZES = [
 /** @param {Parameters<typeof draw>} args */
 const marksOn = (...args) => marksOf((pen) => drawFrame(pen, draw(...args)));
 
-test('a cycle, a fixed point and agreement are named, but only at the end', () => {
-  const endings = { cycle: `${RING}&update=sync`, 'fixed-point': GROUPS, agreement: RING };
+test('a cycle and a fixed point are named, but only at the end', () => {
+  const endings = { cycle: `${RING}&update=sync`, 'fixed-point': GROUPS };
   for (const [name, text] of Object.entries(endings)) {
     const run = load(text);
     const { ticks } = run.trace.header;

@@ -164,7 +164,6 @@ neighbours-node = Knoten
 neighbours-start = Anfang
 neighbours-round = Runde { $round }
 neighbours-rounds = Runde
-neighbours-agreement = Einigung
 neighbours-fixed-point = Fixpunkt
 neighbours-cycle = Zyklus der Periode 2
 neighbours-input = beginnt mit
@@ -178,7 +177,7 @@ pick-edges = Kanten…
     .hint = Knoten wählen (Pfeiltasten, Enter): { $nodes }.
     .done = Ändern
 
-field-shares = Anteil jedes Werts
+field-shares = Anteil der Knoten
     .short = Anteile
 field-neighbours =
     { $count ->

@@ -158,7 +158,6 @@ neighbours-node = node
 neighbours-start = start
 neighbours-round = round { $round }
 neighbours-rounds = round
-neighbours-agreement = Agreement
 neighbours-fixed-point = Fixed point
 neighbours-cycle = Cycle of period 2
 neighbours-input = starts with
@@ -174,7 +173,7 @@ pick-edges = Edges…
 
 ## The field
 
-field-shares = Share of each value
+field-shares = Share of the nodes
     .short = Shares
 field-neighbours =
     { $count ->

@@ -5,13 +5,11 @@ import { addStyles } from '../../draw/styles.js';
 addStyles({
   'link-asked': { stroke: 'accent', width: 11, opacity: 0.25 },
   'link-border': { stroke: 'ink', width: 1.8 },
-  'envelope-letter': { fill: 'surface', size: 13, weight: 700, anchor: 'middle' },
   'voter-tint': { fill: 'value', opacity: 0.16 },
   'voter-rim': { stroke: 'value', width: 1.6 },
   // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
-  'cell-faulty': { stroke: 'ink-2' },
   'share-text': { fill: 'value', weight: 700 },
   // Styles for the field of squares.
   'field-liar': { fill: 'ink' },

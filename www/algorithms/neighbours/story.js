@@ -53,7 +53,7 @@ export const story = defineStory((run) => {
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),
       ...firstEventEntries(run, kinds.events('toss')),
-      ...(hasLocalRounds(run) ? [] : roundEntries(run)),
+      ...(hasLocalRounds(run) ? [] : roundEntries(run, agreement !== '')),
       // The observer notices unanimity one tick after the round ends, so move the entry back to
       // that end.
       ...firstEventEntries(run, unanimous, momentNames).map((entry) => ({
@@ -110,9 +110,10 @@ export function status(run, tick) {
 /**
  * Story entries for selected rounds in which values change, mostly early ones.
  * @param {Run} run
+ * @param {boolean} endsAgreed if true, the last entry of the Story reports the unanimous round
  * @returns {Entry[]}
  */
-function roundEntries(run) {
+function roundEntries(run, endsAgreed) {
   const { roundEndTick, roundContaining, heldValue } = run.index.votes;
   const { header, events } = run.trace;
   const changingRounds = [
@@ -132,7 +133,9 @@ function roundEntries(run) {
     .map((args, i, all) => ({
       tick: args.tick,
       text: t('story-round', args),
-      isRepeat: args.changed === all[i - 1]?.changed && args.counts === all[i - 1].counts,
+      isRepeat:
+        (endsAgreed && args.round === run.report.rounds && args.size === 1) ||
+        (args.changed === all[i - 1]?.changed && args.counts === all[i - 1].counts),
     }));
 }
 

@@ -1,6 +1,6 @@
 // Draws the table of a vote, which shows the nodes' values with a column for each node and a row
-// for each round. The table also says whether the run ends in agreement, in a fixed point or in a
-// cycle. The stage shows only the latest rounds, and the "Diagram" tab shows more.
+// for each round. The table also says whether the run ends in a fixed point or in a cycle.
+// The stage shows only the latest rounds, and the "Diagram" tab shows more.
 //
 // Beside a network, the table can be transposed ("upright"). In the code, rows and columns always
 // refer to the untransposed table, and `pointAt` swaps the coordinates.
@@ -326,7 +326,7 @@ function drawCells(pen, scene, cells) {
     const width = isNarrow ? Math.min(box.width / 2, SKIPPED_WIDTH_MAX) : box.width;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
     else pen.rect(box.x + (box.width - width) / 2, box.y, width, box.height);
-    pen.paint(!isHonest ? 'cell-faulty' : `cell.${name ?? 'u'}`);
+    pen.paint(!isHonest ? 'hairline' : `cell.${name ?? 'u'}`);
     if (isHonest && hasDecided)
       addRect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     if (isCrashed) pen.group({ x, y }, () => drawCross(pen, r / 2, 'crashed', { width: r / 5 }));
@@ -398,19 +398,19 @@ function drawCellLegend(pen, _, { rows, cell, left, top, width }) {
 
 /**
  * @param {Scene} scene
- * @returns {{id: string, since: number} | null} how the run ends (agreement, a fixed point or a
- *   cycle) and since which round; null before its end
+ * @returns {{id: string, since: number} | null} whether the run is stuck at a fixed point or in a
+ *   cycle, and since which round; null before its end
  */
 function classifyEnding({ run, trace, index, now }) {
   if (now < trace.header.ticks || index.votes.correctNodes.length === 0) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
-  if (lost === 0 && run.report.verdict.convergence === 'held')
-    return { id: 'agreement', since: run.report.rounds };
-  return period === undefined ? null : { id: period === 1 ? 'fixed-point' : 'cycle', since };
+  const hasAgreed = lost === 0 && run.report.verdict.convergence === 'held';
+  if (hasAgreed || period === undefined) return null;
+  return { id: period === 1 ? 'fixed-point' : 'cycle', since };
 }
 
 /**
- * Marks the rows since which the vote has been in agreement, at a fixed point or in a cycle.
+ * Marks the rows since which the vote has been at a fixed point or in a cycle.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Table} table

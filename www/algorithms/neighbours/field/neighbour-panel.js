@@ -88,14 +88,16 @@ export function neighbourStatesText(run, now, node) {
 export function drawNeighbourPanel(pen, { run, trace: { header }, now, layout }, node) {
   const { neighbourPanel: box, nodes } = layout;
   pen.text(capitalize(nodePhrase(header, node)), box.x, box.y + 13, 'heading');
-  const { ids, tick } = shownNeighbours(run, now, node);
+  const { ids, tick, round } = shownNeighbours(run, now, node);
   const neighbours = [...countDraws(ids)];
-  const lines = wrapText(neighbourStatesText(run, now, node), box.width, 12.5);
   // Reserve two lines for the sentence, so that the figure does not move when the text changes.
   const room = Math.min(box.width, box.height - TITLE_HEIGHT - 2 * LINE_HEIGHT);
   const r = Math.min(RADIUS.max, room / FIGURE_SIDE);
   const isDrawn = neighbours.length <= DRAWN_NEIGHBOURS_MAX && r >= RADIUS.min;
   const side = isDrawn ? r * FIGURE_SIDE : 0;
+  // The figure says the same as the sentence, except for the round of a sample.
+  const lines =
+    isDrawn && !round ? [] : wrapText(neighbourStatesText(run, now, node), box.width, 12.5);
   lines.forEach((line, i) => {
     const y = box.y + TITLE_HEIGHT + side + LINE_HEIGHT * (i + 1) - 2;
     pen.text(line, box.x, y, 'remark', { size: 12.5 });

@@ -95,7 +95,7 @@ export function drawEnvelope(
       if (carriesFalseValue)
         addRect(pen, boxAround(ORIGIN, half + 2.5, 0.8 * half + 2.5)).paint('flag-lie');
       pen.group({ scale: half / 15 }, () => drawPart(pen, 'envelope', value));
-      if (isLarge) pen.text(valueStyle(value).letter, 0, 7.5, 'envelope-letter');
+      if (isLarge) pen.text(valueStyle(value).letter, 0, 7.5, 'flag-text', { size: 13 });
     }),
   );
 }

@@ -218,5 +218,5 @@ export const oracles = [
     'the layout does not show who is a neighbour',
     ({ run }) => !['grid', 'torus', 'ring'].includes(run.settings.graph),
   ),
-  ...labels('Share of each value', 'Shares', '0'),
+  ...labels('Share of the nodes', 'Shares', '0'),
 ];

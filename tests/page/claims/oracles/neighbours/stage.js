@@ -92,8 +92,7 @@ const messages = fact(
     take(moment.pictures.stage, /^envelope-flap/);
     /** @param {Mark} mark */
     const isMessage = ({ data, isTaken }) => !isTaken && data.node === undefined;
-    const styles =
-      /^(flag\.|flag-text|flag-rim\.|decided\.|dot\.|dot-lie|message\.|.*ride\.|envelope-letter)/;
+    const styles = /^(flag\.|flag-text|flag-rim\.|decided\.|dot\.|dot-lie|message\.|.*ride\.)/;
     for (const mark of take(moment.pictures.stage, styles, isMessage)) {
       const meant = flying.filter(({ id }) => id === (mark.data.message ?? id));
       const [value] = valuesIn([mark]);

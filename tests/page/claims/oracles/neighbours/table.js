@@ -50,7 +50,7 @@ function rowsIn(marks) {
     const cells = new Map();
     for (const mark of take(
       marks,
-      /^(cell|crashed|decision)/,
+      /^(cell|hairline|crashed|decision)/,
       (one) => isInRow(one) && !('crashed' in one.data),
     )) {
       const node = Math.abs(Math.round((mark[across] - first[across]) / step));
@@ -209,15 +209,6 @@ export const oracles = [
   turns,
   cells,
   bands,
-  fact('the table is headed “Agreement” only once the nodes agree', (moment, run, expect) => {
-    const titles = take(
-      Object.values(moment.pictures).flat(),
-      /^remark-strong$/,
-      ({ text }) => text === 'Agreement',
-    );
-    for (const { text } of titles)
-      expect([text, moment.tick, distinctAtEnd(run, run.correct)], ['Agreement', run.end, 1]);
-  }),
   sentence(
     'The nodes are stuck and will never agree.',
     (context) => isFixed(context) || isCycle(context),
