@@ -176,9 +176,7 @@ export const NEIGHBOURS = [
     tries: FEW_TRIES,
   },
   {
-    says: [
-      'But a run can also get stuck, because a straight stripe across the grid lasts for ever if it is at least two nodes wide',
-    ],
+    says: ['A straight stripe across the grid lasts for ever if it is at least two nodes wide'],
     always: stripeStays(2, 3),
     butNot: stripeStays(1),
   },

@@ -495,7 +495,7 @@ export const PAYMENTS = [
         'Then it is not enough to agree on each payment separately',
         'All nodes must agree on a single ordered list of payments, which is what a blockchain provides',
       ),
-      'Each block has a hash, a fingerprint that changes unpredictably whenever the block changes',
+      'The hash changes unpredictably, so each new nonce is a throw of the dice',
     ],
     source: `${NAKAMOTO}, sections 2 to 4; the entries of the other algorithms`,
   },
