@@ -7,7 +7,6 @@ algorithm-page = So funktioniert es
     .assumptions = Was er voraussetzt
     .here = In diesem Lauf
     .steps = Schritte
-    .now = Dieser Schritt läuft gerade
     .sources = Quellen
     .questions = Fragen
     .glossary = Glossar öffnen

@@ -7,7 +7,6 @@ algorithm-page = How it works
     .assumptions = What it assumes
     .here = In this run
     .steps = Steps
-    .now = This step is happening now
     .sources = Sources
     .questions = Questions
     .glossary = Open the glossary
