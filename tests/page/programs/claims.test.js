@@ -51,7 +51,7 @@ test('a lie is another value than the one to send, whatever the node holds', () 
     scenario("me.broadcast('b')", 'n=4&t=1&strategy=flip&inputs=a,a,a,a'),
     0.5,
     {
-      selection: { kind: 'node', id: 3 },
+      selection: { kind: 'message', id: 9 },
     },
   );
   const run = /** @type {Run} */ (store.run());

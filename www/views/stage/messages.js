@@ -40,8 +40,7 @@ import { highlightStyle, isMessageShown } from './scene.js';
  * @property {'figures' | 'dots' | 'lines' | 'counted' | 'hidden'} form
  * @property {Message[]} messages the messages in flight, if they are drawn individually
  * @property {Message[]} withheld the messages that a faulty node withheld a moment ago
- * @property {boolean} [isDetailed] true if each message has a full picture, a route and, if it is a
- *   lie, a label
+ * @property {boolean} [isDetailed] true if each message has a full picture and a route
  * @property {boolean} [isFiltered] true if the renderer has chosen only some of the messages
  * @property {boolean} [needsSelection] true if only the selected node's messages are drawn
  */
@@ -126,15 +125,12 @@ export function messageLocator(placement) {
     const withheld = [...recentlyWithheld(scene)]
       .filter(isShown)
       .map((id) => locateMessage(scene, layout, placement, id, 0.35));
-    const isDetailed = placement.mayOverlap && form === 'figures';
-    if (isDetailed)
-      for (const message of withheld) message.box = placement.boxOf(scene, layout, message);
     return {
       inFlight,
       form,
       messages,
       withheld,
-      isDetailed,
+      isDetailed: placement.mayOverlap && form === 'figures',
       isFiltered: Boolean(filter),
       needsSelection,
     };

@@ -164,13 +164,9 @@ export const oracles = [
         ),
     ),
   ),
-  sentence('should say {value}[, says {value}|]', (context, held, value) =>
-    isLabelled(
-      context,
-      (one) => one.isLie && one.held === held && one.value === (value ?? one.value),
-    ),
+  sentence('should say {value}, says {value}', (context, held, value) =>
+    isLabelled(context, (one) => one.isLie && one.held === held && one.value === value),
   ),
-  sentence('missing', ({ run, tick }) => run.upTo(tick, 'withhold').length > 0),
 
   sentence(
     '[{number} message[s|] in transit, one dot each|not drawn: {number} messages]',
