@@ -4,9 +4,8 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { lieEntry, faultyMessageGroups } from '../../store/fault-schedule.js';
+import { faultyMessageGroups, faultyMessages, flipLie } from '../../store/fault-schedule.js';
 import { parseParams, splitList } from '../../trace/scenario.js';
-import { valueNames } from '../../trace/votes.js';
 import { disclosure } from '../../ui/buttons.js';
 import { lieToggles, roundHeading, groupSubject } from '../../ui/lies.js';
 import { nodeHeading } from '../../ui/names.js';
@@ -58,15 +57,18 @@ export const lies = {
     if (parsed?.cost.band !== 'draw') report(step.runLine, t('lesson-problem-large-run'));
     await goal.checkScenario(task, step, core, report);
   },
+  rules: () => ({ canMove: true }),
   /** If the stage has a label for each message, opens at the end, where a click flips a label. */
   onOpen(task, { store, update, jumpToEnd }) {
     if (!hasLabelForEachLie(store, task)) return;
-    update({ allowed: { canMove: true, gestures: ['lies'], editTick: Infinity } });
+    update({ allowed: { gestures: ['lies'], editTick: Infinity } });
     jumpToEnd();
   },
   onMove(task, control) {
     const { schedule = '' } = parseParams(control.store.state().scenario);
-    return judgeMove(task, control, { schedule }, countingTries(task, control));
+    // A move changes only one run, so runs side by side must all be computed again.
+    const apply = control.step().show.worlds.length > 0 ? changeSettings : judgeMove;
+    return apply(task, control, { schedule }, countingTries(task, control));
   },
   render: (task, control) => goal.render(task, control, lieButtons(task, control)),
   status({ tries }, control) {
@@ -122,24 +124,18 @@ function hasLabelForEachLie(store, task) {
 }
 
 /**
- * Toggles a lie. The current lies are read from the lesson's settings, because the run may not
- * include the latest ones yet.
- * @param {Lies} task
- * @param {LessonController} control
- * @param {Run} run
+ * Returns the edit that a click on the message's label on the stage makes. The message is found by its
+ * name, because an earlier edit may change its id.
+ * @param {number} node
  * @param {FaultyMessage} message
+ * @returns {import('../../store/fault-schedule.js').Edit}
  */
-function toggleLie(task, control, { trace: { header } }, { target, says, isChosen }) {
-  const chosen = splitList(control.state().settings.schedule);
-  const possible = [says, null, ...valueNames(header)].map((value) =>
-    lieEntry(header, target, value),
-  );
-  const others = chosen.filter((lie) => !possible.includes(lie));
-  const falseValue = isChosen ? says : (valueNames(header).find((value) => value !== says) ?? says);
-  const next =
-    others.length < chosen.length ? others : [...others, lieEntry(header, target, falseValue)];
-  changeSettings(task, control, { schedule: next.join(',') }, countingTries(task, control));
-}
+const flipping =
+  (node, { target }) =>
+  (moment) => {
+    const message = faultyMessages(moment.run, node).find((one) => one.target === target);
+    return message ? flipLie(moment, message.id) : null;
+  };
 
 /**
  * The last finished run of each task, so that the buttons stay while the next one is computed.
@@ -159,9 +155,11 @@ function lieButtons(task, control) {
   lastRuns.set(task, run);
   const { settings } = control.state();
   const messages = (/** @type {MessageGroup} */ group) => {
-    const sender = nodeHeading(state, group.path[group.path.length - 1]);
-    const legend = `${sender} · ${groupSubject(run, group) || roundHeading(run, group)}`;
-    return lieToggles(run, legend, group, ([line]) => toggleLie(task, control, run, line));
+    const sender = group.path[group.path.length - 1];
+    const legend = `${nodeHeading(state, sender)} · ${groupSubject(run, group) || roundHeading(run, group)}`;
+    return lieToggles(run, legend, group, ([line]) =>
+      control.commands.editRun(flipping(sender, line)),
+    );
   };
   const list = html`<div class="lies">${choosableGroups(run, task).map(messages)}</div>`;
   const foldedList = disclosure(t('lesson-lies-list'), list, 'more-faults');
