@@ -188,31 +188,24 @@ function pictureAt(name, step, tick, size) {
     .text;
 }
 
-slowTest(
-  'each remark has no more phases than its step asks for, and the tallies of one node',
-  () => {
-    for (const name of Object.keys(TOLD)) {
-      lessonOf(name).steps.forEach(({ remarks, show }, index) => {
-        const phases = findPhases(load(scenarioOf(name, index + 1)));
-        for (const { from, text } of remarks) {
-          const svg = pictureAt(name, index + 1, from ?? Infinity);
-          const drawn = phases.filter(({ ids }) =>
-            ids?.some((id) => svg.includes(`data-message="${id}"`)),
-          );
-          assert.ok(drawn.length > 0 && drawn.length <= show.phases, text);
-          assert.ok(new Set(svg.match(/data-counted="\d"/g)).size <= 1, text);
-        }
-      });
-    }
-  },
-);
+slowTest('at each remark, the diagram has arrows, and the tallies of at most one node', () => {
+  for (const name of Object.keys(TOLD)) {
+    lessonOf(name).steps.forEach(({ remarks }, index) => {
+      for (const { from, text } of remarks) {
+        const svg = pictureAt(name, index + 1, from ?? Infinity);
+        assert.match(svg, /data-message=/, text);
+        assert.ok(new Set(svg.match(/data-counted="\d"/g)).size <= 1, text);
+      }
+    });
+  }
+});
 
 slowTest('the last picture of a step has its cause, also on a phone', () => {
   for (const [name, step, ...texts] of /** @type {const} */ ([
     ['paxos', 3, 'prepare', 'answer'],
     ['paxos', 4, 'prepare', 'answer'],
     ['paxos', 6, 'promised 5', 'accept A too late: ballot 3 &lt; 5'],
-    ['pbft', 5, 'has decided B', 'decides A'],
+    ['pbft', 5, 'decides B', 'decides A'],
     ['pbft', 7, 'commits: 3×A'],
     ['pbft', 8, 'wants A', 'view-change with proof of B', 'new-view B'],
   ])) {

@@ -47,7 +47,6 @@ spacetime-quorum = Quorum
 spacetime-round = Runde { $round }
 spacetime-no-messages = Bei einem so großen Lauf werden nur die Werte der Knoten aufgezeichnet,
     nicht die Nachrichten.
-spacetime-decided = hat sich für { $value } entschieden
 
 spacetime-client = Client
 spacetime-command = ein Befehl, von der Anfrage bis zur Antwort

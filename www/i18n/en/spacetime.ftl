@@ -45,7 +45,6 @@ spacetime-block = where and when a block was mined
 spacetime-quorum = quorum
 spacetime-round = round { $round }
 spacetime-no-messages = For a run this large, only the nodes’ values are recorded, not the messages.
-spacetime-decided = has decided { $value }
 
 spacetime-client = client
 spacetime-command = a command, from request to reply

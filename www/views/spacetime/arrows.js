@@ -2,7 +2,7 @@
 // value. Lies and altered messages are dashed, lost messages end in a cross, and withheld messages
 // are dotted.
 
-import { sort } from 'd3-array';
+import { max, sort } from 'd3-array';
 import { addPath, drawArrow } from '../../draw/arrow.js';
 import { addShape, addRoundedRect } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
@@ -11,12 +11,12 @@ import { boxAround, overlaps, placeLabel, FONT_SIZE_MIN } from '../../draw/text-
 import { messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { isClient } from '../../trace/client-commands.js';
-import { programMessageKind } from '../../trace/fields.js';
 import { finalOutcome } from '../../trace/messages.js';
 import { sentValue } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { halfThickness } from './history.js';
 import { boxAt, toDiagramCoordinates, pointAt } from './layout.js';
+import { findPhases } from './phases.js';
 import { focusedIds, lastDrawnTick } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
@@ -46,12 +46,10 @@ const WITHHELD_MESSAGES_MAX = 200;
 const LABELS_MAX = 24;
 const LABEL_HEIGHT = 16;
 /**
- * Where along a message's arrow its label may be placed when a lesson shows part of the space-time
- * diagram, as fractions of the arrow's length, the best first.
+ * Where along a message's arrow its label may be placed when a lesson emphasizes its node,
+ * as fractions of the arrow's length, the best first.
  */
 const LABEL_FRACTIONS = [0.5, 0.65, 0.35, 0.8, 0.2];
-/** The minimum distance in px between two labels with the same message kind. */
-const REPEATED_LABEL_GAP = 90;
 const ARROW_OPACITY = { future: 0.22, unrelated: 0.4, aside: 0.2, failed: 0.6 };
 const ARROW_WIDTH = { thin: 0.7, usual: 1, lie: 1.6, highlighted: 2.2 };
 /**
@@ -87,8 +85,7 @@ export function visibleMessages(scene, layout) {
   if (estimateArrowCount(scene, layout) > 2 * ARROWS_MAX || layout.lane < LANE_WIDTH_MIN)
     return null;
   const ids = scene.index.inFlightDuring(layout.from, lastDrawnTick(scene, layout));
-  if (ids.length > ARROWS_MAX) return null;
-  return scene.excerpt ? ids.filter(scene.excerpt.has) : ids;
+  return ids.length > ARROWS_MAX ? null : ids;
 }
 
 /**
@@ -162,8 +159,8 @@ function touchesSelection(scene, id) {
  * @param {SpacetimeScene} scene
  * @param {number} id
  */
-const isOutsideEmphasis = ({ excerpt, trace: { messages } }, id) =>
-  excerpt !== undefined && ![null, messages.from[id], messages.to[id]].includes(excerpt.node);
+const isOutsideEmphasis = ({ emphasis, trace: { messages } }, id) =>
+  emphasis !== undefined && ![null, messages.from[id], messages.to[id]].includes(emphasis.node);
 
 /**
  * @param {SpacetimeScene} scene
@@ -324,28 +321,23 @@ export function drawWithheld(pen, scene, layout) {
 }
 
 /**
- * Labels the most important arrows, which normally belong to the selected node or message. In a
- * counterexample, the messages that its steps mention come first, and others follow if there is
- * room.
+ * Labels the highlighted arrows: those of the selected node or message, or those that the steps of a
+ * counterexample mention.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @param {number[]} ids
  */
 export function drawLabels(pen, scene, layout, ids) {
-  const { counterexampleMessages, trace } = scene;
+  const { counterexampleMessages } = scene;
   const isMain = (/** @type {number} */ id) =>
     counterexampleMessages?.size ? counterexampleMessages.has(id) : touchesSelection(scene, id);
   const selectedIds = ids.filter((id) => isSelected(scene, id));
   const others = ids.filter((id) => !isSelected(scene, id));
-  const hasRoom = Boolean(counterexampleMessages?.size) && ids.length <= THICK_ARROWS_MAX;
-  const contextMessages = others.filter(
-    (id) => hasRoom && !isMain(id) && programMessageKind(trace, id),
-  );
   const area = labelArea(layout);
-  /** @type {(Box & { text: string })[]} */
+  /** @type {Box[]} */
   const occupiedBoxes = [];
-  for (const id of [...selectedIds, ...others.filter(isMain), ...contextMessages]) {
+  for (const id of [...selectedIds, ...others.filter(isMain)]) {
     if (occupiedBoxes.length === LABELS_MAX) break;
     const line = messageLine(scene, layout, id);
     const drawnFraction = scene.isOnStage ? clamp(elapsedFraction(scene, layout, line), 0, 1) : 1;
@@ -354,39 +346,35 @@ export function drawLabels(pen, scene, layout, ids) {
     const text = arrowLabel(scene, id, isSelected(scene, id));
     if (!text) continue;
     const box = labelBox(text, middle, layout, 1);
-    const isRepeated = occupiedBoxes.some(
-      (label) => label.text === text && Math.abs(label.y - box.y) < REPEATED_LABEL_GAP,
-    );
-    if (
-      (isRepeated && contextMessages.includes(id)) ||
-      !placeLabel([{ ...box, text }], occupiedBoxes)
-    )
-      continue;
+    if (!placeLabel([box], occupiedBoxes)) continue;
     drawLabel(pen, text, box, scene.index.carriesFalseValue(id) ? 'label-lie' : 'label-strong');
   }
 }
 
 /**
  * Labels the arrows of the node that a lesson emphasizes. Important incoming messages, such as
- * proofs, take priority over the values that the node sends. No label is drawn twice.
+ * proofs, take priority over the values that the node has sent last. No label is drawn twice.
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @param {Box[]} occupiedBoxes the boxes that vote counts and captions already occupy
  */
 export function drawKeyLabels(pen, scene, layout, occupiedBoxes) {
-  const { run, trace, now, excerpt } = scene;
+  const { run, trace, now, emphasis } = scene;
   const { from, to, departed } = trace.messages;
-  const sent = (excerpt?.phases ?? [])
+  const sent = findPhases(run)
     .flatMap(({ ids = [] }) => ids)
-    .filter((id) => departed[id] < now && !deliveryFailure(trace, id));
+    .filter(
+      (id) => layout.from <= departed[id] && departed[id] < now && !deliveryFailure(trace, id),
+    );
   const keyLabelOf = (/** @type {number} */ id) => run.ui.spacetime?.keyLabel(run, id, now);
-  const received = sent.filter((id) => to[id] === excerpt?.node && keyLabelOf(id));
+  const received = sent.filter((id) => to[id] === emphasis?.node && keyLabelOf(id));
   const sentByNode = sent.filter(
-    (id) => from[id] === excerpt?.node && messageAppearance(scene, id).value && !keyLabelOf(id),
+    (id) => from[id] === emphasis?.node && messageAppearance(scene, id).value && !keyLabelOf(id),
   );
+  const latest = max(sentByNode, (id) => departed[id]);
   const drawnTexts = new Set();
-  for (const id of [...received, ...sentByNode]) {
+  for (const id of [...received, ...sentByNode.filter((id) => departed[id] === latest)]) {
     const text = keyLabelOf(id) ?? messageLabel(trace, id);
     const line = messageLine(scene, layout, id);
     const places = LABEL_FRACTIONS.filter(

@@ -88,7 +88,7 @@ export function drawSpacetime(pen, scene, layout) {
   }
   drawNodeHeader(pen, scene, layout);
   drawNotes(pen, notes, layout);
-  if (scene.excerpt && focusedIds(scene, 'message').length === 0)
+  if (scene.emphasis && focusedIds(scene, 'message').length === 0)
     drawKeyLabels(pen, scene, layout, [...tallyBoxes, ...notes.captions.map(({ box }) => box)]);
   else drawLabels(pen, scene, layout, drawnIds);
   drawSteps(pen, layout);
@@ -115,7 +115,6 @@ function crossSpan({ isSideways, lanes, scale, size }) {
  */
 function drawBands(pen, scene, layout) {
   const bands = shadedBands(scene.run);
-  const labelledBands = scene.excerpt?.phases ?? bands;
   const last = lastDrawnTick(scene, layout);
   const isVisible = (/** @type {Phase} */ { from, until }) => until >= layout.from && from <= last;
   if (bands.filter(isVisible).length > BANDS_MAX) return;
@@ -128,11 +127,11 @@ function drawBands(pen, scene, layout) {
     count += 1;
     if (count % 2 === 1 || !isVisible(band)) continue;
     const along = { start: layout.along(band.from), end: layout.along(band.until) };
-    addRect(pen, boxAt(layout, along, crossSpan(layout))).paint('band-even');
+    addRect(pen, boxAt(layout, along, crossSpan(layout))).paint('ground');
   }
   /** @type {Box[]} */
   const occupiedBoxes = [];
-  for (const band of labelledBands.filter(isVisible)) {
+  for (const band of bands.filter(isVisible)) {
     const lines = nameLines(band, layout);
     const box = placeLabel(nameBoxes(band, lines.length, layout), occupiedBoxes);
     if (!box) continue;
@@ -188,10 +187,10 @@ function drawLifelines(pen, scene, layout) {
   const half = Math.min(lane, layout.scale * LANE_HIGHLIGHT_WIDTH) / 2;
   for (const node of new Set([
     ...focusedIds(scene, 'node'),
-    scene.excerpt?.node ?? scene.storyNode ?? n,
+    scene.emphasis?.node ?? scene.storyNode ?? n,
   ])) {
     const across = { start: layout.across(node) - half, end: layout.across(node) + half };
-    if (node < n) addRect(pen, boxAt(layout, time, across)).paint('lane-near');
+    if (node < n) addRect(pen, boxAt(layout, time, across)).paint('followed');
   }
   if (lane < LANE_WIDTH_MIN) return;
   const start = Math.max(time.start, steps[0]?.along ?? 0);

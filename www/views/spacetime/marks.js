@@ -6,8 +6,7 @@ import { drawValueSymbol, addRect, addRoundedRect, drawCenteredText } from '../.
 import { estimateTextWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround, boxCenter, placeLabel, FONT_SIZE_MIN } from '../../draw/text-layout.js';
-import { fitValueText, valueStyle } from '../../draw/values.js';
-import { t } from '../../i18n/index.js';
+import { fitValueText } from '../../draw/values.js';
 import { eventKind } from '../../trace/decode.js';
 import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
@@ -16,9 +15,8 @@ import { pointAt } from './layout.js';
 import { spacetimeFormat, lastDrawnTick } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
-/** @import { Excerpt } from './excerpt.js' */
 /** @import { SpacetimeLayout } from './layout.js' */
-/** @import { Note, SpacetimeScene } from './scene.js' */
+/** @import { Emphasis, Note, SpacetimeScene } from './scene.js' */
 
 /** @typedef {NonNullable<Note['tally']> & { box: Box, node: number }} PlacedTally */
 /** @typedef {{ lines: Note['captions'], box: Box, node: number }} PlacedCaptions */
@@ -116,7 +114,9 @@ export function drawSteps(pen, layout) {
   layout.steps.forEach(({ node = null, along, isCurrent }, index) => {
     if (node === null) return;
     const { x, y } = pointAt(layout, along, layout.across(node));
-    pen.ellipse(x, y, STEP_RADIUS).paint(isCurrent ? 'step-now' : 'step');
+    pen
+      .ellipse(x, y, STEP_RADIUS)
+      .paint(isCurrent ? 'bubble' : 'mark', { width: isCurrent ? 3 : 1.4 });
     pen.text(String(index + 1), x, y + 4, 'label-strong');
   });
 }
@@ -127,7 +127,7 @@ export function drawSteps(pen, layout) {
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  */
-export function placeNotes({ run, now, excerpt }, layout) {
+export function placeNotes({ run, now, emphasis }, layout) {
   const { spacetime } = run.ui;
   /** @type {PlacedTally[]} */
   const tallies = [];
@@ -139,7 +139,7 @@ export function placeNotes({ run, now, excerpt }, layout) {
   const occupiedBoxes = [];
   for (let node = 0; node < run.trace.header.n; node++) {
     const notes = spacetime.notesOf(run, node, layout.from, Math.min(now, layout.until));
-    const visibleNotes = excerpt ? notesForExcerpt(run, excerpt, node, notes) : notes;
+    const visibleNotes = emphasis ? withFinalTallies(emphasis, node, notes) : notes;
     for (const { tick, tally, captions: lines } of visibleNotes.toReversed()) {
       const at = pointAt(layout, layout.along(tick), layout.across(node));
       const tallyBox = tally && tallyBoxAt(at, tally.text, layout);
@@ -153,30 +153,22 @@ export function placeNotes({ run, now, excerpt }, layout) {
 }
 
 /**
- * Reduces the vote counts and captions on a node's lifeline when a lesson shows only the latest
- * phases. Only the emphasized node keeps counts, and only the final value of each, with its name. A
- * decision from before these phases is repeated at their start.
- * @param {SpacetimeScene['run']} run
- * @param {Excerpt} excerpt
+ * Reduces the vote counts on a node's lifeline when a lesson emphasizes a node. Only that node keeps
+ * counts, and only the final value of each, with its name.
+ * @param {Emphasis} emphasis
  * @param {number} node
  * @param {Note[]} notes
  * @returns {Note[]}
  */
-function notesForExcerpt({ trace, index }, excerpt, node, notes) {
-  const start = excerpt.phases[0].from;
-  const hasTallies = [null, node].includes(excerpt.node);
-  const visibleNotes = notes.map((note) => {
-    const { tally, tick } = note;
+function withFinalTallies(emphasis, node, notes) {
+  const hasTallies = [null, node].includes(emphasis.node);
+  return notes.map((note) => {
+    const { tally } = note;
     const isLast = note === notes.findLast((other) => other.tally?.name === tally?.name);
     // Hide a count of just one vote, because it would look like the node's own vote.
-    const isShown = hasTallies && isLast && tick > start && tally?.total !== 1;
-    if (!tally || !isShown) return { ...note, tally: null };
+    if (!tally || !hasTallies || !isLast || tally.total === 1) return { ...note, tally: null };
     return { ...note, tally: { ...tally, text: `${tally.name}: ${tally.text}` } };
   });
-  const value = valueName(trace.header, index.decision(start - 1, node));
-  if (value === null || index.faults.isByzantine(start, node)) return visibleNotes;
-  const text = t('spacetime-decided', { value: valueStyle(value).letter });
-  return [{ tick: start, tally: null, captions: [{ text, value }] }, ...visibleNotes];
 }
 
 /**

@@ -29,7 +29,6 @@ import {
 import { hasByzantine } from '../stage/scene.js';
 import { deliveryFailure, visibleMessages } from './arrows.js';
 import { drawSpacetime, hitTest, nodePoint, nodeRadius, noArrowsText } from './draw.js';
-import { chooseExcerpt } from './excerpt.js';
 import { drawBar } from './history.js';
 import { layOutSpacetime, UNIT_LENGTH } from './layout.js';
 import { drawTally } from './marks.js';
@@ -47,6 +46,8 @@ import { spacetimeFormat } from './scene.js';
  * the stage.
  */
 const ARROW_LENGTH_MIN = { length: 36, share: 1 / 14 };
+/** The same minimum in px where a lesson adds labels, which need more room. */
+const LABELLED_ARROW_LENGTH_MIN = 50;
 /** The width of a lane in a figure, in px. */
 const FIGURE_LANE = 70;
 /**
@@ -76,13 +77,11 @@ export const spacetimeRenderer = {
 };
 
 const stageScene = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
-  const { run, now, rules, remarkedNode, selection } = frame;
+  const { run, rules, remarkedNode, selection } = frame;
   const node = selection?.kind === 'node' ? selection.id : remarkedNode;
-  // The rules may ask for only the latest phases. A run with clients is shown whole: their requests
-  // belong to no phase and would disappear.
-  const phases = run.trace.header.clients === 0 && rules.phases;
-  const excerpt = phases ? chooseExcerpt(run, now, node, phases) : undefined;
-  return { ...frame, isOnStage: true, excerpt };
+  // With clients, every node's notes matter, because they explain the answers.
+  const emphasis = rules.followsStory && run.trace.header.clients === 0 ? { node } : undefined;
+  return { ...frame, isOnStage: true, emphasis };
 });
 
 /**
@@ -104,9 +103,10 @@ function medianTransit(run) {
  * @param {Scene} scene
  * @param {Size} size
  */
-function layOut({ run }, size) {
+function layOut({ run, rules }, size) {
   const longerSide = Math.max(size.width, size.height);
-  const arrowLength = Math.max(ARROW_LENGTH_MIN.length, ARROW_LENGTH_MIN.share * longerSide);
+  const shortest = rules.followsStory ? LABELLED_ARROW_LENGTH_MIN : ARROW_LENGTH_MIN.length;
+  const arrowLength = Math.max(shortest, ARROW_LENGTH_MIN.share * longerSide);
   return layOutAt(
     run,
     size,
@@ -148,14 +148,8 @@ function layOutAt(run, size, zoom) {
 
 /** @param {SpacetimeFrame} frame */
 function layOutWindow(frame) {
-  const { run, now, excerpt } = stageScene(frame);
+  const { run, now } = stageScene(frame);
   const { size, request, start } = frame.layout;
-  if (excerpt) {
-    const { span } = excerpt;
-    const step = (start.window - 2 * start.padding) / (span.end - span.start || 1);
-    const zoom = Math.log2(step / UNIT_LENGTH.events(start.window));
-    return layOutSpacetime(run, size, { ...request, zoom, scrollPosition: span.start * step });
-  }
   const scrollPosition =
     start.along(now) - start.time.start - PLAYHEAD_WINDOW_FRACTION * start.window;
   return layOutSpacetime(run, size, { ...request, scrollPosition });

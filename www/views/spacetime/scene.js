@@ -17,9 +17,13 @@
  * @property {number | null} [storyNode] the node that the current story entry is about
  * @property {Set<number>} [counterexampleMessages] the ids of the messages that the steps of the
  *   checker's counterexample mention; they are highlighted
- * @property {import('./excerpt.js').Excerpt} [excerpt] if set, only this part of the run is drawn
+ * @property {Emphasis} [emphasis]
  * @property {boolean} [isOnStage] true if the diagram replaces the nodes on the stage. It then
  *   draws nothing after the current tick, and leaves the legend to the stage
+ */
+/**
+ * In a lesson, the diagram emphasizes the arrows of one node, and shows only its final vote counts.
+ * @typedef {{ node: number | null }} Emphasis
  */
 /**
  * What to show on a node's lifeline at one tick: a vote count and captions. Each `value` selects
