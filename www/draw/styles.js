@@ -92,13 +92,6 @@ const STYLES = {
   'link-related': { stroke: 'accent', width: 1.5, opacity: 0.75 },
   'disc-letter': { fill: 'surface', weight: 700, anchor: 'middle' },
   'disc-faulty': { fill: 'sunken', stroke: 'ink', width: 1.3 },
-  signature: {
-    fill: 'ink',
-    weight: 600,
-    face: 'serif',
-    italic: true,
-    halo: 'paper',
-  },
   'disc-name': { fill: 'ink', anchor: 'middle' },
   'disc-name-large': { fill: 'ink', weight: 700, anchor: 'middle' },
   badge: { fill: 'ink', stroke: 'paper' },
@@ -143,9 +136,7 @@ const STYLES = {
   // The style for speech bubbles.
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
   // Styles for the space-time diagram.
-  'band-even': { fill: 'sunken', opacity: 0.7 },
   'band-text': { fill: 'ink', weight: 600, anchor: 'middle' },
-  'lane-near': { fill: 'accent', opacity: 0.1 },
   lifeline: { stroke: 'line-2', width: 1.4 },
   ride: { stroke: 'value', width: 1.1 },
   'ride-lie': { stroke: 'value', width: 1.6, dash: [6, 5] },
@@ -153,8 +144,6 @@ const STYLES = {
   decided: { fill: 'value', stroke: 'surface', width: 1.6 },
   'now-text': { fill: 'accent', weight: 700, anchor: 'end', halo: 'surface' },
   'label-plate': { fill: 'surface', stroke: 'line-2' },
-  step: { fill: 'surface', stroke: 'ink', width: 1.4 },
-  'step-now': { fill: 'surface', stroke: 'accent', width: 3 },
   'command-answered': { fill: 'surface', stroke: 'ink-2', width: 1.2 },
   'command-open': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [3, 3] },
   'command-violated': { fill: 'surface', stroke: 'violated', width: 2.6 },

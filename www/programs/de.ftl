@@ -12,8 +12,6 @@ logs = Die Logs der Knoten
     .key = Ausgefüllte Einträge sind festgeschrieben.
 
 stage-card =
-    .about = über
-    .index = Index
     .holds = hält { $value }
     .decided = entschieden: { $value }
 stage-event =
@@ -87,8 +85,6 @@ story-state =
         }
     .epoch = { CAPITALIZE($node) } erreichte als Erster { $epoch }.
     .commit = { CAPITALIZE($node) } schrieb sein Log bis Eintrag { $index } fest.
-
-lesson-picture-programs = Logs
 
 ## The toolbar
 

@@ -13,8 +13,6 @@ logs = The nodes’ logs
 ## The cards
 
 stage-card =
-    .about = about
-    .index = index
     .holds = holds { $value }
     .decided = decided { $value }
 stage-event =
@@ -90,8 +88,6 @@ story-state =
         }
     .epoch = { CAPITALIZE($node) } was the first to reach { $epoch }.
     .commit = { CAPITALIZE($node) } committed its log up to entry { $index }.
-
-lesson-picture-programs = Logs
 
 ## The toolbar
 

@@ -55,7 +55,4 @@ export default {
     toolbar: toolbar.mount,
     diagram: ({ trace }) => (cardFormat(trace).hasLog ? logTable.mount : null),
   },
-  lesson: {
-    sideView: ({ rules }) => (rules.parts.includes('diagram') ? logTable.mount : null),
-  },
 };

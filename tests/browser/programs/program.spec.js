@@ -98,14 +98,6 @@ test('the table of logs shows the newest entries, and the names of the nodes', a
   await expect(row.getByRole('rowheader')).toBeInViewport();
 });
 
-test('the lesson on Raft’s log has the table beside the cards', async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto('./#lesson=raft-log.4');
-  const table = page.locator('#stage .replicated-logs');
-  await expect(table.getByRole('columnheader')).toHaveText(['Index', '1', '2', '3', '4']);
-  await expect(table.getByRole('rowheader')).toHaveCount(5);
-});
-
 test('a program decides about a double spend, and the log shows what it prints', async ({
   page,
 }) => {

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
+import { overlaps } from '../../../www/draw/text-layout.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { unusedCommandName } from '../../../www/store/fault-schedule.js';
 import { baseSpeed, playbackScale } from '../../../www/trace/playback-speed.js';
@@ -114,8 +114,6 @@ test('five cards fit on each screen', () => {
   }
 });
 
-test('in a lesson on a phone, the legend gives way to the cards', () => {});
-
 test('up to nine nodes are cards, and more are dots', () => {
   const hasCards = (/** @type {number} */ n) => 'boxes' in draw(at(0, load(scenario(n)))).layout;
   assert.deepEqual([9, 10].map(hasCards), [true, false]);
@@ -204,14 +202,24 @@ test('a message without a kind and a value shows its fields', () => {
   assert.ok(textsIn(draw(at(5000, run)).text).includes('origin=0, number=1'));
 });
 
-test('no label or envelope of PBFT covers another', () => {
+test('no label of PBFT covers another', () => {
   const run = load('v=2&alg=pbft&n=4');
   for (let now = 1000; now < run.trace.header.ticks; now += 1000) {
-    const { text, messages } = draw(at(now, run), SIZES[0]);
-    const boxes = messages
-      .filter(({ id }) => text.includes(`data-message="${id}"`))
-      .map((message) => message.box ?? boxAround(message, 10, 7.5));
+    const boxes = draw(at(now, run), SIZES[0]).messages.flatMap(({ box }) => box ?? []);
     assert.ok(!boxes.some((a, i) => boxes.slice(0, i).some((b) => overlaps(a, b))), String(now));
+  }
+});
+
+test('a message without room for its label is a dot in the colour of its term', () => {
+  const { text, messages } = draw(
+    at(25_000, load('v=2&alg=raft&n=5&schedule=timeout-0-at-20ms')),
+    SIZES[2],
+  );
+  const dots = messages.filter(({ box }) => !box);
+  assert.ok(dots.length > 0);
+  for (const { id, value } of dots) {
+    assert.equal(value, 'a');
+    assert.ok(text.includes(`data-message="${id}"`));
   }
 });
 

@@ -1,8 +1,9 @@
-// Lists and tables on cards. The tests read the cards as a person does, by the heads of rows and
-// columns, and compare those of `consistency` with the messages that the CLI records.
+// The lists and tables of `consistency`. The tests compare the lines of its cards with the messages
+// that the CLI records.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { buildCard } from '../../../www/programs/cards/content.js';
 import { currentHeadline } from '../../../www/views/story/headline.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { buildFrame, describeNode, layOut } from '../../../www/views/stage/frame.js';
@@ -15,32 +16,20 @@ import { load, stagePicture, storeAt } from '../support/store.js';
 
 /** @import { RunRecord } from '../claims/record.js' */
 
-const WALL = { width: 2400, height: 1400 };
+const LAPTOP = { width: 874, height: 532 };
 const PHONE = { width: 390, height: 500 };
 
 /**
- * The lines of text on each card, by their first text. Cells must be below their column's head.
- * @param {string} scenario
- * @param {number} now
- * @returns {Record<string, string[]>[]}
+ * The lines of a node's card, by the names of their fields.
+ * @type {(scenario: string, now: number, node: number) => Record<string, string>}
  */
-function readCards(scenario, now, size = WALL) {
-  const cards = draw(sceneAt(load(scenario), { now }), size).text.split('data-node=');
-  return cards.slice(1).map((svg) => {
-    const texts = Array.from(svg.matchAll(/<text([^>]*)>([^<]*)/g), ([, attributes, text]) => ({
-      x: attributes.match(/ x="(.*?)"/)?.[1],
-      y: attributes.match(/ y="(.*?)"/)?.[1],
-      text: text.replace(/\p{Cf}/gu, ''),
-    }));
-    const lines = texts.map(({ y }) => texts.filter((other) => other.y === y));
-    const heads = lines.find(([{ text }]) => ['about', 'index'].includes(text));
-    for (const line of lines.filter((one) => one.length > 2 && one[0].x === heads?.[0].x))
-      assert.ok(line.every(({ x }, j) => x === heads?.[j].x));
-    return Object.fromEntries(
-      lines.map(([head, ...cells]) => [head.text, cells.map(({ text }) => text)]),
-    );
-  });
+function readCard(scenario, now, node) {
+  const { lines } = buildCard(sceneAt(load(scenario), { now }), node);
+  return Object.fromEntries(lines.map(({ name, text }) => [name, text.toLowerCase()]));
 }
+
+/** @param {string[]} items an empty item is one that the node does not know */
+const listText = (items) => `[${items.map((item) => item || 'none')}]`.toLowerCase();
 
 /**
  * What a node has heard by a tick from one node about another. Its own row has round 1.
@@ -73,7 +62,7 @@ const vectorOf = (run, node) =>
     return majority(voters.map((from) => heard(run, run.end, node, from, commander)));
   });
 
-test('each cell is a recorded message, and vector and plan are the majorities', () => {
+test('each report is a recorded message, and vector and plan are the majorities', () => {
   for (let seed = 1; seed <= byLevel(8, 20, 600); seed++) {
     const pick = chooser(seed);
     const scenario =
@@ -82,28 +71,22 @@ test('each cell is a recorded message, and vector and plan are the majorities', 
       `&loss=${pick(0, 0, 0.2)}&seed=${seed}`;
     const run = recordOf(scenario);
     for (const tick of [0, 10_000, 15_000, 22_000, run.end].filter((one) => one <= run.end)) {
-      const cards = readCards(scenario, tick);
       for (const node of run.correct) {
-        const [card, where] = [cards[node], `node ${node} of ${scenario}&at=${tick}us`];
-        assert.deepEqual(card.about, run.nodes.map(String), where);
-        for (const from of run.nodes) {
-          const row = run.nodes.map((about) => heard(run, tick, node, from, about));
-          assert.deepEqual(card[`from ${from}`], row, where);
-        }
+        const card = readCard(scenario, tick, node);
+        const where = `node ${node} of ${scenario}&at=${tick}us`;
+        const rows = run.nodes.map((from) =>
+          listText(run.nodes.map((about) => heard(run, tick, node, from, about))),
+        );
+        assert.equal(card.from, listText(rows), where);
         const decision = run.upTo(tick, 'decide').find((one) => one.node === node);
         assert.ok(decision || tick < run.end, where);
         const vector = vectorOf(run, node);
-        assert.deepEqual(card.vector, decision ? vector : vector.map(() => ''), where);
-        assert.deepEqual(card.plan, decision && [majority(vector)], where);
+        assert.equal(card.vector, listText(decision ? vector : vector.map(() => '')), where);
+        assert.equal(card.plan ?? '', decision ? majority(vector).toLowerCase() : '', where);
         if (decision) assert.match(decision.value, RegExp(`^'?${majority(vector)}'?$`, 'i'), where);
       }
     }
   }
-});
-
-test('the cards have their tables even if node 0 never starts', () => {
-  const cards = readCards('v=2&alg=consistency&n=4&inputs=a,b,b,b&schedule=crash-0-at-0ms', 1e6);
-  assert.deepEqual(cards[1].vector, ['unknown', 'B', 'B', 'B']);
 });
 
 /** @param {string} key */
@@ -114,13 +97,11 @@ test('G3 tells each general a different number, and the loyal ones get (1, 2, un
   assert.deepEqual([run.inputs, run.faulty], [['1', '2', '3', '4'], [2]]);
   assert.equal(new Set(run.correct.map((node) => heard(run, run.end, node, node, 2))).size, 3);
   assert.ok(run.messages.every(({ from, isLie }) => isLie === (from === 2)));
-  for (const node of run.correct) {
-    const { about, vector } = readCards(run.scenario, run.end, { width: 874, height: 490 })[node];
-    assert.deepEqual(about, ['G1', 'G2', 'G3', 'G4']);
-    assert.deepEqual(vector, ['1', '2', 'unknown', '4']);
-    assert.deepEqual(vectorOf(run, node), vector);
-    assert.deepEqual(readCards(run.scenario, run.end, PHONE)[node].vector, ['1', '2', '?', '4']);
-  }
+  for (const node of run.correct) assert.deepEqual(vectorOf(run, node), ['1', '2', 'unknown', '4']);
+  const cards = draw(sceneAt(load(run.scenario), { now: run.end }), LAPTOP).text.split(
+    'data-node=',
+  );
+  for (const node of run.correct) assert.match(cards[node + 1], /\[1,2,unknown,4\]/);
   const store = storeAt(example('vectors'), 1);
   assert.match(
     currentHeadline(store.state(), store.run()).text,
@@ -139,34 +120,12 @@ test('generals favour attack or retreat, one lies, and all loyal ones plan to at
 
 test('no texts of the examples overlap, on a laptop and on a phone', () => {
   for (const key of ['vectors', 'holds'])
-    for (const size of [{ width: 874, height: 532 }, PHONE]) {
+    for (const size of [LAPTOP, PHONE]) {
       const store = storeAt(example(key));
       const state = () => ({ ...store.state(), now: store.state().ticks, playing: false });
       const picture = stagePicture({ ...store, state }, size);
       assert.deepEqual(troublesOf(picture, AT_REST), []);
     }
-});
-
-/** @param {string} state what `show` returns */
-function cardWith(state) {
-  const py = encodeURIComponent(`def start(me): me.broadcast(1)\ndef show(me): return ${state}`);
-  return readCards(`v=2&alg=program&n=3&names=X,Y,Z&py=${py}`, 0)[0];
-}
-
-test('any small list or table has cells, named after the nodes only if each has one', () => {
-  const { about, clock } = cardWith("{'clock': [4, 0, None]}");
-  assert.deepEqual([about, clock].map(String), ['X,Y,Z', '4,0,']);
-  const card = cardWith("{'pair': [[1, 2], [False]]}");
-  assert.deepEqual([card.index, card['pair 0'], card['pair 1']].map(String), [
-    '0,1',
-    '1,2',
-    'False',
-  ]);
-});
-
-test('long lists, long items, empty lists and tuples remain one line of text', () => {
-  for (const data of ['[0] * 10', "['a long sentence', 1]", '[]', '(1, 2, 3)'])
-    assert.match(cardWith(`{'x': ${data}}`).x[0], /^[[(]/, data);
 });
 
 test('where messages cross, the lies keep their labels', () => {

@@ -3,15 +3,12 @@
 // names that docs/programs.md lists, such as `role`, `term` and `log`.
 
 import { greatest, group, max, range, sort } from 'd3-array';
-import { estimateTextWidth } from '../../draw/pen.js';
-import { FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { nonClientCount } from '../../trace/client-commands.js';
 import { readMessageFields, compactDataText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, asArray, maxFieldsSetAtOnce, stateAt } from '../../trace/node-state.js';
 import { sentValue, valueName } from '../../trace/votes.js';
-import { customNames, nodeLabel } from '../../ui/names.js';
 import { countValues } from '../../views/stage/dots/tally.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -21,10 +18,6 @@ import { countValues } from '../../views/stage/dots/tally.js';
 /** @typedef {ReturnType<typeof parseLogEntry>} LogEntry */
 /** @typedef {ReturnType<typeof buildCard>} Card */
 /** @typedef {ReturnType<typeof summarizeTally>} Tally */
-/**
- * @typedef {{ name: string, i?: number, head: string }} Row a row of a card's grid: the list in the
- *   field `name`, or row `i` of the table in that field
- */
 /**
  * @typedef {string | boolean | null | undefined} Answer what one node has answered to another that
  *   collects votes: a value, yes or no, null for an answer without content, or undefined for no
@@ -52,8 +45,6 @@ export const TALLIES_MAX = 2;
  * The maximum length of a timer's name on a card. A longer one would overlap the field beside it.
  */
 const TIMER_NAME_MAX = 9;
-/** A list is drawn as a row of cells up to this many items, each of up to this many characters. */
-const ROW_SIZE_MAX = 9;
 /**
  * The letters of the values whose colours are borrowed for successive epochs (terms, views or
  * ballots).
@@ -84,7 +75,7 @@ const findEpoch = (fields) =>
  * @param {Data | undefined} data
  * @returns {string | null}
  */
-export const asValueLetter = ({ header }, data) =>
+const asValueLetter = ({ header }, data) =>
   typeof data === 'string' && data.length === 1 && header.values.includes(data) ? data : null;
 
 /**
@@ -204,6 +195,7 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
     history.get(name)?.every(({ json }) => parseAnswers(trace, JSON.parse(json))),
   );
   const others = ordinaryFields.filter((name) => !tallies.includes(name));
+  const isList = (/** @type {string} */ name) => history.get(name)?.[0].json[0] === '[';
   const initialRoles = (history.get('role') ?? [])
     .slice(0, nonClientCount(trace.header))
     .map(({ json }) => json);
@@ -213,17 +205,15 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
   return {
     /**
      * The names of the fields that a card lists as ordinary lines, starting with the term, view or
-     * ballot.
+     * ballot. Lists come last, where the lines are longest.
      */
-    names: sort(others, (name) => !EPOCH_FIELDS.includes(name)),
+    names: sort(others, (name) => !EPOCH_FIELDS.includes(name), isList),
     epochName: others.find((name) => EPOCH_FIELDS.includes(name)),
     /**
      * The fields in `names` that a card reserves space for. Lists that no node has
      * at the start, such as a leader's bookkeeping, are left out.
      */
-    reservedNames: others.filter(
-      (name) => history.get(name)?.[0].tick === 0 || history.get(name)?.[0].json[0] !== '[',
-    ),
+    reservedNames: others.filter((name) => history.get(name)?.[0].tick === 0 || !isList(name)),
     tallies,
     /**
      * How many tallies (fields that collect other nodes' answers, such as votes) each card reserves
@@ -234,6 +224,7 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
     longTimer: range(trace.header.n)
       .map((id) => stateAt(trace, 0, id)?.timers[0]?.name ?? '')
       .find((name) => name.length > TIMER_NAME_MAX),
+    hasLists: others.some(isList),
     hasQuorum: history.has('quorum'),
     hasRole: history.has('role'),
     /** The role in which most nodes start. Other roles are emphasized. */
@@ -246,51 +237,6 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
     hasFooter:
       history.has('log') || (history.has('value') && trace.header.settings.problem !== 'custom'),
     entryLength: max(entries, (entry) => entryText(entry).length) ?? 0,
-  };
-});
-
-/** @type {(data: Data) => boolean} */
-const fitsGridRow = (data) =>
-  Array.isArray(data) &&
-  [data, ...data.map(compactDataText)].every(({ length }) => length <= ROW_SIZE_MAX);
-
-/**
- * Returns the width in px that a column needs for the widest of the items.
- * @type {(items: Data[]) => number}
- */
-export const columnWidth = (items) =>
-  6 + (max(items, (item) => estimateTextWidth(compactDataText(item), FONT_SIZE_MIN, 700)) ?? 0);
-
-/**
- * Arranges the list and table (list of lists) fields of a card in one grid, with the tables first.
- * A field is included only if it keeps that shape throughout the run. Positions are labelled with
- * node names if there is always one per node, and otherwise with their index.
- */
-export const cardGrid = memoizeWeak((/** @type {Trace} */ trace) => {
-  /** @type {(all: Data[][]) => boolean} */
-  const isByNode = (all) => all.every(({ length }) => length === trace.header.n);
-  /** @type {(all: Data[][]) => string[]} */
-  const columnHeads = (all) =>
-    range(max(all, ({ length }) => length) ?? 0).map((i) =>
-      nodeLabel(isByNode(all) ? customNames(trace.header) : [], i),
-    );
-  /** @type {Row[]} */
-  const rows = [];
-  const lists = cardFormat(trace).reservedNames.flatMap((name) => {
-    const all = (fieldHistory(trace).get(name) ?? []).map(({ json }) => JSON.parse(json));
-    if (all.flat().every(fitsGridRow)) {
-      rows.unshift(...columnHeads(all).map((head, i) => ({ name, i, head: `${name} ${head}` })));
-      return all.flat();
-    }
-    if (!all.every(fitsGridRow)) return [];
-    rows.push({ name, head: name });
-    return all;
-  });
-  return {
-    rows,
-    heads: columnHeads(lists),
-    isByNode: isByNode(lists),
-    headWidth: columnWidth(['about', ...rows.map(({ head }) => head)]),
   };
 });
 

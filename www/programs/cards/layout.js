@@ -6,23 +6,20 @@ import { angleBetween, pointsOnUnitCircle, pointAround, pointBetween } from '../
 import { boxAround, boxCenter, overlaps } from '../../draw/text-layout.js';
 import { normalizePositions } from '../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
-import { cardFormat, cardGrid, TALLIES_MAX } from './content.js';
+import { cardFormat, TALLIES_MAX } from './content.js';
 
 /** @import { Box, Point, Size } from '../../draw/pen.js' */
 /** @import { Route } from '../../views/stage/route.js' */
 /** @import { Frame, Scene } from '../../views/stage/scene.js' */
-/** @import { Row } from './content.js' */
 
 /** @typedef {ReturnType<typeof layOut>} CardLayout */
 /** @typedef {Frame<CardLayout>} CardFrame */
 
 /**
  * The dimensions of a card, in px. `linesBesideDisc` is the number of lines next to the disc that
- * has the node's name and timer. `gap` is the minimum space between two cards. `rows` are the rows
- * of lists and tables that the card shows as a grid.
+ * has the node's name and timer. `gap` is the minimum space between two cards.
  */
 const LARGE_CARD = {
-  rows: /** @type {Row[]} */ ([]),
   width: 200,
   padding: 9,
   line: 19,
@@ -53,11 +50,6 @@ export const TALLY_HEIGHT = { full: 38, short: 17 };
  * of cards that show their state.
  */
 export const CARDS_MAX = 9;
-/**
- * The widths of a grid's cells in px. They are fixed, so that the cards stay in place when a fault
- * changes the content.
- */
-const GRID_CELL_WIDTH = { wide: 62, narrow: 24 };
 const LINE_COUNT = { min: 2, max: 5 };
 /**
  * The height in px to keep free above and below a node's card, for small labels such as "restart"
@@ -136,10 +128,7 @@ function arrangeCards(n, area, card, gap) {
         ),
     );
   // Four tall cards go in columns, because on an ellipse they would leave no space for labels.
-  const first =
-    n === 4 && card.height > 0.8 * Math.min(card.width, LARGE_CARD.width)
-      ? arrangeInColumns
-      : pointsOnUnitCircle;
+  const first = n === 4 && card.height > 0.8 * card.width ? arrangeInColumns : pointsOnUnitCircle;
   return [first, arrangeInColumns, arrangeInRows, pointsOnUnitCircle]
     .map((shape) => stretchToArea(shape(n), area, card))
     .find((all, i) => areApart(all, i === 0 ? 1.3 : 1));
@@ -194,10 +183,12 @@ function routeBetween(from, to, nodes, card, size) {
  * (`actual`), and how many the layout reserves space for (`reserved`). An added fault can prevent
  * some fields from ever appearing. So that the cards do not move then, a program with a field
  * `quorum` always gets the maximum space, or space for at least one vote count if it has a log.
+ * Any other program with lists gets space for all lines.
  * @param {Scene['trace']} trace
  */
 function contentSizes(trace) {
-  const { names, reservedNames, hasRole, hasQuorum, hasLog, tallySlots } = cardFormat(trace);
+  const { names, reservedNames, hasRole, hasLists, hasQuorum, hasLog, tallySlots } =
+    cardFormat(trace);
   const role = Number(hasRole);
   const beside = trace.header.program?.wake
     ? LARGE_CARD.linesBesideDisc
@@ -207,7 +198,8 @@ function contentSizes(trace) {
     LINE_COUNT.max,
   );
   const actual = { lines, tallySlots };
-  if (!hasQuorum) return { actual, reserved: actual };
+  if (!hasQuorum)
+    return { actual, reserved: hasLists ? { ...actual, lines: LINE_COUNT.max } : actual };
   const reserved = hasLog
     ? { lines, tallySlots: Math.max(1, tallySlots) }
     : { lines: LINE_COUNT.max, tallySlots: TALLIES_MAX };
@@ -237,34 +229,6 @@ function candidateCardSizes(maxLines) {
 }
 
 /**
- * The card formats with a grid: first with lists and tables, and then with lists only.
- * @param {Scene['trace']} trace
- */
-function candidateGridCardSizes(trace) {
-  const { rows: all, heads, headWidth } = cardGrid(trace);
-  const { reservedNames, hasRole } = cardFormat(trace);
-  const others = reservedNames.length + Number(hasRole) - all.filter(({ i }) => !i).length;
-  const lines = Math.max(
-    others,
-    trace.header.program?.wake ? LARGE_CARD.linesBesideDisc : LINE_COUNT.min,
-  );
-  return [all, all.filter(({ i }) => i === undefined)]
-    .filter((rows) => rows.length > 0)
-    .flatMap((rows) =>
-      [
-        { ...LARGE_CARD, gap: SMALL_CARD.gap, cell: GRID_CELL_WIDTH.wide },
-        { ...MEDIUM_CARD, cell: GRID_CELL_WIDTH.wide },
-        { ...MEDIUM_CARD, cell: GRID_CELL_WIDTH.narrow },
-        { ...TINY_CARD, cell: GRID_CELL_WIDTH.narrow },
-      ].map((form) => {
-        const cells = heads.length * form.cell;
-        const width = Math.max(form.width, 2 * form.padding + headWidth + cells);
-        return { ...form, width, rows, lines, tally: TALLY_HEIGHT.full };
-      }),
-    );
-}
-
-/**
  * Chooses the most detailed format in which all node cards fit the area, and positions the cards.
  * In a small area the cards show less, rather than using smaller text.
  * @param {Scene['trace']} trace
@@ -273,16 +237,15 @@ function candidateGridCardSizes(trace) {
 function fitCards(trace, area) {
   const { n } = trace.header;
   const { actual, reserved } = contentSizes(trace);
-  const forms = [...candidateGridCardSizes(trace), ...candidateCardSizes(reserved.lines)];
+  const forms = candidateCardSizes(reserved.lines);
   /**
    * @param {(typeof forms)[number]} form
    * @param {typeof actual} content
    */
-  function cardSize({ width, padding, line, lines, disc, tally, foot, rows }, content) {
+  function cardSize({ width, padding, line, lines, disc, tally, foot }, content) {
     const head = Math.max(2 * disc + 4, line * Math.min(lines, content.lines) + 2);
     const below = content.tallySlots * tally + (cardFormat(trace).hasFooter ? foot : 6);
-    const grid = rows.length && (rows.length + 1) * line;
-    return { width, height: 2 * padding + head + grid + below };
+    return { width, height: 2 * padding + head + below };
   }
   const arrangements = forms.map((form) =>
     arrangeCards(n, area, cardSize(form, reserved), form.gap),
@@ -307,6 +270,7 @@ export function layOut({ trace }, size) {
     height: size.height - 2 * TAG_HEIGHT,
   };
   const { nodes, card, form } = fitCards(trace, area);
+  const route = cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size));
   return {
     nodes,
     card,
@@ -314,7 +278,9 @@ export function layOut({ trace }, size) {
     size,
     boxes: nodes.map((node) => boxAround(node, card.width / 2, card.height / 2)),
     outline: { rx: card.width / 2, ry: card.height / 2, isBox: true },
-    route: cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size)),
+    route,
+    /** @type {(from: Point, to: Point) => Point} */
+    bendOf: (from, to) => route(nodes.indexOf(from), nodes.indexOf(to)).bend,
     figuresMax: MESSAGE_GLYPHS_MAX,
   };
 }

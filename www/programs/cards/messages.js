@@ -1,11 +1,9 @@
-// Draws the messages between cards. Each is an arrow with a label that shows the message's kind and
-// main fields. If the label does not fit, an envelope takes its place. A cross marks a lost
-// message.
+// Draws the messages between cards. Each has a label that shows its kind and main fields, or is a dot
+// if the label does not fit. A cross marks a lost message.
 
-import { addPath, drawArrow } from '../../draw/arrow.js';
+import { addPath } from '../../draw/arrow.js';
 import { drawCross, addRoundedRect } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
-import { ORIGIN } from '../../draw/points.js';
 import {
   boxAround,
   boxCenter,
@@ -54,8 +52,6 @@ const ROUTE_SAMPLES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
  * it uses the whole route.
  */
 const UNCOVERED_SPAN_MIN = 0.1;
-/** With more messages in flight than this, arrows are drawn faintly. */
-const OPAQUE_ARROWS_MAX = 12;
 /** How long a loss stays marked after the message would have arrived, in real ms at speed 1x. */
 const LOSS_MS = 600;
 
@@ -107,6 +103,16 @@ const labelCache = memoizeWeak(() => ({ labels: [], spans: [] }));
  */
 const cachedLabel = (scene, layout, id) =>
   (labelCache(layout).labels[id] ??= createLabel(scene, layout, id));
+
+/**
+ * A message that is drawn as a dot has the colour of its label.
+ * @param {Scene} scene
+ * @param {number} id
+ */
+export const dotContent = ({ trace }, id) => ({
+  content: 'value',
+  value: messageContent(trace, id).hue,
+});
 
 /**
  * The box of a message's label, kept within the stage's width.
@@ -164,17 +170,6 @@ function isStopped(scene, layout, id) {
 }
 
 /**
- * Draws an envelope at the pen's origin, for a message whose label does not fit.
- * @param {Pen} pen
- * @param {string} hue
- * @param {boolean} [hasFlap]
- */
-export function drawEnvelope(pen, hue, hasFlap = true) {
-  addRoundedRect(pen, boxAround(ORIGIN, 10, 7.5), 2).paint(`message.${hue}`);
-  if (hasFlap) pen.move(-9, -6).line(0, 1.5).line(9, -6).paint(`message-route.${hue}`);
-}
-
-/**
  * @param {Pen} pen
  * @param {boolean} isYes
  */
@@ -215,50 +210,15 @@ export function drawMessage(pen, frame, { id, carriesFalseValue, isHighlighted }
 }
 
 /**
- * Draws envelopes for the messages that have no label. An envelope shows the message's yes-or-no
- * answer or its value, if there is one. If an envelope would overlap a label or another envelope,
- * only the message's arrow is drawn.
+ * Draws a dotted line for each message that was just lost, up to where the message has stopped.
  * @param {Pen} pen
  * @param {CardFrame} frame
  */
-export function drawDots(pen, frame) {
-  const occupiedBoxes = frame.messages.flatMap(({ box }) => box ?? []);
-  for (const { id, x, y, box } of frame.messages) {
-    const envelopeBox = boxAround({ x, y }, 10, 7.5);
-    if (box || isStopped(frame, frame.layout, id) || !placeLabel([envelopeBox], occupiedBoxes))
-      continue;
-    const { hue, answer, value } = cachedLabel(frame, frame.layout, id);
-    const isFree =
-      value &&
-      !boxesIncludingTags(frame.layout).some((card) => overlaps(boxAround({ x, y }, 6), card));
-    pen.group({ x, y, data: { message: id } }, () => {
-      drawEnvelope(pen, hue, answer === null && !isFree);
-      if (answer !== null) drawAnswer(pen, answer);
-      else if (isFree) pen.text(valueStyle(value, 2).letter, 0, 4, `value-text.${hue}`);
-    });
-  }
-}
-
-/**
- * Draws an arrow for each message in flight, and a dotted line for each lost message. An arrow ends
- * where its message will stop.
- * @param {Pen} pen
- * @param {CardFrame} frame
- */
-export function drawRoutes(pen, frame) {
-  const isCrowded = frame.messages.length > OPAQUE_ARROWS_MAX;
-  /** @param {{ id: number, route: Route }} message */
-  const travelledPath = ({ id, route }) =>
-    reachedFraction(frame, id) < 1
-      ? { from: route.from, to: route.at(reachedFraction(frame, id)) }
-      : route;
-  for (const loss of placeLossMarks(frame, frame.layout))
-    addPath(pen, travelledPath(loss)).paint('route-lost');
-  for (const { id, route, carriesFalseValue, touchesHighlight } of frame.messages) {
-    const { hue } = cachedLabel(frame, frame.layout, id);
-    const style = carriesFalseValue ? 'lie' : `message-route.${hue}`;
-    pen.group({ opacity: isCrowded && !touchesHighlight && !carriesFalseValue ? 0.3 : 1 }, () =>
-      drawArrow(pen, travelledPath({ id, route }), style),
+export function drawLostRoutes(pen, frame) {
+  for (const { id, route } of placeLossMarks(frame, frame.layout)) {
+    const reach = reachedFraction(frame, id);
+    addPath(pen, reach < 1 ? { from: route.from, to: route.at(reach) } : route).paint(
+      'link-closed',
     );
   }
 }
@@ -269,7 +229,7 @@ export function drawRoutes(pen, frame) {
  */
 export function drawLoss(pen) {
   pen.ellipse(0, 0, LOSS_MARK_RADIUS).paint('plate.t');
-  drawCross(pen, 3, 'sign-light');
+  drawCross(pen, 3, 'bar-edge');
 }
 
 /**

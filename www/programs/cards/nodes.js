@@ -15,27 +15,18 @@ import { boxAround, boxCenter, shortenToFit, FONT_SIZE_MIN } from '../../draw/te
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { commandText, commandsUpTo, isClient } from '../../trace/client-commands.js';
-import { truncate, dataText, compactDataText } from '../../trace/fields.js';
+import { truncate } from '../../trace/fields.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
-import { literalOf, valueName } from '../../trace/votes.js';
+import { literalOf } from '../../trace/votes.js';
 import { nodeLabel } from '../../ui/names.js';
 import { drawCheck } from '../../views/stage/dots/nodes.js';
 import { faultKind, highlightStyle, isCrashed } from '../../views/stage/scene.js';
-import {
-  buildCard,
-  columnWidth,
-  entryText,
-  cardFormat,
-  cardGrid,
-  epochHue,
-  asValueLetter,
-} from './content.js';
+import { buildCard, entryText, cardFormat, epochHue } from './content.js';
 import { TAG_HEIGHT, TALLY_HEIGHT } from './layout.js';
 import { commandStatus, isReplicatedLog } from './logs.js';
 import { drawTally } from './tallies.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
-/** @import { Data } from '../../trace/fields.js' */
 /** @import { Card, LogEntry } from './content.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
@@ -99,7 +90,7 @@ function drawCard(pen, frame, id) {
     );
   const highlight = highlightStyle(frame, 'node', id);
   if (highlight) outline(5).paint(highlight);
-  outline(0).paint(crashed ? 'card-crashed' : card.isLeader ? `card-leader.${card.hue}` : 'card');
+  outline(0).paint(crashed ? 'card-crashed' : card.isLeader ? `node-held.${card.hue}` : 'scroll');
   pen.group({ opacity: crashed ? 0.7 : 1 }, () => {
     drawName(pen, frame, id, card);
     if (isClient(frame.trace.header, id)) return drawCommand(pen, frame, id);
@@ -121,8 +112,8 @@ function drawCard(pen, frame, id) {
 }
 
 /**
- * Draws the lower part of a node's card: its lists and tables, the answers that the node has
- * collected, such as votes, and below them its log or its value.
+ * Draws the lower part of a node's card: the answers that the node has collected, such as votes,
+ * and below them its log or its value.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {Card} card
@@ -133,7 +124,6 @@ function drawLowerPart(pen, frame, card) {
   const { height } = frame.layout.card;
   const width = frame.layout.card.width - 2 * padding;
   const bottom = height - padding - (hasFooter ? foot : 6);
-  drawGrid(pen, frame, card, bottom - tallySlots * tally - 3);
   card.tallies.slice(0, tally && tallySlots).forEach((cardTally, i) => {
     const data = { tally: cardTally.name, count: cardTally.count };
     pen.group({ x: padding, y: bottom - (tallySlots - i) * tally, data }, () =>
@@ -148,48 +138,6 @@ function drawLowerPart(pen, frame, card) {
     if (!hasLog) drawValue(pen, card, size);
     else if (isInside) drawLog(pen, frame, card, size);
   });
-}
-
-/**
- * Draws a card's tables and lists below common column heads. The cells of a list are filled, which
- * sets it off from a table above it.
- * @param {Pen} pen
- * @param {CardFrame} frame
- * @param {Card} card
- * @param {number} bottom the baseline of the last row
- */
-function drawGrid(pen, { trace, layout }, { fields }, bottom) {
-  const { rows, line, width, padding } = layout.form;
-  if (rows.length === 0) return;
-  const { heads, isByNode, headWidth } = cardGrid(trace);
-  const pitch = (width - 2 * padding - headWidth) / heads.length;
-  const xOf = (/** @type {number} */ column) => padding + headWidth + (column + 0.5) * pitch;
-  const shortenForCell = (/** @type {string} */ text) =>
-    columnWidth([text]) <= pitch + 4
-      ? text
-      : text === 'unknown'
-        ? '?'
-        : truncate(text, Math.floor(pitch / 10));
-  let y = bottom - rows.length * line;
-  pen.rect(padding, y - 14, width - 2 * padding, 1.5).paint('ground');
-  pen.text(t(isByNode ? 'stage-card.about' : 'stage-card.index'), padding, y, 'note');
-  heads.forEach((head, j) => pen.text(shortenForCell(head), xOf(j), y, 'axis-text'));
-  for (const { name, i, head } of rows) {
-    y += line;
-    pen.text(head, padding, y, 'note');
-    /** @type {Data[] | undefined} */
-    const items = i === undefined ? fields.get(name) : fields.get(name)?.[i];
-    items?.forEach((item, j) => {
-      const value = asValueLetter(trace, item);
-      const text = value?.toUpperCase() ?? compactDataText(item ?? '');
-      const code = trace.header.values.indexOf(dataText(item));
-      const hue = value ?? valueName(trace.header, code) ?? 'u';
-      const isFilled = i === undefined && text;
-      const box = boxAround({ x: xOf(j), y: y - 4 }, pitch / 2 - 1, line / 2 - 1);
-      addRoundedRect(pen, box, 4).paint(isFilled ? `plate.${hue}` : 'ground');
-      pen.text(shortenForCell(text), xOf(j), y, isFilled ? 'cell-text' : `value-text.${hue}`);
-    });
-  }
 }
 
 /**
@@ -216,7 +164,7 @@ function drawCommand(pen, { run, now, layout: { form } }, id) {
  */
 export function drawTimer(pen, r, remaining) {
   const width = r / 4.5;
-  pen.ellipse(0, 0, r).paint('timer-track', { width });
+  pen.ellipse(0, 0, r).paint('lifeline', { width });
   pen.move(0, -r);
   const steps = Math.ceil(CIRCLE_SEGMENTS * remaining);
   for (let i = 1; i <= steps; i++) {
@@ -245,7 +193,7 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
     );
   pen.group(discCenter(form), () => {
     if (timer) drawTimer(pen, form.disc, timer.left);
-    else pen.ellipse(0, 0, form.disc).paint('timer-track', { width: 1.5 });
+    else pen.ellipse(0, 0, form.disc).paint('lifeline');
     drawCenteredText(
       pen,
       isShort ? name : String(id),
@@ -292,8 +240,8 @@ function drawCardRole(pen, form, { role, isLeader, hasSpecialRole, hue }) {
   if (isLeader) {
     drawRole(pen, form, role, `plate.${hue}`);
     pen.group({ x: discCenter(form).x, y: form.padding - 3 }, drawCrown);
-  } else if (hasSpecialRole) drawRole(pen, form, role, `plate-outline.${hue}`, `value-text.${hue}`);
-  else drawRole(pen, form, role, 'ground', 'card-role');
+  } else if (hasSpecialRole) drawRole(pen, form, role, `message.${hue}`, `value-text.${hue}`);
+  else drawRole(pen, form, role, 'ground', 'axis-text');
 }
 
 /**
@@ -304,11 +252,11 @@ function drawCardRole(pen, form, { role, isLeader, hasSpecialRole, hue }) {
  */
 function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
   const first = Number(cardFormat(trace).hasRole);
-  const inGrid = form.rows.length > 0 ? cardGrid(trace).rows : [];
-  const others = lines.filter(({ name }) => !inGrid.some((row) => row.name === name));
-  others.slice(0, form.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
+  // The third line has the full width, unless a timer's name may stand below the disc.
+  const indented = Math.min(form.linesBesideDisc, trace.header.program?.wake ? 3 : 2);
+  lines.slice(0, form.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
     if (text === '') return;
-    const left = i + first < form.linesBesideDisc ? textIndent(form) : form.padding;
+    const left = i + first < indented ? textIndent(form) : form.padding;
     const right = form.width - form.padding;
     const y = form.padding + (i + first) * form.line + 15;
     if (isEpoch && text.length <= 4) {
@@ -350,7 +298,7 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
 export function drawEntry(pen, box, entry, isCommitted) {
   const hue = epochHue(entry.epoch);
   const size = Math.max(FONT_SIZE_MIN, box.height / 2 + 1);
-  addRoundedRect(pen, box, 4).paint(`${isCommitted ? 'plate' : 'plate-outline'}.${hue}`);
+  addRoundedRect(pen, box, 4).paint(`${isCommitted ? 'plate' : 'message'}.${hue}`);
   const text = shortenToFit(entryText(entry), box.width + 2, size, 700);
   const style = isCommitted ? 'cell-text' : `value-text.${hue}`;
   if (text) drawCenteredText(pen, text, boxCenter(box), style, size);
@@ -377,7 +325,7 @@ function drawLog(pen, { trace }, { log, committed }, { width, height }) {
     const box = { x: left + cell * pitch, y: 0, width: pitch - 3, height };
     const at = skippedCount + cell;
     if (skippedCount > 0 && cell === 0)
-      pen.text(`+${at + 1}`, boxCenter(box).x, baseline, 'card-role');
+      pen.text(`+${at + 1}`, boxCenter(box).x, baseline, 'axis-text');
     else if (at >= log.length) addRoundedRect(pen, box, 4).paint('ground');
     else {
       const data = { entry: at + 1, committed: String(at < committed) };
@@ -396,7 +344,7 @@ function drawValue(pen, { value, hasDecided }, { width, height }) {
   if (value === null) return;
   const { letter } = valueStyle(value, 9);
   const text = t(hasDecided ? 'stage-card.decided' : 'stage-card.holds', { value: letter });
-  addRoundedRect(pen, box, 6).paint(`${hasDecided ? 'plate' : 'plate-outline'}.${value}`);
+  addRoundedRect(pen, box, 6).paint(`${hasDecided ? 'plate' : 'message'}.${value}`);
   const size = Math.max(FONT_SIZE_MIN, height / 2 + 1);
   const spareWidth = width - estimateTextWidth(text, size, 700);
   if (!literalOf(value) && spareWidth > 2 * height)

@@ -1,13 +1,12 @@
 // The renderer for programs with few nodes. It draws each node as a card that shows its state, and
 // each message as a label that shows its kind.
 
-import { addPath } from '../../draw/arrow.js';
 import { addRoundedRect } from '../../draw/glyphs.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
 import { KIND_LENGTH_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { truncate, programMessageKind } from '../../trace/fields.js';
+import { truncate } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import {
   BELOW_LINKS,
@@ -20,16 +19,16 @@ import {
   partitionNumerals,
 } from '../../views/stage/layers.js';
 import { legendEntry, maskSymbol } from '../../views/stage/legend.js';
+import { drawLinks } from '../../views/stage/links.js';
 import { messageLocator } from '../../views/stage/messages.js';
 import { faultKind, isCrashed } from '../../views/stage/scene.js';
 import { buildCard, entryText, cardFormat } from './content.js';
 import { layOut } from './layout.js';
 import {
-  drawRoutes,
-  drawDots,
-  drawEnvelope,
+  dotContent,
   drawLoss,
   drawLosses,
+  drawLostRoutes,
   drawMessage,
   placeLossMarks,
   messageBox,
@@ -58,12 +57,14 @@ export const cardsRenderer = {
       ...placeLossMarks(scene, layout).map(({ box }) => box),
     ],
     routeFraction,
+    contentOf: dotContent,
   }),
   layers: [
     ...BELOW_LINKS,
-    links(drawLinks),
+    { draw: drawLostRoutes },
+    links((pen, frame) => drawLinks(pen, { ...frame, isDetailed: true }, () => 'link')),
     followedHalo,
-    messageDots(drawDots),
+    messageDots(),
     // A card says by itself that its node has crashed.
     { draw: drawCards, legend, obstacles: ({ layout }) => layout.boxes },
     offlineStrokes,
@@ -73,19 +74,6 @@ export const cardsRenderer = {
     messageLabels,
   ],
 };
-
-/**
- * @param {Pen} pen
- * @param {CardFrame} frame
- */
-function drawLinks(pen, frame) {
-  const { route } = frame.layout;
-  const { edges, complete } = frame.trace.header;
-  for (const edge of complete ? [] : edges)
-    if (!frame.index.faults.isCut(frame.now, ...edge)) addPath(pen, route(...edge)).paint('link');
-  drawRoutes(pen, frame);
-  for (const message of frame.withheld) addPath(pen, message.route).paint('silence');
-}
 
 const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
   /** @type {const} */ (['lost', 'missed', 'rejected']).some((name) =>
@@ -97,12 +85,6 @@ const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
 function legend(frame) {
   const { trace } = frame;
   const { hasLog, epochName, longTimer } = cardFormat(trace);
-  const unlabelledKinds = frame.messages
-    .filter(({ box }) => !box)
-    .map(({ id }) => programMessageKind(trace, id));
-  const kinds = [...new Set(unlabelledKinds)]
-    .filter(Boolean)
-    .map((kind) => truncate(kind, KIND_LENGTH_MAX));
   const faults = frame.layout.nodes.map((_, id) => faultKind(frame, id));
   /**
    * @param {string} id
@@ -118,10 +100,9 @@ function legend(frame) {
       }),
     faults.includes('byzantine') && symbol('stage-byzantine', maskSymbol),
     hasLog && symbol('stage-log.committed', square('plate.a')),
-    hasLog && symbol('stage-log.uncommitted', square('plate-outline.a')),
+    hasLog && symbol('stage-log.uncommitted', square('message.a')),
     trace.signatures.length > 0 &&
-      symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),
-    kinds.length > 0 && legendEntry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
+      symbol('stage-signatures', (pen) => pen.text('0·2', 0, 4, 'value-text.u'), { width: 20 }),
     trace.header.program?.wake &&
       legendEntry(
         longTimer

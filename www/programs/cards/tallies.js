@@ -91,7 +91,7 @@ function drawChip(pen, node, answer, width, entry) {
     answer === undefined
       ? ['tally-missing', 'axis-text']
       : entry?.isCommitted === false
-        ? [`plate-outline.${hue}`, `value-text.${hue}`]
+        ? [`message.${hue}`, `value-text.${hue}`]
         : [hue ? `plate.${hue}` : 'tally-chip', 'cell-text'];
   addRoundedRect(pen, { x: 0, y: 0, width, height: 16 }).paint(plate);
   pen.text(text, width / 2, 12, ink);
