@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { readEvent } from '../../www/ui/events.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { decode } from '../../www/trace/decode.js';
+import { versionLetter } from '../../www/algorithms/gossip/names.js';
 import { DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/model.js';
 import { reportTree, run as compute } from './support/core.js';
 import { eventAt } from '../../www/views/story/headline.js';
@@ -112,30 +113,23 @@ const idOf = ({ client, counter }) => `${client}_${counter}`;
  */
 function compareTable(known, tick, core, items) {
   const model = tableModel(known, tick, DEFAULT_TABLE);
-  model.columnHeads.forEach(({ payment, made }, column) => {
-    if (!made) return;
+  const made = model.payments.slice(0, model.missing.length);
+  made.forEach((payment, column) => {
     const inputs = core.get(idOf(payment)) ?? new Array(items.nodeCount).fill(null);
     model.rows.forEach(({ node, cells }) => {
       const expected = ['a', 'b'].includes(inputs[node] ?? '') ? inputs[node] : null;
       assert.equal(
-        cells[column].letter,
+        versionLetter(cells[column].value),
         expected,
         `peer ${node}, item ${payment.counter} at ${tick}`,
       );
     });
-    const record = payment.record === 1 ? 'b' : 'a';
-    const falses = inputs
-      .filter((one) => one === 'a' || one === 'b')
-      .filter((one) => one !== record).length;
-    assert.equal(
-      model.columnHeads[column].wrongCount,
-      falses,
-      `column of ${payment.counter} at ${tick}`,
-    );
+    const missing = inputs.filter((one) => one !== 'a' && one !== 'b').length;
+    assert.equal(model.missing[column], missing / items.nodeCount, `column ${column} at ${tick}`);
   });
   for (const name of core.keys()) {
     assert.ok(
-      model.columnHeads.some(({ payment, made }) => made && idOf(payment) === name),
+      made.some((payment) => idOf(payment) === name),
       name,
     );
   }

@@ -63,7 +63,7 @@ const ANSWERS = {
   'the end of a vote': ({ data }) => 'ending' in data,
   'a stale block': ({ style }) => style.includes('stale'),
   'the rule for forks': ({ text = '' }) => /longest/.test(text),
-  'the choice of a miner': ({ data }) => 'builds' in data || 'tip' in data,
+  'the choice of a miner': ({ data }) => 'builds' in data,
   'the fate of a payment': ({ text = '' }) => /Waiting|Shipped|Closed|No sale/i.test(text),
 };
 

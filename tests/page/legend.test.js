@@ -4,6 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { chainOf } from '../../www/algorithms/lottery/chain.js';
 import { drawFrame, buildFrame, layOut } from '../../www/views/stage/frame.js';
 import { drawLegend, MARGIN, stageLegend, withLegend } from '../../www/views/stage/legend.js';
 import { marksOf } from './claims/observe.js';
@@ -48,8 +49,12 @@ for (const [name, { randomScenario }] of Object.entries({ generals, lottery })) 
       const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
       const { errors, parsed } = parse(scenario);
       if (errors.length > 0 || !parsed || parsed.n > NODES_MAX) continue;
-      // A lottery without blocks may have nothing to explain.
-      if (name === 'lottery' && load(scenario).trace.blocks.length === 0) continue;
+      // A lottery in which nobody wins a block may have nothing to explain.
+      if (
+        name === 'lottery' &&
+        chainOf(load(scenario)).blocks.every(({ isHeadStart }) => isHeadStart)
+      )
+        continue;
       assert.deepEqual(needlessEntries(scenario), [], scenario);
     }
   });

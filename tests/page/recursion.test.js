@@ -94,9 +94,9 @@ test('saved figures have the new marks, but not without answers', async () => {
     [SEVEN, 'tree', /smaller-run|run-name|smaller run/],
     [four, 'stage', /different orders|lie-strong/],
     [four, 'diagram', /different|votes-|lie-strong/],
-    [`${selfish}&blocks=8`, 'tree', /power|strip/],
-    [`${selfish}&blocks=40`, 'tree', /whole chain|Stale blocks:|wasted/],
-    ['lottery&n=1&client=honest&blocks=40', 'tree', /whole chain/],
+    [`${selfish}&blocks=8`, 'tree', /power/],
+    [`${selfish}&blocks=40`, 'tree', /in the chain/],
+    ['lottery&n=1&client=honest&blocks=40', 'tree', /in the chain/],
   ])) {
     const page = await pageAt(keys, '0-6');
     for (const hasAnswers of [true, false]) {

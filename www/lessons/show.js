@@ -33,7 +33,6 @@ const STEP_PARTS = [
   'diagram',
   'chart',
   'votes',
-  'summary',
 ];
 
 /**

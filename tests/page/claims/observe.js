@@ -85,7 +85,8 @@ import { markupOf } from '../support/template.js';
  * @property {Passage[]} story all its entries
  * @property {Passage[]} passages all that are new at this moment
  * @property {Record<string, Mark[]>} pictures `stage` and `spacetime`, and perhaps `diagram` and `tree`
- * @property {Record<string, string[][]>} tables the cells of the table of payments, in each of its forms
+ * @property {string[][]} paymentTable the cells of the table of payments
+ * @property {string[][]} arrivals the payments of nodes 0 and 1, as they are listed below that table
  * @property {Mark[]} figure the exported space-time diagram; empty before the end of the run
  * @property {Toggle[]} toggles in the Details of the nodes
  * @property {{ verdict?: string, label?: string }} summary the one verdict of a side of a comparison
@@ -106,7 +107,8 @@ const STAGE_SIZES = [
 const PANEL = { width: 700, height: 720 };
 const NO_PICTURES = {
   pictures: {},
-  tables: {},
+  paymentTable: [],
+  arrivals: [],
   figure: [],
   toggles: [],
   summary: {},
@@ -288,27 +290,20 @@ function diagramsIn(store, run) {
 }
 
 /**
- * The table of payments in each of its forms: the text above the table, and the texts of its cells.
+ * The view of the payments: the cells of its table, two nodes' orders of arrival, and its other texts.
  * @param {Store} store
  * @param {Run} run
  */
-function paymentTablesIn(store, run) {
-  if (run.trace.header.family !== 'payments' || !run.ui.views?.diagram?.(run)) return [];
-  const stages = /** @type {const} */ ({ received: 'before', confirmed: 'after' });
-  return Object.entries(stages).map(([form, stage]) => {
-    const state = {
-      ...store.state(),
-      table: { ...DEFAULT_TABLE, stage },
-      names: [],
-      change() {},
-      hasConfirmations: true,
-    };
-    const markup = markupOf(paymentTable(state, run));
-    const [table] = markup.match(/<table class="cells">.*?<\/table>/s) ?? [''];
-    const rows = table.match(/<tr\b.*?<\/tr>/gs) ?? [];
-    const cells = rows.map((row) => textIn(row).split(/ ?\| ?/));
-    return { form, cells, text: textIn(markup.replace(table, '').replaceAll('</button>', ' ')) };
-  });
+function paymentsIn(store, run) {
+  const hasTable = run.trace.header.family === 'payments' && run.ui.views?.diagram?.(run);
+  const state = { ...store.state(), table: DEFAULT_TABLE, names: [], change() {} };
+  const markup = hasTable ? markupOf(paymentTable(state, run)) : '';
+  const tables = /<table\b.*?<\/table>/gs;
+  const [cells = [], orders = []] = (markup.match(tables) ?? []).map((table) =>
+    (table.match(/<tr\b.*?<\/tr>/gs) ?? []).map((row) => textIn(row).split(/ ?\| ?/)),
+  );
+  const arrivals = orders.map((row) => row.slice(1));
+  return { cells, arrivals, text: textIn(markup.replace(tables, '')) };
 }
 
 /**
@@ -454,8 +449,7 @@ export function open(scenario) {
       passage('details', textIn(inspect(store, { kind, id })), { [kind]: id });
     const node = selection?.kind === 'node' ? selection.id : 1;
     const { text = '', tree } = reportsOf(scene, node);
-    const forms = paymentTablesIn(store, run);
-    const tables = Object.fromEntries(forms.map(({ form, cells }) => [form, cells]));
+    const payments = paymentsIn(store, run);
     const comparison = { scenario, parsed: state.preview?.parsed ?? undefined, runs: [run, run] };
     const side = comparisonCaption({ ...state, comparison }, 1);
     const passages = [
@@ -470,7 +464,7 @@ export function open(scenario) {
       ...nodes.map((id) => passage('description', describeNode(scene, id), { node: id })),
       ...messages.map((id) => details('message', id)),
       ...messages.map((id) => passage('applied', appliedFaultsIn(store, id), { message: id })),
-      ...forms.map(({ form, text }) => passage(form, text)),
+      passage('payments', payments.text),
       ...stageLegend(frame).map((entry) =>
         passage('legend', entry.text, { mark: entry.draw && marksOf(entry.draw)[0] }),
       ),
@@ -499,7 +493,8 @@ export function open(scenario) {
       story,
       passages,
       pictures,
-      tables,
+      paymentTable: payments.cells,
+      arrivals: payments.arrivals,
       figure: hasFigure ? marksOf(spacetimeFigure(scene).draw) : [],
       toggles,
       summary: side,

@@ -36,10 +36,11 @@ test('a step that asks for harmful lies does not open with a verdict on the algo
   }
 });
 
-test('the question on the Sybil attack is not about the miners whose hash power the stage shows', () => {
-  const { task, scenario } = lessonOf('lottery').steps[2];
-  assert.match(scenario, /faulty=2,3,4&/);
-  assert.match(toString(task.text), /six miners/);
+test('the question on the Sybil attack is about the miners on the stage, and hides their sum', () => {
+  const { text, task, scenario } = lessonOf('lottery').steps[2];
+  assert.match(scenario, /n=5&.*faulty=2,3,4&/);
+  assert.match(toString(task.text), /three of the five miners/);
+  assert.doesNotMatch(toString([text, task.text].flat()), /30/);
 });
 
 test('the lesson on the lottery introduces the reward, the difficulty and pools', () => {

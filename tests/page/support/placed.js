@@ -19,7 +19,7 @@ import { boxAround, boxCenter, overlaps } from '../../../www/draw/text-layout.js
 /** Estimated widths are a little too wide, and lines may stand close. */
 const [WIDE, HIGH] = [0.95, 0.8];
 /** Texts of these styles are parts of a figure. */
-const INSIDE = ['flag-text', 'disc-letter', 'bar-text', 'disc-count', 'pack-more', 'inbox-text'];
+const INSIDE = ['flag-text', 'disc-letter', 'bar-text', 'disc-count', 'inbox-text'];
 /**
  * Every other text is a `text`.
  * @type {Record<string, Kind>}

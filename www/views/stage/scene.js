@@ -160,7 +160,6 @@ export function buildScene(run, state) {
     hasExpressions: !rules.hidesExpressions,
     /** Only the stage itself allows any, so figures and side-by-side runs have no controls. */
     gestures: /** @type {GestureKind[]} */ ([]),
-    isSummary: rules.parts.includes('summary') && !rules.isFrozen,
     hasIds: rules.parts.includes('ids'),
   };
 }
