@@ -1,16 +1,17 @@
-// The assumptions that the Story lists at its end. For the built-in algorithms, the oracles in claims/
+// The assumptions that the page lists for a run. For the built-in algorithms, the oracles in claims/
 // also check them in random scenarios.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { endingOf, load, sentenceAt } from './support/store.js';
+import { endingOf, load, sentenceAt, violationHelpOf } from './support/store.js';
 
 test('a program with more faulty nodes than f says so', () => {
   const text = 'v=2&alg=floodset&n=4&inputs=b,b,b,a&schedule=crash-3-to-0-msg-1-reaching-2';
   assert.match(
-    endingOf(load(text)),
+    violationHelpOf(load(text)),
     /At most f = 0 nodes may be faulty, but this run had 1 by the time it failed\./,
   );
+  assert.doesNotMatch(endingOf(load(text)), /assumption/);
 });
 
 test('generals that succeed beyond the bound end with a headline that says so', () => {
@@ -45,7 +46,7 @@ for (const [keys, ...ownInterventions] of [
     function outcome(text) {
       const run = load(text);
       const last = Math.max(...run.report.violations.map(({ ms }) => ms));
-      return { last, listed: endingOf(run).match(/This run breaks.*?(?= The run ends|$)/)?.[0] };
+      return { last, listed: violationHelpOf(run).match(/This run breaks.*/)?.[0] };
     }
     const before = outcome(`v=2&alg=${keys}`);
     const at = `at-${Math.round(1000 * before.last) + 1}us`;

@@ -15,7 +15,7 @@ import { built } from '../../browser/support/site.js';
 import { pageWithPrograms } from '../support/commands.js';
 import { parse, sample } from '../support/core.js';
 import { sampleOf } from '../support/level.js';
-import { endingOf, load, sentenceAt } from '../support/store.js';
+import { endingOf, load, sentenceAt, violationHelpOf } from '../support/store.js';
 import { markupOf } from '../support/template.js';
 import { slowTest } from '../support/slow-test.js';
 import { canDefeat, placements, tolerates } from './all-lies.js';
@@ -101,15 +101,16 @@ slowTest('the headline and the Story deny a guarantee exactly where some lies su
       const hasFailed = run.report.violations.length > 0;
       const isWarned = /needs more/.test(sentenceAt(run, run.trace.header.ticks));
       const denies = hasFailed || isWarned;
-      assert.equal(/This run breaks/.test(endingOf(run)), denies, text);
+      assert.equal(/This run breaks/.test(violationHelpOf(run) || endingOf(run)), denies, text);
       if (needsAnswer(cell)) assert.equal(denies, !cell.isSafe, text);
       else assert.ok(!denies || !cell.isSafe, text);
     }
 });
 
-test('the Story asks for the fewest generals that are safe, and the offered army is safe', () => {
+test('the page asks for the fewest generals that are safe, and the offered army is safe', () => {
   for (const { text, rule, m, t } of CELLS.filter(needsAnswer)) {
-    const needed = endingOf(load(`${text}&t=${t}`)).match(/at least (\d+) generals/)?.[1];
+    const run = load(`${text}&t=${t}`);
+    const needed = (violationHelpOf(run) || endingOf(run)).match(/at least (\d+) generals/)?.[1];
     const isSafe = (/** @type {number} */ n) => tolerates({ rule, n, m: Math.max(m, t) }, t);
     if (needed) assert.deepEqual([isSafe(+needed - 1), isSafe(+needed)], [false, true], text);
     const { parsed } = parse(`${text}&t=${t}`);

@@ -9,7 +9,7 @@ import { createChecker } from '../claims/check.js';
 import * as lottery from '../claims/oracles/lottery/index.js';
 import * as shared from '../claims/oracles/shared/index.js';
 import { parse } from '../support/core.js';
-import { endingOf, load, momentOf, sentenceAt, storyTexts } from '../support/store.js';
+import { load, momentOf, sentenceAt, storyTexts, violationHelpOf } from '../support/store.js';
 
 const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&confirmations=2';
 
@@ -75,7 +75,8 @@ for (const [name, [keys, pattern]] of Object.entries(CASES)) {
     const checker = createChecker();
     checker.check(scenario, [...lottery.oracles, ...shared.oracles]);
     assert.equal(checker.takeFailures().join('\n'), '');
-    assert.match(storyTexts(load(scenario)).join(' '), pattern);
+    const run = load(scenario);
+    assert.match([...storyTexts(run), violationHelpOf(run)].join(' '), pattern);
   });
 }
 
@@ -122,7 +123,7 @@ test('a split among chosen winners is named, and so is the wait for the next blo
   const wins = [0, 1, 2, 3, 3].map((miner, i) => `win-${miner}-at-${i + 1}s`);
   const schedule = ['isolate-0-1-at-0ms', ...wins, 'heal-at-6s'];
   const run = load(`v=2&alg=lottery&n=4&draw=manual&confirmations=2&schedule=${schedule}`);
-  assert.match(endingOf(run), /must be chosen at random.* must stay connected/);
+  assert.match(violationHelpOf(run), /must be chosen at random.* must stay connected/);
   assert.ok(storyTexts(run).some((text) => text.includes('only with the next block')));
 });
 

@@ -18,6 +18,7 @@ import { indexTrace } from './trace-index.js';
 /** @import { Run } from '../../../www/trace/run.js' */
 /** @import { Store } from '../../../www/store/store.js' */
 /** @import { State } from '../../../www/store/state.js' */
+import { badges } from '../../../www/views/verdicts.js';
 
 /** @type {Record<string, Run['ui']>} */
 const LOADED = Object.fromEntries(
@@ -109,6 +110,13 @@ export const storyTexts = (known) => known.ui.story(known).map(textOf);
  * @param {Run} known
  */
 export const endingOf = (known) => storyTexts(known).at(-1) ?? '';
+
+/**
+ * What the badge of the first violated property says at the end of a run.
+ * @param {Run} known
+ */
+export const violationHelpOf = (known) =>
+  badges(known, known.trace.header.ticks).find(({ verdict }) => verdict === 'violated')?.help ?? '';
 
 /**
  * The sentence above the stage at a tick.

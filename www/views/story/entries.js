@@ -175,8 +175,7 @@ export function violationTexts({ trace: { header } }, violation) {
 }
 
 /**
- * The final entry of a story: how the run ended, with its violations, errors, broken assumptions
- * and limit.
+ * The final entry of a story: how the run ended, with its violations, errors and limit.
  * @param {Run} run
  * @param {Omit<Narrative, 'startText' | 'entries'>} ending
  * @param {Entry[]} violations
@@ -201,7 +200,6 @@ function lastEntry(run, { endText, notes, isEndTextMain }, violations) {
   const text = joinSentences(
     endText,
     finalViolation?.text,
-    report.violations.length > 0 && assumptionsText(run),
     report.limit && !isLimitReported && limitText(report.limit),
     report.output?.timeouts &&
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
@@ -214,24 +212,6 @@ function lastEntry(run, { endText, notes, isEndTextMain }, violations) {
     failure: finalViolation?.failure,
     earlierFailure,
   };
-}
-
-/**
- * Describes which of the algorithm's assumptions the run broke, without claiming that this caused a
- * violation. If the run has violations, anything after the last one is ignored.
- * @param {Run} run
- */
-export function assumptionsText({ trace: { header }, report }) {
-  const hasFailed = report.violations.length > 0;
-  const brokenAssumptions = header.broken_assumptions;
-  return joinSentences(
-    brokenAssumptions.length > 0 && t('story-assumption', { count: brokenAssumptions.length }),
-    ...brokenAssumptions.map((assumption) =>
-      tFor(header, `story-assumption.${assumption.name}`, { ...assumption, hasFailed }),
-    ),
-    brokenAssumptions.some((assumption) => 'has_crash' in assumption && assumption.has_crash) &&
-      t('story-assumption.crash'),
-  );
 }
 
 /**

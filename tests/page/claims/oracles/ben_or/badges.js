@@ -4,7 +4,7 @@
 import { decisionAt } from '../neighbours/vote.js';
 import { areIds, fact, sentence } from '../oracle.js';
 import { assumptionOracles, untilViolation } from '../shared/story.js';
-import { correctSoFar, fitsVerdict, propertiesIn } from '../shared/verdicts.js';
+import { assumptionsTextIn, correctSoFar, fitsVerdict, propertiesIn } from '../shared/verdicts.js';
 
 /** @import { RunRecord } from '../../record.js' */
 /** @import { Context } from '../oracle.js' */
@@ -137,8 +137,9 @@ const assumptions = [
     'The thresholds must be derived from n and f instead of being fixed numbers.': (run) =>
       run.settings.variant === 'course',
   }),
-  fact('a violation lists the bounds that the run exceeds', ({ story }, run, expect) => {
-    const { text } = story[story.length - 1];
+  fact('a violation lists the bounds that the run exceeds', (moment, run, expect) => {
+    if (moment.tick < run.end) return;
+    const text = assumptionsTextIn(moment);
     const isViolated = run.report.violations.length > 0;
     expect(/nodes are required/.test(text), isViolated && run.nodes.length < nodesNeeded(run));
     expect(
@@ -146,8 +147,8 @@ const assumptions = [
       isViolated && untilViolation(run).faulty.length > Number(run.settings.f),
     );
   }),
-  fact('within its assumptions, Ben-Or fails only for lack of rounds', ({ story }, run, expect) => {
-    if (story[story.length - 1].text.includes('assumption')) return;
+  fact('within its assumptions, Ben-Or fails only for lack of rounds', (moment, run, expect) => {
+    if (moment.tick < run.end || assumptionsTextIn(moment).includes('assumption')) return;
     for (const { property } of run.report.violations)
       expect(property === 'termination' && isOutOfRounds(run), true, property);
   }),

@@ -1,6 +1,7 @@
 // The Story, the headline, the badges and the sentences about events of OM(m).
 
 import { areCounts, areNodes, fact, isTime, labels, sentence } from '../oracle.js';
+import { assumptionsTextIn } from '../shared/verdicts.js';
 import { happened, isSent, ofNode, ofPair, valueSent } from '../shared/events.js';
 import { assumptionOracles, isLieReported, untilViolation } from '../shared/story.js';
 import { wordOf } from './chains.js';
@@ -459,8 +460,9 @@ const assumptions = [
   ),
   fact(
     'the ending says if there are too many traitors or too few generals',
-    ({ story }, run, expect) => {
-      const { text } = story[story.length - 1];
+    (moment, run, expect) => {
+      const text = assumptionsTextIn(moment);
+      if (moment.tick < run.end) return;
       if (run.report.violations.length === 0 && !hasTwoLoyal(run)) return;
       const isBeyond = hasTooFewGenerals(run) || traitorsOf(run) > depthOf(run);
       expect(
@@ -473,9 +475,9 @@ const assumptions = [
   ),
   fact(
     'by Theorem 1, a run with a violation does not meet some assumption',
-    ({ story }, run, expect) => {
-      if (run.report.violations.length > 0)
-        expect(/assumption/.test(story[story.length - 1].text), true);
+    (moment, run, expect) => {
+      if (moment.tick === run.end && run.report.violations.length > 0)
+        expect(/assumption/.test(assumptionsTextIn(moment)), true);
     },
   ),
 ];

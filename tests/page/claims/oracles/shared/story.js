@@ -101,7 +101,7 @@ export function untilViolation(run) {
 const modelOf = ({ algorithm, settings }) => (settings.draw === 'manual' ? 'manual' : algorithm);
 
 /**
- * A run with a violation states these assumptions if and only if it had broken them by then.
+ * The badge of a violation states these assumptions if and only if the run had broken them by then.
  * @param {string[]} algorithms that have a theorem
  * @param {Assumptions} assumptions
  */
@@ -109,14 +109,11 @@ export const assumptionOracles = (algorithms, assumptions) => [
   ...Object.entries(assumptions).map(([text, isUnmet]) =>
     sentence(text, ({ run }) => algorithms.includes(modelOf(run)) && isUnmet(untilViolation(run))),
   ),
-  fact(`a violation lists the unmet assumptions of ${algorithms}`, ({ story }, run, expect) => {
-    if (!algorithms.includes(modelOf(run)) || run.report.violations.length === 0) return;
-    for (const [text, isUnmet] of Object.entries(assumptions))
-      expect(
-        story[story.length - 1].text.includes(text),
-        Boolean(isUnmet(untilViolation(run))),
-        text,
-      );
+  fact(`a violation lists the unmet assumptions of ${algorithms}`, ({ passages }, run, expect) => {
+    if (!algorithms.includes(modelOf(run))) return;
+    for (const badge of passages.filter(({ verdict }) => verdict === 'violated'))
+      for (const [text, isUnmet] of Object.entries(assumptions))
+        expect(badge.text.includes(text), Boolean(isUnmet(untilViolation(run))), text);
   }),
 ];
 

@@ -66,6 +66,14 @@ export const propertiesIn = ({ passages }) =>
     .map((label) => propertyOf(label, 0) ?? propertyOf(label, 1));
 
 /**
+ * The text that lists the unmet assumptions at the end of a run: that of a violated property's badge,
+ * or else the last entry of the Story.
+ * @param {Moment} moment
+ */
+export const assumptionsTextIn = ({ passages, story }) =>
+  (passages.find(({ verdict }) => verdict === 'violated') ?? story[story.length - 1]).text;
+
+/**
  * The nodes that would be correct if the run ended at a tick.
  * @type {(run: RunRecord, tick: number) => number[]}
  */
