@@ -35,6 +35,5 @@ name-run =
        *[other] , { $faulty } fehlerhaft
     }
 name-message = { CAPITALIZE($from) } an { INFLECT($to, "den") }
-name-list = { $first } und { $last }
 name-seconds = { $seconds } s
 name-milliseconds = { $ms } ms

@@ -27,6 +27,5 @@ name-run =
        *[other] , { $faulty } faulty
     }
 name-message = { CAPITALIZE($from) } to { $to }
-name-list = { $first } and { $last }
 name-seconds = { $seconds } s
 name-milliseconds = { $ms } ms
