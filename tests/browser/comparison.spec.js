@@ -75,7 +75,7 @@ test('a click in the second run selects a node, and its action changes only that
 });
 
 for (const algorithm of ['om', 'neighbours', 'lottery', 'gossip', 'ben-or', 'raft']) {
-  test(`${algorithm}: a change at the end, and its comparison, replay to their ends`, async ({
+  test(`${algorithm}: a change at the end, and its comparison, show their ends`, async ({
     page,
   }) => {
     await page.goto(`./#v=2&alg=${algorithm}&n=6&at=999s`);

@@ -4,7 +4,7 @@
 import { sampleOf } from '../page/support/level.js';
 import { followLink } from './support/kept-page.js';
 import { expect, test } from './support/test.js';
-import { addressHas, openAlgorithm, openExample } from './support/header.js';
+import { addressHas, openAlgorithm, openExample, openSettings } from './support/header.js';
 
 /** @import { Locator, Page } from '@playwright/test' */
 
@@ -59,7 +59,7 @@ for (const algorithm of sampleOf(BUILT_IN, { quick: 2, all: 2 })) {
     // Neighbours also have controls for the tie, noise, whom to ask and how liars lie, and generals
     // for signatures and values. The lottery has them for the winners and the head start.
     const most = { neighbours: 10, om: 8, lottery: 8 }[algorithm] ?? 6;
-    if (['neighbours', 'om'].includes(algorithm)) await page.locator('.more-controls').click();
+    await page.locator('.more-controls').click();
     const fields = page.locator('[data-control]:not([hidden]) :is(input, select)');
     for (const end of /** @type {const} */ (['last', 'first'])) {
       // A control can bring another one, so they are counted again after each.
@@ -187,15 +187,23 @@ test('100 miners can be typed, and a number out of range gets a notice', async (
   );
 });
 
-test('All settings shows a key only if it differs from its label', async ({ page }) => {
-  await open(page, SEVEN);
-  await page.locator('[data-action=settings]').click();
-  await expect(page.locator('[for=field-n] code')).toHaveText('n');
-  for (const label of await page.locator('.setting label').allInnerTexts())
-    expect(label.replaceAll('_', ' ')).not.toMatch(/^(.+) \1$/i);
+test('All settings repeats no key in a label, and counts the faulty nodes', async ({ page }) => {
+  for (const run of [
+    'om&n=7&faulty=2,3',
+    'neighbours&n=9&faulty=2,3',
+    'lottery&n=4&t=2&strategy=private',
+  ]) {
+    await followLink(page, `v=2&alg=${run}`);
+    await openSettings(page);
+    await expect(page.locator('[for=field-n] code')).toHaveText('n');
+    for (const label of await page.locator('.setting label').allInnerTexts())
+      expect(label).not.toMatch(/\b(\w+)\)? \1$/i);
+    await expect(page.locator('#field-t')).toHaveAttribute('placeholder', '2');
+    await page.keyboard.press('Escape');
+  }
 });
 
-test('a control is behind More controls unless the link sets it, whatever its value', async ({
+test('an advanced control is folded while it has its usual value, unless it is in use', async ({
   page,
 }) => {
   await page.goto('./#v=2&alg=neighbours&n=6&sample=1&at=99s');
@@ -210,7 +218,17 @@ test('a control is behind More controls unless the link sets it, whatever its va
   await values.press('ArrowUp');
   await expect(page).toHaveURL(/values=3/);
   await more.click();
-  await expect(values).toBeHidden();
+  await expect(values).toBeVisible();
+  await expect(asked).toBeHidden();
+});
+
+test('only screen readers are told of a control that follows another', async ({ page }) => {
+  await open(page, 'v=2&alg=om&n=4&t=2');
+  await step(page, 'n', 'less');
+  await expect(page.locator('#controls [role=status]')).toHaveText(
+    /^“Traitors” was changed to “1”/,
+  );
+  await expect(page.locator('.notice')).toHaveCount(0);
 });
 
 test('on a laptop, the track has 300 px, the links share a line, and the Story does not repeat the headline', async ({
@@ -227,7 +245,7 @@ test('on a laptop, the track has 300 px, the links share a line, and the Story d
     const track = await page.locator('.track').boundingBox();
     expect(track?.width, run).toBeGreaterThanOrEqual(300);
     const middles = await page
-      .locator('.more-controls:visible, .control-links > button')
+      .locator('.more-controls, .control-row > button')
       .evaluateAll((links) =>
         links.map((link) => link.getBoundingClientRect()).map(({ y, height }) => y + height / 2),
       );

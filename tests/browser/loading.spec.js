@@ -6,7 +6,7 @@ import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
 import { run } from '../page/support/core.js';
 import { FOUR, FOUR_DIGEST } from './support/embeds.js';
-import { openAlgorithm } from './support/header.js';
+import { openAlgorithm, openSettings } from './support/header.js';
 import { holdDownloads } from './support/slow-network.js';
 
 /** @import { Page, Route } from '@playwright/test' */
@@ -40,7 +40,7 @@ test('a link loads only the core that it needs', async ({ page }) => {
     await page.goto('about:blank');
     await page.goto(`./#${text}`);
     await expect(shown(page)).toHaveAttribute('data-digest', run(text).report.digest);
-    await page.locator('[data-action=settings]').click();
+    await openSettings(page);
     await expect(page.locator('#note-seed')).toContainText('random');
     expect(cores.splice(0), text).toEqual([core]);
   }

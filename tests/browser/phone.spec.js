@@ -78,7 +78,12 @@ for (const lang of IS_LONG ? ['en', 'de'] : ['de']) {
         await page.setViewportSize(screen);
         await expect.poll(() => page.evaluate(layoutProblems), where).toEqual([]);
         expect(await shownControls(page), where).toEqual(controls);
-        await expect(page.locator('[data-algorithm]:visible'), where).toHaveCount(3);
+        const hasButtons = screen.width >= 560;
+        await expect(page.locator('[data-algorithm]:visible'), where).toHaveCount(
+          hasButtons ? 3 : 0,
+        );
+        if (!hasButtons)
+          await expect(page.locator('.brand-name'), where).toBeInViewport({ ratio: 1 });
       }
     }
   });
@@ -111,8 +116,6 @@ test('the two controls keep their places when others begin to matter', async ({ 
   expect(await shownControls(page)).toEqual(['power', 'confirmations']);
   await open(page, 'neighbours&n=9&t=1');
   await expectToStay('t', (field) => field.press('ArrowDown'), 'n=9(?!.*&t=1)');
-  await expectToStay('n', (field) => field.press('ArrowUp'), 'n=10');
-  expect(await shownControls(page)).toEqual(['n', 't']);
 });
 
 test('tapping a tab brings its content into view @main', async ({ page }) => {

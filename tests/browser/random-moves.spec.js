@@ -89,8 +89,7 @@ const changing = (move) => async (page, pick) => {
 };
 
 /**
- * On a small screen, opens "More controls" before a move, and closes it afterwards.
- * Otherwise Playwright would scroll the collapsed bar, which neither a mouse nor a finger can do.
+ * Opens "More controls" before a move, and closes it afterwards.
  * @param {Move} move
  * @returns {Move}
  */

@@ -1,7 +1,8 @@
 // The one rule for time: after any change, the run plays from the moment at which the change takes
-// effect. The test finds the controls and actions on the page, so a new one cannot be forgotten.
+// effect, unless it was at its end. The test finds the controls and actions on the page, so a new one cannot be forgotten.
 
 import { sampleOf } from '../page/support/level.js';
+import { openSettings } from './support/header.js';
 import { expect, test } from './support/test.js';
 
 /** @import { Locator, Page } from '@playwright/test' */
@@ -113,7 +114,7 @@ for (const [name, { text, node, tick }] of sampleOf(Object.entries(RUNS), { quic
     }
 
     await reopen();
-    await page.locator('[data-action=settings]').click();
+    await openSettings(page);
     await page.fill('#field-seed', '7');
     expect(await startAfter(page, () => page.locator('[data-action=run]').click())).toBe(0);
     await page.locator('.tool-play').click();
@@ -154,17 +155,15 @@ for (const [name, { text, node, tick }] of sampleOf(Object.entries(RUNS), { quic
     const crash = page.locator('[data-fault=crash]');
     await expect(page.getByRole('button', { name: 'Make it' })).toHaveText([/from the start$/]);
     await expect(crash).toHaveText(name === 'lottery' ? /now$/ : 'Crash from the start');
-    if (name === 'om') {
-      // The generals show the new end without a replay.
+    if (name === 'lottery') {
+      // A lottery continues, 1 ms after its end.
+      const start = Number(await track.getAttribute('aria-valuemax')) + 1000;
+      expect(await startAfter(page, () => crash.click()), 'a fault at the end').toBe(start);
+      await page.locator('.tool-end').click();
+    } else {
       await crash.click();
       await page.locator('[data-entry=crash-4-at-0ms]').waitFor();
       expect(await page.locator('.tool-play').getAttribute('aria-label')).not.toBe('Pause');
-    } else {
-      // A lottery continues, 1 ms after its end.
-      const start =
-        name === 'lottery' ? Number(await track.getAttribute('aria-valuemax')) + 1000 : 0;
-      expect(await startAfter(page, () => crash.click()), 'a fault at the end').toBe(start);
-      await page.locator('.tool-end').click();
     }
     await expect(track).toHaveAttribute(
       'aria-valuenow',

@@ -48,11 +48,7 @@ for (const [controls, windows] of Object.entries(WINDOWS)) {
         if (run === RUNS[0]) await expect(page.locator('#narration .wrong'), where).toBeVisible();
         expect(await page.evaluate(smallTexts), where).toEqual([]);
         if (controls === 'basic') await expect(page.locator('#header')).toBeHidden();
-        else
-          await expect(
-            page.locator('.more-controls:visible, [data-action=examples]').first(),
-            where,
-          ).toBeInViewport({ ratio: 0.99 });
+        else await expect(page.locator('.more-controls'), where).toBeInViewport({ ratio: 0.99 });
       }
     }
   });
@@ -97,7 +93,7 @@ test.describe('on a phone', () => {
           await expect(button, run).toBeInViewport({ ratio: 0.99 });
         await page.locator('.more-controls').tap();
         for (const control of await page
-          .locator('#controls :is(.control, .control-links > button)')
+          .locator('#controls :is(.control, .control-row > button)')
           .all())
           await expect(control, run).toBeInViewport({ ratio: 0.99 });
       }

@@ -2,7 +2,7 @@
 // longer than usual.
 
 import { expect, test } from './support/test.js';
-import { addressHas, unfoldSettings } from './support/header.js';
+import { addressHas, openSettings } from './support/header.js';
 import { slowEngine } from './support/slow-engine.js';
 import { openView } from './support/panel.js';
 
@@ -27,10 +27,9 @@ async function open(page, text, lateMs) {
  * @param {Page} page
  * @param {string} text
  */
-async function openSettings(page, text) {
+async function editSettings(page, text) {
   await open(page, text);
-  await page.locator('[data-action=settings]').click();
-  await unfoldSettings(page);
+  await openSettings(page);
 }
 
 /**
@@ -47,7 +46,7 @@ async function retype(page, key, text) {
 }
 
 test('no letter of a title is lost, and no digit of a number @firefox', async ({ page }) => {
-  await openSettings(page, `${FOUR}&seed=7`);
+  await editSettings(page, `${FOUR}&seed=7`);
   await retype(page, 'title', TITLE);
   await retype(page, 'n', '10');
   await retype(page, 'delay', '0.5ms');
@@ -58,23 +57,15 @@ test('no letter of a title is lost, and no digit of a number @firefox', async ({
   await addressHas(page, 'n=10&faulty=3&delay=0.5ms');
 });
 
-test('a field keeps its place and the focus when it gets a value or loses it', async ({ page }) => {
-  await openSettings(page, 'v=2&alg=lottery&n=3&p=0.5');
-  const folded = page.locator('.more-settings');
-  await retype(page, 'loss', '0.25');
-  await expect(folded.locator('#field-loss')).toBeFocused();
+test('a field keeps the focus when it loses its value', async ({ page }) => {
+  await editSettings(page, 'v=2&alg=lottery&n=3&p=0.5');
   // Only a random graph uses p, so its field is there only because the link sets it.
   await retype(page, 'p', '0.75');
-  await expect(folded.locator('#field-p')).toHaveCount(0);
-
-  await page.keyboard.press('Escape');
-  await page.locator('[data-action=settings]').click();
-  await expect(folded.locator('#field-loss')).toHaveCount(0);
-  await expect(page.locator('#field-loss')).toHaveValue('0.25');
+  await expect(page.locator('#field-p')).toBeFocused();
 });
 
 test('an error shows what was typed, and a list may have spaces', async ({ page }) => {
-  await openSettings(page, 'v=2&alg=lottery&n=3');
+  await editSettings(page, 'v=2&alg=lottery&n=3');
   await page.locator('#field-power').fill('35; 35 %');
   await expect(page.locator('#note-power')).toContainText('“35; 35 %”');
   await expect(page.locator('[data-action=run]')).toBeDisabled();
@@ -86,14 +77,14 @@ test('an error shows what was typed, and a list may have spaces', async ({ page 
 test('the text keeps its spaces, and is still there after the dialog was closed', async ({
   page,
 }) => {
-  await openSettings(page, FOUR);
+  await editSettings(page, FOUR);
   const text = page.locator('#draft-text');
   await text.fill('v=2&alg=majority&n=5&title=A');
   await text.press('End');
   await page.keyboard.type(' new title', { delay: KEY_MS });
   await expect(page.locator('#field-values')).toBeVisible();
   await page.keyboard.press('Escape');
-  await page.locator('[data-action=settings]').click();
+  await openSettings(page);
   await expect(text).toHaveValue('v=2&alg=majority&n=5&title=A new title');
 });
 

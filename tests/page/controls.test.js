@@ -47,9 +47,8 @@ async function pageWith(text, parts) {
      * @param {string} name
      * @param {string} position
      */
-    move: (name, position) =>
-      changeControl((of) => control(name, of).changesFor(position), { name }),
-    anotherRun: () => changeControl(nextSeedChanges, { name: 'seed' }),
+    move: (name, position) => changeControl((of) => control(name, of).changesFor(position)),
+    anotherRun: () => changeControl(nextSeedChanges),
     /**
      * @param {string} name
      * @returns {string} what the control says

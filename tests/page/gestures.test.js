@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { boxCenter, overlaps } from '../../www/draw/text-layout.js';
 import { splitOff, toggleCrashed, toggleRole } from '../../www/store/fault-schedule.js';
-import { isReplaying, selectAction } from '../../www/store/state.js';
+import { selectAction } from '../../www/store/state.js';
 import { drawFrame } from '../../www/views/stage/frame.js';
 import { hitTest, targetAt } from '../../www/views/stage/targets.js';
 import { marksOf } from './claims/observe.js';
@@ -284,24 +284,6 @@ const ACTIONS = {
     return page.editRun((moment) => splitOff(moment, [1]));
   },
 };
-
-test('during the quick replay, an action and its undoing mean what they mean at the end', async () => {
-  for (const keys of ['om&n=4&t=1', 'neighbours&n=9', MINERS])
-    for (const [name, act] of Object.entries(ACTIONS)) {
-      const results = [];
-      for (const share of [0.1, 1]) {
-        const page = await open(keys);
-        await page.changeControl(() => ({ seed: 2 }), { name: 'seed' });
-        assert.ok(isReplaying(page.state()), keys);
-        page.dispatch({ type: 'tick', now: share * page.state().ticks });
-        await act(page);
-        const { scenario, now } = page.state();
-        await page.undo();
-        results.push({ scenario, now, afterUndo: page.state().now });
-      }
-      assert.deepEqual(results[0], results[1], `${name} in ${keys}`);
-    }
-});
 
 slowTest(
   'at the end of a lottery, a split or a crash keeps all blocks and continues the run',

@@ -4,13 +4,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { EXAMPLES } from '../../www/store/examples.js';
+import { addFault, setInputs } from '../../www/store/fault-schedule.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { plainText } from '../../www/ui/values.js';
 import { recordOf } from './claims/record.js';
 import { pageWith } from './support/commands.js';
 import { FRAME_MS, startClock } from './support/player.js';
 import { slowTest } from './support/slow-test.js';
-import { sentenceAt, sentenceIn } from './support/store.js';
+import { sentenceIn } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @typedef {{ now: number, headline: string }} Frame */
@@ -89,7 +90,7 @@ for (const scene of SCENES) {
     }
   });
 
-  slowTest(`every control of ${scene} answers at once, and within 3 s at the end`, async () => {
+  slowTest(`every control of ${scene} answers at once`, async () => {
     const { ui, preview } = (await open(scene)).store.state();
     const controls = preview?.parsed && ui ? ui.controls(preview.parsed) : [];
     assert.ok(controls.length > 3);
@@ -98,31 +99,39 @@ for (const scene of SCENES) {
       return others.length > 0 ? [changesFor(others[Math.max(0, choices.indexOf(value) - 1)])] : [];
     });
     for (const change of [...changes, { seed: 99 }]) {
-      for (const [now, seconds] of [
-        [1, 25],
-        [Infinity, 3],
-      ]) {
-        const page = await open(scene);
-        page.store.dispatch({ type: 'seek', now });
-        await page.changeControl(() => change);
-        assertPace(await page.watch(), page.store.state(), seconds);
-      }
+      const page = await open(`${scene}&at=1us`);
+      await page.changeControl(() => change);
+      assertPace(await page.watch(), page.store.state(), 25);
     }
   });
 }
 
-test('a quick replay tells only its result, also after two changes, and Play is slow again', async () => {
-  const page = await open(`${GENERALS}&at=9s`);
-  await page.changeControl(() => ({ seed: 2 }), { name: 'seed' });
-  await page.watch(1000);
-  await page.changeControl(() => ({ seed: 3 }), { name: 'seed' });
-  const frames = await page.watch();
-  assertPace(frames, page.store.state(), 3);
-  assert.deepEqual(
-    [...new Set(frames.map(({ headline }) => headline))],
-    ['Fast-forwarding to the new result…', sentenceAt(page.run(), page.store.state().ticks)],
-  );
-  assert.ok(secondsOf(await page.play()) > 5);
+test('a run that was at its end shows its new end, also after two quick changes', async () => {
+  for (const scene of SCENES) {
+    const page = await open(scene);
+    page.store.dispatch({ type: 'seek', now: Infinity });
+    await Promise.all([98, 99].map((seed) => page.changeControl(() => ({ seed }))));
+    const { scenario, now, ticks, playing } = page.store.state();
+    assert.match(scenario, /seed=99/);
+    assert.deepEqual({ now, playing }, { now: ticks, playing: false }, scene);
+  }
+});
+
+test('an edit that continues a run from its end is played', async () => {
+  for (const [keys, edit] of [
+    [
+      'lottery&n=3&draw=manual&schedule=win-0-at-1ms',
+      (at) => addFault(at, { kind: 'win', node: 1 }),
+    ],
+    [
+      'neighbours&n=100&shares=1,0',
+      ({ run, scenario, now }) => setInputs(run, scenario, [0], 'b', now),
+    ],
+  ]) {
+    const page = await open(`v=2&alg=${keys}&at=900s`);
+    await page.editRun(edit);
+    assert.ok(page.store.state().playing, keys);
+  }
 });
 
 test('a change before the end, or without a run, plays at normal pace', async () => {
@@ -130,15 +139,6 @@ test('a change before the end, or without a run, plays at normal pace', async ()
     const page = await open(scenario);
     await page.changeControl(() => ({ n: 5, t: 1 }));
     assert.ok(secondsOf(await page.watch()) > 5, scenario);
-  }
-});
-
-test('the new end appears directly with reduced motion, and where a replay would flash', async () => {
-  const restless = 'v=2&alg=neighbours&n=16&graph=ring&tie=random&update=sync';
-  for (const page of [await open(`${GENERALS}&at=9s`, true), await open(`${restless}&at=900s`)]) {
-    await page.changeControl(() => ({ seed: 2 }), { name: 'seed' });
-    const { now, ticks, playing } = page.store.state();
-    assert.deepEqual({ now, playing }, { now: ticks, playing: false });
   }
 });
 

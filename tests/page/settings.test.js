@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { loadUi } from '../../www/app/algorithms.js';
 import { hasTranslation } from '../../www/i18n/index.js';
+import { EXAMPLES } from '../../www/store/examples.js';
 import { relevantParams } from '../../www/store/relevant-settings.js';
 import { toggleFaulty } from '../../www/store/fault-schedule.js';
 import { parseParams } from '../../www/trace/scenario.js';
@@ -51,7 +53,9 @@ test('every setting has a name and a group, and every choice has a name', () => 
 test('an algorithm that has its own words for strategies has them for each strategy', () => {
   // A general label such as "say another value" would not continue "Traitors say".
   for (const { name } of description.algorithms.filter((one) =>
-    hasTranslation(`param-${one.name}-strategy`),
+    strategiesOf(one.name).some((strategy) =>
+      hasTranslation(`param-${one.name}-strategy.${strategy}`),
+    ),
   ))
     for (const strategy of strategiesOf(name))
       assert.ok(
@@ -167,4 +171,16 @@ test('a run has its settings with the defaults of its algorithm, and the names o
   assert.doesNotMatch(header.scenario, /graph/);
   assert.deepEqual([header.settings.graph, header.settings.seed], ['ring', '7']);
   assert.deepEqual(header.names, ['Dr. No', '100%']);
+});
+
+test('a control has the name that its setting has in the dialog, in charts and in notices', async () => {
+  for (const { text } of EXAMPLES) {
+    const parsed = parse(text).parsed;
+    // These controls combine several settings, or show the attackers' share of a list.
+    const others = (await loadUi(parsed))
+      .controls(parsed)
+      .filter(({ name }) => !['commander', 'alg', 'asked', 'power'].includes(name));
+    for (const { name, label } of others)
+      assert.equal(label, settingLabel(parsed, name === 'attacker' ? 'strategy' : name), text);
+  }
 });

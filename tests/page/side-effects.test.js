@@ -38,11 +38,10 @@ async function open(scenario, runs) {
   /** @type {(name: string, choice: string) => Promise<void>} */
   function move(name, choice) {
     const control = controls().find((one) => one.name === name) ?? assert.fail(name);
-    return page.changeControl(() => control.changesFor(choice), control);
+    return page.changeControl(() => control.changesFor(choice));
   }
   const offerLabel = () => page.store.state().notices[0]?.offerLabel;
-  const acceptOffer = () =>
-    page.changeControl((latest) => offer(latest)?.changes ?? null, { name: 'offer' });
+  const acceptOffer = () => page.changeControl((latest) => offer(latest)?.changes ?? null);
   return {
     ...page,
     ...page.store,
@@ -66,7 +65,7 @@ const STEPS = {
     return [name];
   },
   async anotherRun(page) {
-    await page.changeControl(nextSeedChanges, { name: 'seed' });
+    await page.changeControl(nextSeedChanges);
     return ['seed'];
   },
   async click({ stage }, pick) {
@@ -100,15 +99,7 @@ const STEPS = {
     if (!/corrupt/.test(scenario) && !hasGoneOn) assert.deepEqual(experiment(), before, scenario);
     if (page.state().check.report?.violation)
       assert.ok(page.run()?.report.violations.length, scenario);
-    const { faulty } = page.parsed();
-    if (!hasGoneOn || faulty.length !== before[0].length || `${faulty}` === `${before[0]}`)
-      return ['seed'];
-    assert.match(
-      page.state().notices[0].message,
-      /changed sides|different set of nodes is now faulty/,
-      scenario,
-    );
-    return ['seed', 'faulty', 't'];
+    return hasGoneOn ? ['seed', 'faulty', 't'] : ['seed'];
   },
 };
 
@@ -127,7 +118,8 @@ const KEYS_OF_CONTROL = /** @type {Record<string, string[]>} */ ({
 const LISTS = ['inputs', 'edges', 'power', 'schedule'];
 
 /**
- * Checks that the notices name each control and each key that has changed without being touched.
+ * Checks that the notices name each key that has changed without being touched, and that no control
+ * shows.
  * @param {Page} page
  * @param {ParsedScenario} before
  * @param {string[]} touched
@@ -142,16 +134,16 @@ function assertAnnounced(page, before, touched, what, preset) {
     .join(' ');
   const oldControls = page.state().ui?.controls(before) ?? [];
   const explained = [...touched];
-  for (const { name, label, value, formatValue = String } of page.controls()) {
+  for (const { name, label, value } of page.controls()) {
     const oldValue = oldControls.find((control) => control.name === name)?.value ?? value;
     if (touched.includes(name) || value === oldValue) continue;
-    assert.ok(notices.includes(label) && notices.includes(formatValue(value)), `${label}: ${what}`);
+    assert.ok(!notices.includes(`“${label}” was changed`), `${label}: ${what}`);
     explained.push(name);
   }
   const after = page.parsed();
   const expectedKeys = explained.flatMap((name) => [name, ...(KEYS_OF_CONTROL[name] ?? [])]);
-  // The same faulty nodes and the same order can be written in several ways.
-  if (String(before.faulty) === String(after.faulty)) expectedKeys.push('t', 'faulty');
+  // The stage shows who is faulty, and the same order can be written in several ways.
+  if (before.faulty.length === after.faulty.length) expectedKeys.push('t', 'faulty');
   if (before.order === after.order) expectedKeys.push('order');
   if (after.faulty.length === 0 && !before.values.power?.includes(',')) expectedKeys.push('power');
   for (const key of Object.keys(parseParams(`${before.scenario}&${after.scenario}`))) {
@@ -279,14 +271,14 @@ test('a search keeps the traitors, and the next change applies to the run that i
 });
 
 test('if nothing fails with these faulty nodes, the search says so, and goes on with others', async () => {
-  for (const [keys, change] of /** @type {const} */ ([
+  for (const [keys, isCommanderLoyal] of [
     // Three generals survive a traitorous commander, but not a traitorous lieutenant.
-    ['om&n=3&faulty=0', /“Commander” was changed to “loyal/],
-    ['om&n=3&m=1', /“Traitors” was changed to “1/],
+    ['om&n=3&faulty=0', true],
+    ['om&n=3&m=1', true],
     // Seven obey a loyal commander despite two traitors, but may disagree if it is one of the two.
-    ['om&n=7&m=1&faulty=3,6&strategy=split', /“Commander” was changed to “a traitor/],
-    ['sm&n=4&m=1&t=2', /“Commander” was changed to “a traitor/],
-  ])) {
+    ['om&n=7&m=1&faulty=3,6&strategy=split', false],
+    ['sm&n=4&m=1&t=2', false],
+  ]) {
     const page = await open(`v=2&alg=${keys}`, 300);
     const hadTraitors = page.parsed().faulty.length > 0;
     const count = page.parsed().faulty.length || 1;
@@ -299,7 +291,7 @@ test('if nothing fails with these faulty nodes, the search says so, and goes on 
         ? /no violation with the same traitors/
         : /without traitors and found no violation/,
     );
-    assert.match(page.state().notices[0].message, change);
+    assert.equal(!page.parsed().faulty.includes(0), isCommanderLoyal, keys);
   }
 });
 
@@ -365,13 +357,10 @@ test('an offer leads to a run that the theorem covers, or there is none', async 
   }
 });
 
-test('a new general or miner is honest, and a traitor that replaces a removed one is announced', async () => {
+test('a new general or miner is honest', async () => {
   for (const algorithm of ['om', 'sm', 'lottery']) {
     const page = await open(`v=2&alg=${algorithm}&n=5&t=1`, 0);
     await page.move('n', '6');
     assert.deepEqual(page.parsed().faulty, [4], algorithm);
   }
-  const page = await open('v=2&alg=om&n=5&t=1', 0);
-  await page.move('n', '4');
-  assert.match(page.state().notices[0].message, /Another general has changed sides/);
 });

@@ -69,7 +69,7 @@ test('a link that names a moment opens there, without the large Play button', ()
 test('a run that was requested with Play plays as soon as it arrives', () => {
   const state = after(
     INITIAL_STATE,
-    { type: 'open', text: 'x', from: 'settings', play: true },
+    { type: 'open', text: 'x', from: 'example', play: true },
     { type: 'ready', ticks: 9, n: 3, at: 0 },
   );
   assert.equal(state.playing, true);

@@ -6,7 +6,7 @@
 // lesson's remarks, but not for other headlines.
 
 import { HEADLINE_DURATION_MS, playbackScale } from '../trace/playback-speed.js';
-import { isReplaying, longestRun } from '../store/state.js';
+import { longestRun } from '../store/state.js';
 import { plainText } from '../ui/values.js';
 import { entryHeadline, statusSince } from '../views/story/headline.js';
 import { shownEntry, displayedStory } from '../views/story/displayed.js';
@@ -26,8 +26,6 @@ const FRAME_MS_MAX = 250;
 const REDUCED_MOTION_STEP_MS = 800;
 /** The time to read one character of a remark at speed 1x. */
 const READING_MS_PER_CHARACTER = 45;
-/** The playing time of a quick replay. */
-const FAST_FORWARD_MS = 2500;
 
 /**
  * What the headline shows during playback.
@@ -97,8 +95,7 @@ export function startPlayer(store, scheduler, isMotionReduced) {
       lastTick = Math.min(lastTick, state.ticks) - 1;
     }
     const scale = playbackScale(run, state.ticks);
-    const speed = Math.max(state.speed, isReplaying(state) ? scale.length / FAST_FORWARD_MS : 0);
-    const playedTick = scale.tickAt(scale.position(exactTick) + ms * speed);
+    const playedTick = scale.tickAt(scale.position(exactTick) + ms * state.speed);
     const targetTick = isMotionReduced()
       ? (run.index.nextTick(Math.ceil(playedTick) - 1) ?? state.ticks)
       : playedTick;

@@ -43,8 +43,6 @@ function showSolution(el, solution) {
  */
 export function createReaderGuide({ el, query }) {
   let shownStep = '';
-  // While Bivouac starts, the header may be rendered after the lesson.
-  new ResizeObserver(() => shownStep && scrollToPicture()).observe(byId('header'));
   // Some browsers shrink the window for their on-screen keyboard, which must not hide the question.
   addEventListener('resize', () =>
     query('.lesson-task:has(.typed-answer input:focus)')?.scrollIntoView({ block: 'nearest' }),
@@ -56,9 +54,10 @@ export function createReaderGuide({ el, query }) {
     if (!lesson) return;
     if (step !== previousStep) {
       el.scrollTo(0, 0);
+      // When a lesson first opens, the header stays in view, and the focus stays where it is.
+      if (!previousStep) return scrollTo(0, 0);
       scrollToPicture();
-      // When a lesson first opens, the focus stays where it is.
-      if (previousStep) query('h2')?.focus({ preventScroll: true });
+      query('h2')?.focus({ preventScroll: true });
       return;
     }
     if (playing && !before?.playing) scrollToPicture();

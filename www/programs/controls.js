@@ -1,6 +1,5 @@
 // Defines a Python program's controls above the stage. They configure the nodes and the network.
 
-import { t } from '../i18n/index.js';
 import {
   delayControl,
   lossControl,
@@ -27,7 +26,7 @@ const CLIENTS_MAX = 8;
  * @param {string[]} choices
  */
 const stepper = (parsed, key, choices) =>
-  settingControl(parsed, key, { widget: 'stepper', label: t(`param-${key}`), choices });
+  settingControl(parsed, key, { widget: 'stepper', choices });
 
 /**
  * The steppers for the numbers of nodes and of faulty nodes. The first faulty node fails in the way

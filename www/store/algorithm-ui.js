@@ -117,7 +117,6 @@
  *   run move by move. At the end of a run, they continue it instead of applying from the start
  * @property {boolean} [staysAtStart] true if a run that is paused at its start stays there after an
  *   edit on the stage, so that the user can prepare it with several edits
- * @property {boolean} [skipsReplay] true if a change at the end of a run shows the new end at once
  * @property {(run: Run, edit: import('./fault-schedule.js').FaultEdit) => number | null}
  *   [pauseAfter] the tick at which playback pauses after an edit; null to play on
  */

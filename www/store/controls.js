@@ -6,6 +6,7 @@ import { minIndex, range, sort } from 'd3-array';
 import { formatNumber, formatPercent, t } from '../i18n/index.js';
 import { parseAmount } from '../trace/scenario.js';
 import { MS, SECOND } from '../trace/time.js';
+import { settingLabel } from './setting-labels.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Changes } from '../trace/scenario.js' */
@@ -18,10 +19,9 @@ import { MS, SECOND } from '../trace/time.js';
  *   for. If the control changes any further key, a notice says so
  * @property {'stepper' | 'select' | 'slider'} widget
  * @property {string} label
- * @property {boolean} [isMain] true if the control matters most in this run. A phone shows two
- *   controls: the main ones, or else the first
- * @property {boolean} [isAdvanced] true if the control is behind "More controls" on every screen,
- *   unless the opened link or example sets it
+ * @property {boolean} [isMain] true if the control matters most in this run. A row without room for
+ *   all controls shows the main ones, or else the first
+ * @property {boolean} [isAdvanced] true if the control is behind "More controls" on every screen
  * @property {string} value the scenario's current value. A link can set a value that is not among
  *   `choices`
  * @property {string[]} choices the values that the user can choose, in order
@@ -29,12 +29,7 @@ import { MS, SECOND } from '../trace/time.js';
  *   the plain number
  * @property {(choice: string) => Changes} changesFor the changes to the scenario for a choice,
  *   including adjustments of settings that would conflict with it
- * @property {string[]} [editKinds] the kinds of edit on the stage that set the same thing, and
- *   `offer` if the algorithm's offer does
  */
-
-/** The kinds of edit that make a node faulty or honest. */
-export const ROLE_EDITS = ['corrupt', 'restore'];
 
 const NODES_MIN = 3;
 const LOSS_CHOICES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
@@ -71,17 +66,18 @@ export function durationText(time) {
 export const percentText = (fraction) => formatPercent(parseAmount(fraction));
 
 /**
- * A control that sets one key of the scenario and nothing else.
+ * The control of a setting, with that setting's name. By default, it sets its key and nothing else.
  * @param {ParsedScenario} parsed
  * @param {string} key
- * @param {Omit<Control, 'name' | 'value' | 'changesFor'>} presentation
+ * @param {Pick<Control, 'widget' | 'choices'> & Partial<Control>} details
  * @returns {Control}
  */
-export const settingControl = ({ values }, key, presentation) => ({
+export const settingControl = (parsed, key, details) => ({
   name: key,
-  value: values[key],
+  label: settingLabel(parsed, key),
+  value: parsed.values[key],
   changesFor: (choice) => ({ [key]: choice }),
-  ...presentation,
+  ...details,
 });
 
 /**
@@ -146,10 +142,8 @@ export function sizeControls(parsed, { nodesMax, faultyMax = nodesMax - 1, keeps
   const isTorus = parsed.values.graph === 'torus' && !parsed.values.edges;
   const validSize = (/** @type {number} */ n) => (isTorus ? nearestTorusSize(n) : n);
   return [
-    {
-      name: 'n',
+    settingControl(parsed, 'n', {
       widget: 'stepper',
-      label: t('control-nodes'),
       value: String(parsed.n),
       choices: [...new Set(range(NODES_MIN, nodesMax + 1).map(validSize))].map(String),
       changesFor: (nodes) => {
@@ -157,20 +151,17 @@ export function sizeControls(parsed, { nodesMax, faultyMax = nodesMax - 1, keeps
         const count = Math.min(parsed.faulty.length, n - 1);
         return { n: String(n), ...changesForFaultyCount(parsed, n, count, { keepsRoles }) };
       },
-    },
-    {
-      name: 't',
+    }),
+    settingControl(parsed, 't', {
       otherKeys: ['faulty'],
-      editKinds: ROLE_EDITS,
       widget: 'stepper',
-      label: t('control-faulty'),
       value: String(parsed.faulty.length),
       choices: integerStrings(0, isTorus || isImportedNetwork(parsed) ? parsed.n - 1 : faultyMax),
       changesFor: (count) => {
         const n = Math.max(parsed.n, +count + 1);
         return { n, ...changesForFaultyCount(parsed, n, +count) };
       },
-    },
+    }),
   ];
 }
 
@@ -181,7 +172,6 @@ export function sizeControls(parsed, { nodesMax, faultyMax = nodesMax - 1, keeps
 export const lossControl = (parsed) =>
   settingControl(parsed, 'loss', {
     widget: 'slider',
-    label: t('control-loss'),
     choices: LOSS_CHOICES,
     formatValue: percentText,
   });
@@ -192,16 +182,17 @@ export const lossControl = (parsed) =>
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-export const delayControl = ({ values }) => ({
-  name: 'delay',
-  otherKeys: ['network'],
-  widget: 'slider',
-  label: t('control-delay'),
-  value: values.latency || values.network !== 'ideal' ? BY_REGION : values.delay,
-  choices: DELAY_CHOICES,
-  formatValue: (delay) => (delay === BY_REGION ? t('control-delay.regions') : durationText(delay)),
-  changesFor: (delay) => ({ delay, network: null, latency: null, regions: null }),
-});
+export const delayControl = (parsed) =>
+  settingControl(parsed, 'delay', {
+    otherKeys: ['network'],
+    widget: 'slider',
+    value:
+      parsed.values.latency || parsed.values.network !== 'ideal' ? BY_REGION : parsed.values.delay,
+    choices: DELAY_CHOICES,
+    formatValue: (delay) =>
+      delay === BY_REGION ? t('control-delay.regions') : durationText(delay),
+    changesFor: (delay) => ({ delay, network: null, latency: null, regions: null }),
+  });
 
 /**
  * The change that increments the scenario's seed.

@@ -39,10 +39,11 @@ import { literalOf, sentValue, scheduleValueCode, valueName } from '../trace/vot
  */
 /**
  * Describes the user's last edit, so that the page can narrate it. For an edit of a message, `node`
- * is the sender and `peer` is the receiver.
+ * is the sender and `peer` is the receiver. `continuesRun` is true if the new run goes on from the
+ * state that the user saw.
  * @typedef {{ kind: Fault['kind'] | 'say' | 'remove' | 'input'
  *   | 'edges' | 'order', tick: number, node?: number, peer?: number, value?: number | string,
- *   nodes?: number[], count?: number }} FaultEdit
+ *   nodes?: number[], count?: number, continuesRun?: boolean }} FaultEdit
  */
 /**
  * The result of an edit. `text` is the new scenario, and `droppedCount` is the number of later
@@ -229,8 +230,8 @@ export function addFault(moment, fault) {
   const { from, to } = run.trace.messages;
   const senderAndReceiver =
     'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
-  const isContinued = isAtEnd(moment) && extendsRun(run, fault);
-  const tick = isContinued ? continuationTick(moment, fault) : effectiveTick(moment, fault);
+  const continuesRun = isAtEnd(moment) && extendsRun(run, fault);
+  const tick = continuesRun ? continuationTick(moment, fault) : effectiveTick(moment, fault);
   const entry = formatEntry({ ...moment, now: tick }, fault);
   const rivals = tick < now ? entryTexts(rivalEntries(parsed.schedule, fault)) : [];
   const entries = survivingEntries({ ...moment, now: Math.max(now, tick) });
@@ -239,9 +240,9 @@ export function addFault(moment, fault) {
   return {
     text: withParams(scenario, {
       schedule: [...keptEntries, entry],
-      ...(isContinued && raisedLimit(moment, tick)),
+      ...(continuesRun && raisedLimit(moment, tick)),
     }),
-    edit: { ...fault, ...senderAndReceiver, tick },
+    edit: { ...fault, ...senderAndReceiver, tick, continuesRun },
     droppedCount: (run.report.schedule?.length ?? 0) - keptEntries.length - Number(isAddedAgain),
   };
 }
@@ -396,7 +397,14 @@ export function setInputs({ trace: { header }, index }, scenario, nodes, value, 
   for (const node of nodes) inputs[node] = scheduleValueCode(header, value);
   return {
     text: withParams(scenario, { inputs, shares: null, counts: null }),
-    edit: { kind: 'input', node: nodes[0], count: nodes.length, value, tick: 0 },
+    edit: {
+      kind: 'input',
+      node: nodes[0],
+      count: nodes.length,
+      value,
+      tick: 0,
+      continuesRun: tick > 0,
+    },
   };
 }
 

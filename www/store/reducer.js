@@ -4,13 +4,7 @@
 import { readChart } from './chart.js';
 import { currentStep, withPlayhead, withStep } from './history.js';
 import { SOURCES } from './scenario-sources.js';
-import {
-  clampTick,
-  editTick,
-  historyWithPlayhead,
-  RUN_STATE_DEFAULTS,
-  isSameTarget,
-} from './state.js';
+import { clampTick, historyWithPlayhead, RUN_STATE_DEFAULTS, isSameTarget } from './state.js';
 import { FREE_PLAY, nextActionTick } from './rules.js';
 
 /** @import { Action, State } from './state.js' */
@@ -101,27 +95,6 @@ const selectionOpensDetails = ({ rules, view, preview }) =>
   rules.hasTabs && !(view === 'code' && preview?.parsed?.has_program);
 
 /**
- * Whether the run has played to its end, or had done so before a series of edits. Where each move
- * is played in full, that does not count.
- * @param {State} state
- */
-function hasSeenEnd(state) {
-  if (state.isOpening) return state.opened?.isReplay || state.opened?.at === Infinity;
-  return state.rules.canEditFreely && editTick(state) >= state.ticks;
-}
-
-/**
- * Whether an edit shows the end of its run at once.
- * @param {State} state
- * @param {Extract<Action, { type: 'open' }>} request
- */
-function showsEndAtOnce(state, { from, skipsReplay = state.ui?.editing?.skipsReplay }) {
-  return (
-    state.rules.canEditFreely && skipsReplay && SOURCES[from].fastForwards && hasSeenEnd(state)
-  );
-}
-
-/**
  * Returns the length of a new run's timeline and the initial position of the playhead. If the stage
  * follows the Story of a single run, the timeline is extended by the algorithm's `extraPlayTime`. A
  * run that opens at the last decision then opens at the end of that time, where the outcome is visible.
@@ -153,17 +126,13 @@ const REDUCERS = {
     const staysInLesson = from === 'lesson' || (SOURCES[from].isMove && state.rules.canMove);
     const history = historyWithPlayhead(state);
     const keptComparison = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
-    const start = showsEndAtOnce(state, request)
-      ? { at: Infinity, play: false }
-      : (SOURCES[from].start?.(request, state) ?? { at: null, play });
-    const isReplay = Boolean(SOURCES[from].fastForwards && start.at === 0 && hasSeenEnd(state));
+    const start = SOURCES[from].start?.(request, state) ?? { at: null, play };
     return {
       ...(!staysInLesson && NO_LESSON),
       opened: {
         text,
         from,
         edit,
-        isReplay,
         baseHistory,
         look,
         chart: request.chart,
@@ -199,7 +168,6 @@ const REDUCERS = {
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
   ready: (state, action) => {
     const { n, messages = 0, comparison = null, pause = null } = action;
-    const replayStop = state.opened?.isReplay ? { now: action.ticks, isFastForward: true } : null;
     // Keep the selection only if the new run has that node or message.
     const count = state.selection?.kind === 'node' ? n : messages;
     const selection = state.selection && state.selection.id < count ? state.selection : null;
@@ -212,7 +180,7 @@ const REDUCERS = {
       picked: selection && state.picked?.every((node) => node < n) ? state.picked : null,
       ...initialTimeline(state, action),
       playing: state.opened?.play === true && action.at < (pause ?? Infinity),
-      stop: pause === null ? replayStop : { now: pause },
+      stop: pause === null ? null : { now: pause },
     };
   },
   failed: (state, { notice }) => ({
@@ -254,7 +222,7 @@ const REDUCERS = {
     const toggledNodes = others.includes(node)
       ? others.filter((id) => id !== node)
       : [...others, node];
-    return { picked: [...new Set([first, ...toggledNodes])], now: editTick(state), playing: false };
+    return { picked: [...new Set([first, ...toggledNodes])], playing: false };
   },
   hover: (state, { target }) => (isSameTarget(state.hover, target) ? {} : { hover: target }),
   stage: ({ stage }, { options }) => ({ stage: options ? { ...stage, ...options } : {} }),

@@ -1,7 +1,6 @@
 // Lists the sources from which a scenario can be opened, such as a link, an example or a control,
 // and defines how the page treats each of them. The source also determines the tick at which an
-// edited run starts, and whether it plays. Some edits override this and jump straight to the end
-// (see `showsEndAtOnce` in reducer.js).
+// edited run starts, and whether it plays.
 
 /** @import { OpenRequest, Opened, State, Target } from './state.js' */
 
@@ -16,8 +15,6 @@
  *   button "Undo" is offered
  * @property {boolean} [keepsOldRun] true if the old run stays on the stage while the new one is
  *   computed, unless that takes long
- * @property {boolean} [fastForwards] true if the new run is fast-forwarded to its end when the old
- *   run had played to its end
  * @property {Target['kind'][]} [keptSelectionKinds] the kinds of selection that carry over to the
  *   new run
  * @property {(request: OpenRequest, state: State) => Pick<Opened, 'at' | 'play'>} [start] where
@@ -31,26 +28,29 @@
  */
 
 /**
- * After any edit, the run plays from the moment at which the edit takes effect. If the user prefers
- * reduced motion, the run pauses there instead, except where each move is played in full. The
- * rules may instead name one tick at which all edits are shown, and an algorithm may keep a run
- * paused at its start.
+ * Where a run starts after an edit. The first of these cases applies:
+ * - The rules name one tick at which all edits are shown.
+ * - A lesson plays the run in full, from the moment at which the edit takes effect.
+ * - A run that was at its end shows its new end, unless the edit continues it.
+ * - Any other run plays from the edit. It pauses there if the user prefers reduced motion, or is
+ *   preparing a run that is paused at its start.
  * @type {NonNullable<Source['start']>}
  */
-function startAtEdit({ edit, prefersReducedMotion }, { rules, ui, now, playing }) {
+function startAtEdit({ edit, prefersReducedMotion }, state) {
+  const { rules, ui, now, ticks, playing, isOpening, opened } = state;
   if (rules.editTick !== undefined) return { at: rules.editTick, play: false };
+  const at = edit?.tick ?? 0;
+  if (!rules.canEditFreely) return { at, play: true };
+  const wasAtEnd = isOpening ? opened?.at === Infinity : now >= ticks;
+  if (wasAtEnd && !edit?.continuesRun) return { at: Infinity, play: false };
   const staysAtStart = ui?.editing?.staysAtStart && edit?.tick === 0 && now === 0 && !playing;
-  return {
-    at: edit?.tick ?? 0,
-    play: !rules.canEditFreely || !(prefersReducedMotion || staysAtStart),
-  };
+  return { at, play: !prefersReducedMotion && !staysAtStart };
 }
 
 /** @type {Source} */
 const USER_EDIT = {
   isEdit: true,
   isUserAuthored: true,
-  fastForwards: true,
   keptSelectionKinds: ['node'],
   start: startAtEdit,
 };
@@ -73,7 +73,10 @@ export const SOURCES = {
   example: { keepsOldRun: true },
   lesson: {},
   network: { isUserAuthored: true },
-  payment: { isUserAuthored: true, start: startAtEdit },
+  payment: {
+    isUserAuthored: true,
+    start: ({ prefersReducedMotion }) => ({ at: 0, play: !prefersReducedMotion }),
+  },
   checker: { isEdit: true, isUserAuthored: true, keptSelectionKinds: ['node'] },
   controls: { ...USER_EDIT, keepsOldRun: true },
   settings: USER_EDIT,

@@ -1,8 +1,8 @@
-// Tells the user when a change affected more than they asked for. It finds these side effects by
-// comparing the settings before and after the change, so controls, gestures and searches do not
-// have to report their own.
+// Tells the user when a change has removed or replaced a setting that no control shows, or has
+// removed entries of the schedule. It compares the settings before and after the change, so
+// controls, gestures and searches do not have to report their own side effects.
 
-import { t, tFor } from '../i18n/index.js';
+import { t } from '../i18n/index.js';
 import { parseParams } from '../trace/scenario.js';
 import { findExample } from './examples.js';
 import { optionLabel, settingLabel } from './setting-labels.js';
@@ -16,7 +16,6 @@ import { optionLabel, settingLabel } from './setting-labels.js';
  * @typedef {object} Change
  * @property {ParsedScenario} before
  * @property {ParsedScenario} after
- * @property {string[]} touched what the user has set: names of controls, `seed`, or kinds of edit
  * @property {History} history the undo history, which shows where the settings came from
  */
 
@@ -24,8 +23,8 @@ import { optionLabel, settingLabel } from './setting-labels.js';
 export const PER_NODE_KEYS = ['inputs', 'power', 'regions'];
 /** The hand-made lists. They follow the number of nodes, so only their removal is reported. */
 const LIST_KEYS = [...PER_NODE_KEYS, 'edges', 'shares', 'names', 'latency'];
-/** These keys only label or place things, except for the schedule, whose entries are counted. */
-const UNCOMPARED_KEYS = ['title', 'd', 'at', 'positions', 'schedule'];
+/** The seed, the keys that only label or place things, and the schedule, whose entries are counted. */
+const UNCOMPARED_KEYS = ['seed', 'title', 'd', 'at', 'positions', 'schedule'];
 
 /**
  * Returns the settings of the example or lesson that the user has been editing. It returns none for
@@ -41,18 +40,18 @@ function presetParams({ steps, currentIndex }) {
 
 /**
  * The keys that at least one of the two scenarios sets, and whose value has changed. The keys of
- * controls are left out, because `controlTexts` reports them in the words of the control.
+ * controls are left out, because the controls show them.
  * @param {AlgorithmUi} ui
  * @param {Change} change
  */
-function changedKeys(ui, { before, after, touched, history }) {
+function changedKeys(ui, { before, after, history }) {
   const [oldParams, newParams] = [before.scenario, after.scenario].map(parseParams);
   const oldNames = ui.controls(before).map(({ name }) => name);
   const controlKeys = ui
     .controls(after)
     .filter(({ name }) => oldNames.includes(name))
     .flatMap(({ name, otherKeys = [] }) => [name, ...otherKeys]);
-  const skippedKeys = [...UNCOMPARED_KEYS, ...LIST_KEYS, ...controlKeys, ...touched];
+  const skippedKeys = [...UNCOMPARED_KEYS, ...LIST_KEYS, ...controlKeys];
   // `power` can also be one number, which belongs to the attacker and is expected to go with it.
   const hasLostAttacker = !isNaN(+oldParams.power) && after.faulty.length === 0;
   const isRemovedList = (/** @type {string} */ key) =>
@@ -69,35 +68,6 @@ function changedKeys(ui, { before, after, touched, history }) {
     setKeys: keys.filter((key) => newParams[key]),
   };
 }
-
-/**
- * A sentence for each control that has changed although the user has not touched it.
- * @param {AlgorithmUi} ui
- * @param {Change} change
- */
-function controlTexts(ui, { before, after, touched }) {
-  const oldValues = new Map(ui.controls(before).map(({ name, value }) => [name, value]));
-  return ui
-    .controls(after)
-    .filter(({ name, value }) => value !== (oldValues.get(name) ?? value))
-    .filter(
-      ({ name, editKinds = [] }) => ![name, ...editKinds].some((one) => touched.includes(one)),
-    )
-    .map(({ label, value, formatValue = String }) =>
-      t('control-followed', { label, value: formatValue(value) }),
-    );
-}
-
-/**
- * Whether as many nodes are faulty as before, but other ones. That is expected of another seed if they
- * are random, and of a larger network in which the last nodes are faulty.
- * @param {Change} change
- */
-const areRolesSwapped = ({ before, after, touched }) =>
-  after.n <= before.n &&
-  !(touched.includes('seed') && after.values.faulty === 'random') &&
-  before.faulty.length === after.faulty.length &&
-  String(before.faulty) !== String(after.faulty);
 
 /** @param {Change} change */
 const countRemovedEntries = ({ before, after }) =>
@@ -122,14 +92,12 @@ export function sideEffectNotice(ui, change, count = countRemovedEntries(change)
   const offer = before.faulty.length === after.faulty.length ? null : ui.editing?.offer?.(after);
   const sentences = [
     removed.length > 0 && t('control-removed', { what: removed.join(', ') }),
-    ...controlTexts(ui, change),
     ...setKeys.map((key) =>
       t('control-followed', {
         label: settingLabel(after, key),
         value: optionLabel(after, key, after.values[key]),
       }),
     ),
-    areRolesSwapped(change) && tFor(after, 'control-swapped'),
     offer?.reason,
   ];
   const message = sentences.filter(Boolean).join(' ');

@@ -29,9 +29,8 @@ import { clamp } from '../trace/clamp.js';
  *   and `branch` is the branch of a general's tree that selecting it opens
  */
 /**
- * @typedef {{ now: number, entry?: number, isFastForward?: boolean }} Stop where playback should
- *   pause: a tick, and optionally the index of a story entry at that tick. `isFastForward`
- *   fast-forwards to it
+ * @typedef {{ now: number, entry?: number }} Stop where playback should pause: a tick, and
+ *   optionally the index of a story entry at that tick
  */
 /**
  * @typedef {{ text: string, failure?: string }} Headline the sentence above the stage; a failure is
@@ -78,8 +77,6 @@ import { clamp } from '../trace/clamp.js';
  * @property {number | null} at the tick at which the playhead starts; Infinity for the end, or null
  *   to use the scenario's own `at`
  * @property {boolean} play true if playback starts as soon as the run is ready
- * @property {boolean} isReplay true if the user edited a finished run, so the new run is
- *   fast-forwarded to its end
  * @property {FaultEdit | null} edit the fault edit that produced the scenario
  * @property {History} [baseHistory] see `OpenRequest`
  * @property {import('./address.js').Look} [look] see `OpenRequest`
@@ -90,8 +87,6 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {object} OpenRequest
  * @property {boolean} [play]
  * @property {FaultEdit | null} [edit]
- * @property {boolean} [skipsReplay] whether a change at the end of a run shows the new end at once;
- *   by default, the algorithm's UI decides
  * @property {number} [step] for undo and redo, the index of the step in the undo history to go to
  * @property {History} [baseHistory] the undo history to add the scenario to, in place of the
  *   current one
@@ -161,7 +156,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {Headline | 'event' | null} headline replaces the headline of the playhead's tick: a headline
  *   that playback keeps until it can be read, or `event` if the user has stepped to an event
  * @property {boolean} playing
- * @property {Stop | null} stop where playing pauses, after Page Down or in a quick replay
+ * @property {Stop | null} stop where playing pauses, for example after Page Down
  * @property {number} speed
  * @property {Target | null} selection
  * @property {Target | null} hover
@@ -305,25 +300,12 @@ export const longestRun = (store) =>
   ) ?? null;
 
 /**
- * Returns true while a run is being fast-forwarded to its end after an edit.
- * @param {State} state
- */
-export const isReplaying = ({ playing, stop }) => playing && stop?.isFastForward === true;
-
-/**
- * Returns the tick at which an edit applies, which is normally the playhead. While a run is being
- * fast-forwarded to its end, this returns the end instead.
- * @param {State} state
- */
-export const editTick = (state) => (isReplaying(state) ? state.ticks : state.now);
-
-/**
  * Returns the undo history with the playhead recorded in its current step, so that Undo can return
  * to that tick.
  * @param {State} state
  */
 export const historyWithPlayhead = (state) =>
-  state.isOpening ? state.history : withPlayhead(state.history, editTick(state));
+  state.isOpening ? state.history : withPlayhead(state.history, state.now);
 
 /**
  * The Python source of the current scenario; empty if it has no program.

@@ -1,12 +1,11 @@
 // Computes how fast a run plays at speed 1x. A single message should be slow enough to follow, the
 // main events should be far enough apart to read about them, and the whole run should be short.
 
-import { bisectRight, cumsum, pairs, range, rollup, sort, sum } from 'd3-array';
+import { bisectRight, cumsum, pairs, range, sort, sum } from 'd3-array';
 import { eventsByKind } from './events-by-kind.js';
 import { memoizeLast, memoizeWeak } from './memoize.js';
 import { linearScale, cachedTimeScale } from './time-scale.js';
 import { parseTime } from './time.js';
-import { valueChanges } from './votes.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Run } from './run.js' */
@@ -30,8 +29,6 @@ const IDLE_WAIT_MS_MAX = 700;
 const BUSY_WAIT_MS_MAX = 2500;
 /** How many messages and events of a large run are examined. */
 const SAMPLE_SIZES = { messages: 2000, events: 10_000 };
-/** Three flashes, which WCAG 2.3.1 allows in one second, are six changes of colour. */
-const COLOUR_CHANGES_MAX = 6;
 
 /**
  * Finds where the interesting part of a run begins.
@@ -134,17 +131,3 @@ export const playbackScale = memoizeLast((run, end) => {
   });
   return linearScale(ticks, cumsum([0, ...scaleToMaxTotal(readableTimes)]));
 });
-
-/**
- * Returns true if some node changes its value so often that its colour would flash during a fast
- * replay.
- * @param {Run} run
- */
-export function wouldFlash(run) {
-  const changes = rollup(
-    valueChanges(run),
-    (all) => all.length,
-    (event) => run.trace.events.node[event],
-  );
-  return [...changes.values()].some((count) => count > COLOUR_CHANGES_MAX);
-}

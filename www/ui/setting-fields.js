@@ -3,7 +3,7 @@
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { settingControl } from '../store/controls.js';
-import { optionLabel, settingLabel } from '../store/setting-labels.js';
+import { optionLabel } from '../store/setting-labels.js';
 import { withInputValue } from './view.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -42,7 +42,6 @@ export const dropDown = (name, label, items, choose, className = '') =>
 export const choiceControl = (parsed, key, choices) =>
   settingControl(parsed, key, {
     widget: 'select',
-    label: settingLabel(parsed, key),
     choices,
     formatValue: (option) => optionLabel(parsed, key, option),
   });

@@ -44,9 +44,8 @@ function settingText(key, side, other) {
     const omittedCount = Math.max(0, extraItems.length - TITLE_ITEMS_MAX);
     return items && t('comparison-only', { items, more: omittedCount });
   }
-  const controls = run.ui.controls(parsed);
   if (key === 'faulty') {
-    const fact = controls.find(({ name }) => name === 't')?.label ?? t('control-faulty');
+    const fact = settingLabel(parsed, 't');
     const value =
       parsed.faulty.length > 0
         ? nodesPhrase(run.trace.header, parsed.faulty)
@@ -55,9 +54,9 @@ function settingText(key, side, other) {
   }
   const value = parsed.values[key];
   if (value === undefined || (key === 'strategy' && parsed.faulty.length === 0)) return '';
-  const control = controls.find(
-    (candidate) => (candidate.key ?? candidate.name) === key && candidate.value === value,
-  );
+  const control = run.ui
+    .controls(parsed)
+    .find((candidate) => (candidate.key ?? candidate.name) === key && candidate.value === value);
   return t('comparison-setting', {
     fact: control?.label ?? settingLabel(parsed, key),
     value:

@@ -1,5 +1,6 @@
 // Renders the row above the stage, which contains the algorithm's controls, the button for another
-// seed, the menu of examples, and the button that opens the "All settings" dialog.
+// seed and the menu of examples. One button unfolds what is advanced or does not fit, and the last
+// entry of the unfolded row opens the "All settings" dialog.
 
 import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -19,7 +20,7 @@ import { selectOptions } from '../ui/setting-fields.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
 import { watchDrag } from '../ui/drag.js';
-import { defineView, withInputValue } from '../ui/view.js';
+import { defineView, textScale, withInputValue } from '../ui/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Control } from '../store/controls.js' */
@@ -34,6 +35,11 @@ import { defineView, withInputValue } from '../ui/view.js';
  * @typedef {(control: Control, move: (choice: Choice, notice?: string | Promise<string>) => void,
  *   store: import('../store/store.js').Store, commands: Commands) => unknown} Form
  */
+
+/** The room that a control usually needs, and that the rest of the folded row needs, in px. */
+const WIDTHS = { control: 170, rest: 340 };
+/** A narrower row has this many controls, and nothing else. */
+const CONTROLS_MIN = 2;
 
 /** @type {Record<'less' | 'more', Choice>} */
 const STEPPER_BUTTONS = {
@@ -139,20 +145,42 @@ function examplesMenu({ preview, scenario }, { openRun }) {
 }
 
 /**
- * The names of the two controls that a phone shows, from left to right.
+ * Chooses the controls of the folded row.
  * @param {Control[]} controls
- * @param {string[]} keptNames these keep their places, as long as the run has such controls
+ * @param {number} count how many fit
+ * @param {Control[]} previous while the user works with the row, its controls. They stay, and none
+ *   is added in front of them, so that they keep their places
  */
-function phoneControlNames(controls, keptNames) {
-  const names = sort(controls, ({ isMain }) => !isMain).map(({ name }) => name);
-  const others = names.filter((name) => !keptNames.includes(name));
-  return [0, 1].flatMap((i) =>
-    names.includes(keptNames[i]) ? keptNames[i] : (others.shift() ?? []),
+function foldedControls(controls, count, previous) {
+  const isKept = (/** @type {Control} */ { name }) => previous.some((one) => one.name === name);
+  const candidates = controls
+    .slice(Math.max(0, controls.findIndex(isKept)))
+    .filter((control) => isKept(control) || !control.isAdvanced);
+  const byPriority = sort(
+    candidates,
+    (control) => !isKept(control),
+    (control) => !control.isMain,
   );
+  return byPriority.slice(0, count);
 }
 
+/**
+ * Tells screen readers which controls have changed although the user has not touched them.
+ * @param {Control[]} before
+ * @param {Control[]} after
+ * @param {string} usedName
+ */
+const followersText = (before, after, usedName) =>
+  after
+    .filter(({ name, value }) => before.some((old) => old.name === name && old.value !== value))
+    .filter(({ name }) => name !== usedName)
+    .map(({ label, value, formatValue = String }) =>
+      t('control-followed', { label, value: formatValue(value) }),
+    )
+    .join(' ');
+
 /** @type {Mount<{ commands: Commands }>} */
-export const mount = defineView(({ store, update }, { commands }) => {
+export const mount = defineView(({ el, store, update }, { commands }) => {
   /**
    * The values that the user has just chosen, by control name. The controls display these values
    * until the run with the new settings has been computed.
@@ -161,33 +189,31 @@ export const mount = defineView(({ store, update }, { commands }) => {
   const pendingValues = new Map();
   /** The number of changes whose run is not shown yet. */
   let pendingCount = 0;
-  /** Whether the advanced controls are shown, and on a small screen all rows of controls. */
+  /** The name of the control that the user has changed last. */
+  let usedName = '';
   let isExpanded = false;
-  /** @type {string[]} */
-  let phoneControls = [];
+  /** @type {Control[]} */
+  let folded = [];
   /**
-   * The keys that the scenario set before the user edited it, and the controls used since.
-   * @type {string[]}
+   * The controls of the displayed scenario, and those before the edit that led to it.
+   * @type {{ scenario: string, controls: Control[], before: Control[] }}
    */
-  let openedKeys = [];
-  /** @param {Control} control */
-  const isBehindMore = ({ isAdvanced, name, otherKeys = [] }) =>
-    isAdvanced && ![name, ...otherKeys].some((key) => openedKeys.includes(key));
+  let shown = { scenario: '', controls: [], before: [] };
   /** Identifies one use of a slider, which lasts until the next press or until its value is final. */
   let drag = Symbol();
   const renewDrag = () => (drag = Symbol());
 
   function toggleExpanded() {
     isExpanded = !isExpanded;
-    phoneControls = [];
+    folded = [];
     update();
   }
 
   /** @type {Commands['changeControl']} */
-  async function change(computeChanges, control) {
+  async function change(computeChanges, sliderDrag) {
     pendingCount += 1;
     update();
-    await commands.changeControl(computeChanges, control);
+    await commands.changeControl(computeChanges, sliderDrag);
     pendingCount -= 1;
     if (pendingCount === 0) pendingValues.clear();
     update();
@@ -203,8 +229,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
    */
   async function move(shownControl, choice, notice) {
     const { ui, preview } = store.state();
-    // A control must not vanish while it is in use, even if its new value makes it advanced.
-    if (!isExpanded) openedKeys = [...openedKeys, shownControl.name];
+    usedName = shownControl.name;
     pendingValues.set(shownControl.name, choice(shownControl) ?? shownControl.value);
     await change(
       (parsed) => {
@@ -218,7 +243,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
           ? control.changesFor(position)
           : null;
       },
-      { name: shownControl.name, ...(shownControl.widget === 'slider' && { drag }) },
+      shownControl.widget === 'slider' ? drag : undefined,
     );
     // A run that is still being computed would clear the notice.
     const message = await notice;
@@ -229,8 +254,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
   function labelledControl(control) {
     const { name, label, widget } = control;
     const shownControl = { ...control, value: pendingValues.get(name) ?? control.value };
-    return html`<div class="control" data-control=${name} data-column=${phoneControls.indexOf(name) + 1}
-      ?hidden=${!isExpanded && isBehindMore(control)}>
+    return html`<div class="control" data-control=${name} ?hidden=${!isExpanded && !folded.includes(control)}>
       <label for="control-${name}">${label}</label>
       ${WIDGETS[widget](shownControl, (choice, notice) => move(shownControl, choice, notice), store, commands)}</div>`;
   }
@@ -239,27 +263,33 @@ export const mount = defineView(({ store, update }, { commands }) => {
   const anotherRunButton = (seed) => html`<div class="control">
     <span id="seed">${t('control-seed', { seed })}</span>
     <button class="field" data-action="another-run" aria-describedby="seed"
-      @click=${() => change(nextSeedChanges, { name: 'seed' })}
+      @click=${() => change(nextSeedChanges)}
       >${icons.dice}${t('control-another-run')}</button></div>`;
 
   const openSettings = () => store.dispatch({ type: 'dialog', dialog: 'settings' });
 
   return {
+    responsive: true,
     reads: [usableSettings, 'ui', 'scenario'],
     render(state) {
+      const { scenario, ui, opened } = state;
       const parsed = usableSettings(state);
-      const controls = parsed && state.ui ? visibleControls(state.ui, parsed) : [];
-      const from = state.opened?.from ?? 'link';
-      if (!SOURCES[from].isEdit) openedKeys = parsed?.given ?? [];
-      const basicControls = controls.filter((control) => !isBehindMore(control));
+      const controls = parsed && ui ? visibleControls(ui, parsed) : [];
+      const from = opened?.from ?? 'link';
+      if (scenario !== shown.scenario)
+        shown = { scenario, controls, before: SOURCES[from].isEdit ? shown.controls : [] };
+      const room = Math.floor((el.clientWidth / textScale() - WIDTHS.rest) / WIDTHS.control);
       const isInUse = pendingCount > 0 || from === 'controls';
-      phoneControls = phoneControlNames(basicControls, isInUse ? phoneControls : []);
+      folded = foldedControls(controls, Math.max(room, CONTROLS_MIN), isInUse ? folded : []);
+      const hasRest = isExpanded || room >= CONTROLS_MIN;
       return html`<button class="ghost more-controls" aria-expanded=${isExpanded} @click=${toggleExpanded}
-          ?data-advanced=${controls.some(isBehindMore)}>${t('control-more')}${icons.chevron}</button>
+          >${t('control-more')}${icons.chevron}</button>
         <div class="control-row" aria-busy=${pendingCount > 0} @pointerdown=${renewDrag} @change=${renewDrag}>
-          ${repeat(controls, ({ name }) => name, labelledControl)}${parsed && anotherRunButton(parsed.seed)}</div>
-        <div class="control-links">${examplesMenu(state, commands)}
-          ${button('settings', t('settings-title'), openSettings, 'ghost')}</div>`;
+          ${repeat(controls, ({ name }) => name, labelledControl)}
+          ${hasRest && parsed ? [anotherRunButton(parsed.seed), examplesMenu(state, commands)] : nothing}
+          ${isExpanded ? button('settings', t('settings-title'), openSettings, 'ghost') : nothing}</div>
+        <p class="unseen" role="status"
+          >${followersText(shown.before, controls, from === 'controls' ? usedName : '')}</p>`;
     },
   };
 });

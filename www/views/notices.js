@@ -54,8 +54,7 @@ export function bugReportText({ scenario, opened, description }, notice, agent) 
 function noticeActions(notice, store, { stopEngine, keepWaitingForEngine, changeControl }) {
   if (notice.offerLabel) {
     const { ui } = store.state();
-    const accept = () =>
-      changeControl((parsed) => ui?.editing?.offer?.(parsed)?.changes ?? null, { name: 'offer' });
+    const accept = () => changeControl((parsed) => ui?.editing?.offer?.(parsed)?.changes ?? null);
     return linkButton('accept-offer', notice.offerLabel, accept);
   }
   if (notice.code === 'QUIET') {

@@ -98,7 +98,9 @@ export async function tour() {
     if (row instanceof HTMLElement) row.click();
     await pause();
   }
-  const doors = document.querySelectorAll('.header [data-action], .control-links [data-action]');
+  document.querySelector('.more-controls')?.dispatchEvent(new Event('click'));
+  await pause();
+  const doors = document.querySelectorAll('.header [data-action], .control-row > [data-action]');
   for (const door of doors) {
     if (!(door instanceof HTMLElement) || door.offsetParent === null) continue;
     door.click();

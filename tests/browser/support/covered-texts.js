@@ -50,8 +50,6 @@ export function troubles() {
           /auto|scroll/.test(style.overflow) ||
           style.clipPath !== 'none';
       }
-      // On a small screen, More controls hides all rows of controls but the first.
-      mayBeCut ||= area(box) === 0 && parent.closest('.controls') !== null;
       const text = node.data.trim().slice(0, 40);
       if (!mayBeCut && (area(box) < 0.9 * area(whole) || whole.right > innerWidth + 1)) {
         found.push(`“${text}” is cut off`);

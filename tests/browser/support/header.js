@@ -26,12 +26,22 @@ export async function openExample(page, name) {
 }
 
 /**
- * Shows the folded fields of All settings.
- * @param {Page} page
+ * Unfolds the controls, unless they are unfolded already.
+ * @param {Page | FrameLocator} page
  */
-export async function unfoldSettings(page) {
-  const fold = page.locator('.more-settings');
-  if ((await fold.getAttribute('open')) === null) await fold.locator('summary').click();
+export async function unfoldControls(page) {
+  const more = page.locator('.more-controls');
+  if ((await more.getAttribute('aria-expanded')) === 'false') await more.click();
+  await expect(more).toHaveAttribute('aria-expanded', 'true');
+}
+
+/**
+ * Opens All settings.
+ * @param {Page | FrameLocator} page
+ */
+export async function openSettings(page) {
+  await unfoldControls(page);
+  await page.locator('[data-action=settings]').click();
 }
 
 /**
@@ -40,8 +50,7 @@ export async function unfoldSettings(page) {
  * @param {Record<string, string>} values by key
  */
 export async function runSettings(page, values) {
-  await page.locator('[data-action=settings]').click();
-  await unfoldSettings(page);
+  await openSettings(page);
   for (const [key, value] of Object.entries(values)) await page.fill(`#field-${key}`, value);
   await page.locator('[data-action=run]').click();
   await expect(page.locator('#dialog')).toBeHidden();

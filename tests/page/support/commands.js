@@ -81,12 +81,9 @@ export async function pageWithPrograms(...args) {
  * @param {1 | -1} by
  */
 export const stepControl = ({ store, changeControl }, name, by) =>
-  changeControl(
-    (parsed) => {
-      const controls = store.state().ui?.controls(parsed);
-      const control = controls?.find((one) => one.name === name);
-      const position = control?.choices[control.choices.indexOf(control.value) + by];
-      return control && position ? control.changesFor(position) : null;
-    },
-    { name },
-  );
+  changeControl((parsed) => {
+    const controls = store.state().ui?.controls(parsed);
+    const control = controls?.find((one) => one.name === name);
+    const position = control?.choices[control.choices.indexOf(control.value) + by];
+    return control && position ? control.changesFor(position) : null;
+  });

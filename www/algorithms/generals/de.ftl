@@ -15,8 +15,6 @@ runs-bound-m-traitors = höchstens m Verräter bei Tiefe m
 
 ## The controls above the stage.
 
-control-generals = Generäle
-control-traitors = Verräter
 control-commander = Befehlshaber
     .attack = loyal, befiehlt Angriff
     .retreat = loyal, befiehlt Rückzug
@@ -27,7 +25,7 @@ control-values = Angriff oder Rückzug
 control-messages = Nachrichten
     .om = mündlich
     .sm = signiert
-control-rule = Regel
+control-rule =
     .flat = jede Nachricht zählt
     .exceeded =
         { $name }({ $m }) ist für { $m ->
@@ -36,8 +34,6 @@ control-rule = Regel
            *[other] höchstens { $m } Verräter
         } ausgelegt.
     .offer = { $name }({ $m }) mit { $n } Generälen verwenden
-generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit die Zahl der Verräter
-    gleich bleibt.
 generals-check-others =
     { $count ->
         [0] In Läufen ohne Verräter hat die Suche keine Verletzung gefunden. Deshalb hat sie es
@@ -45,12 +41,12 @@ generals-check-others =
        *[other] Mit denselben Verrätern wie in deinem Lauf ließ sich keine Verletzung finden. Deshalb
             hat die Suche andere Generäle zu Verrätern gemacht.
     }
-control-messengers = Boten
+param-two-generals-rounds = Boten
 
 ## The names of settings.
 
 param-generals-n = Generäle
-param-generals-t = Zahl der Verräter
+param-generals-t = Verräter
 param-generals-faulty = IDs der Verräter
 param-generals-order =
     .attack = Angriff
@@ -60,7 +56,7 @@ param-generals-default = Ersatzwert
     .retreat = Rückzug
     .unknown = unbekannt
 param-om-all-inputs = Beobachtungen
-param-generals-rule = Entscheidungsregel
+param-generals-rule = Regel
     .recursive = OM
     .flat = jede Nachricht zählt
 param-generals-tie =

@@ -8,7 +8,6 @@ import {
   durationText,
   settingControl,
   percentText,
-  ROLE_EDITS,
   sizeControls,
   integerStrings,
 } from '../../store/controls.js';
@@ -85,7 +84,6 @@ function attackerControl(parsed) {
     ...choice,
     name: 'attacker',
     otherKeys: ['strategy', 't', 'faulty'],
-    editKinds: ROLE_EDITS,
     isMain: faulty.length > 0 && values.strategy !== 'private',
     value: faulty.length > 0 ? values.strategy : 'none',
     choices: ['none', ...choice.choices],
@@ -108,8 +106,7 @@ function attackerControl(parsed) {
  */
 const drawControl = (parsed) => ({
   ...choiceControl(parsed, 'draw', ['exponential', 'manual']),
-  // An attacker's share takes its place in the row.
-  isAdvanced: parsed.faulty.length > 0 && parsed.values.draw !== 'manual',
+  isAdvanced: parsed.values.draw !== 'manual',
   // A time limit would cut off the blocks that the user adds.
   changesFor: (draw) => ({ draw, ...(draw === 'manual' && { until: null }) }),
 });
@@ -120,22 +117,18 @@ const drawControl = (parsed) => ({
  * @returns {Control[]}
  */
 const doubleSpendControls = (parsed) => [
-  {
-    name: 'confirmations',
+  settingControl(parsed, 'confirmations', {
     isMain: true,
     widget: 'stepper',
-    label: t('control-confirmations'),
-    value: parsed.values.confirmations,
     choices: integerStrings(1, CONFIRMATIONS_MAX),
     changesFor: (count) => ({
       confirmations: count,
       ...(+count < +parsed.values.head_start && { head_start: count }),
     }),
-  },
+  }),
   settingControl(parsed, 'head_start', {
-    isAdvanced: true,
+    isAdvanced: !parsed.given.includes('head_start'),
     widget: 'stepper',
-    label: t('control-head-start'),
     choices: integerStrings(0, +parsed.values.confirmations),
   }),
 ];
@@ -166,13 +159,12 @@ export function controls(parsed) {
   };
   const blockTime = settingControl(parsed, 'block_time', {
     widget: 'slider',
-    label: t('control-block-time'),
     choices: BLOCK_TIMES,
     formatValue: durationText,
   });
   const timing = draw === 'manual' ? [] : [blockTime];
   return [
-    { ...miners, choices: MINER_COUNT_CHOICES, label: t('control-miners') },
+    { ...miners, choices: MINER_COUNT_CHOICES },
     attackerControl(parsed),
     drawControl(parsed),
     ...(hasAttacker && ['exponential', 'slots'].includes(draw) ? [power] : []),

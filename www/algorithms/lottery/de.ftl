@@ -62,7 +62,9 @@ runs-formula-power = sein Anteil an der Rechenleistung
 
 ## The controls above the stage
 
-control-miners = Miner
+param-lottery-n = Miner
+param-lottery-t = Zahl der Angreifer
+param-lottery-faulty = IDs der Angreifer
 param-lottery-strategy = Angreifer
     .none = keiner
     .selfish = eigennütziger Miner
@@ -71,9 +73,6 @@ param-lottery-strategy = Angreifer
     .silent = schweigt
     .honest = schürft ehrlich
 control-power = Angreiferanteil
-control-block-time = Blockzeit
-control-confirmations = Bestätigungen
-control-head-start = Vorsprung
 
 ## The tree of blocks. Texts inside a block have room for about ten letters.
 
@@ -472,8 +471,8 @@ param-winners = Blöcke je Zeitfenster
 param-leader = Wer schürfen darf
     .any = alle Knoten
     .honest = nur ehrliche Knoten
-param-confirmations = Nötige Bestätigungen
-param-head_start = Vorsprung des Angreifers
+param-confirmations = Bestätigungen
+param-head_start = Vorsprung
 param-gamma = Anteil der Miner, die bei Gleichstand dem Angreifer folgen
 param-blocks = Ende bei Kettenlänge
 

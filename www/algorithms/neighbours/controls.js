@@ -7,9 +7,9 @@ import {
   integerStrings,
   nearestTorusSize,
   percentText,
+  settingControl,
   sizeControls,
 } from '../../store/controls.js';
-import { settingLabel } from '../../store/setting-labels.js';
 import { choiceControl, strategyDropDown } from '../../ui/setting-fields.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
@@ -66,18 +66,16 @@ const SAMPLING_PRESETS = {
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-const valuesControl = (parsed) => ({
-  name: 'values',
-  widget: 'stepper',
-  label: settingLabel(parsed, 'values'),
-  value: parsed.values.values,
-  choices: integerStrings(2, VALUES_MAX),
-  changesFor: (values) => ({
-    values,
-    shares: null,
-    ...(parsed.algorithm !== 'neighbours' && { inputs: null }),
-  }),
-});
+const valuesControl = (parsed) =>
+  settingControl(parsed, 'values', {
+    widget: 'stepper',
+    choices: integerStrings(2, VALUES_MAX),
+    changesFor: (values) => ({
+      values,
+      shares: null,
+      ...(parsed.algorithm !== 'neighbours' && { inputs: null }),
+    }),
+  });
 
 /**
  * Returns the changes that give a vote a number of nodes which suits another graph.
@@ -98,38 +96,34 @@ function sizeChangesFor(parsed, graph) {
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-const graphControl = (parsed) => ({
-  name: 'graph',
-  editKinds: ['edges'],
-  widget: 'select',
-  label: t('control-graph'),
-  value: parsed.values.edges ? 'edges' : parsed.values.graph,
-  choices: Object.keys(NODES_MAX_BY_GRAPH),
-  formatValue: (graph) => t(`control-graph.${graph}`),
-  changesFor: (graph) => ({
-    graph,
-    p: null,
-    edges: null,
-    positions: null,
-    ...sizeChangesFor(parsed, graph),
-  }),
-});
+const graphControl = (parsed) =>
+  settingControl(parsed, 'graph', {
+    widget: 'select',
+    value: parsed.values.edges ? 'edges' : parsed.values.graph,
+    choices: Object.keys(NODES_MAX_BY_GRAPH),
+    formatValue: (graph) => t(`control-graph.${graph}`),
+    changesFor: (graph) => ({
+      graph,
+      p: null,
+      edges: null,
+      positions: null,
+      ...sizeChangesFor(parsed, graph),
+    }),
+  });
 
 /**
  * The control for noise. A vote with noise never settles, so the settings that wait for that go.
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-const noiseControl = (parsed) => ({
-  name: 'noise',
-  widget: 'slider',
-  label: settingLabel(parsed, 'noise'),
-  isAdvanced: parsed.values.noise === '0',
-  value: parsed.values.noise,
-  choices: NOISE_CHOICES,
-  formatValue: percentText,
-  changesFor: (noise) => (noise === '0' ? { noise: null } : { noise, stop: null, stable: null }),
-});
+const noiseControl = (parsed) =>
+  settingControl(parsed, 'noise', {
+    widget: 'slider',
+    isAdvanced: parsed.values.noise === '0',
+    choices: NOISE_CHOICES,
+    formatValue: percentText,
+    changesFor: (noise) => (noise === '0' ? { noise: null } : { noise, stop: null, stable: null }),
+  });
 
 /**
  * The control for whose votes a node counts. If the settings match no preset, it shows a
@@ -151,7 +145,7 @@ function samplingControl({ values }) {
     widget: 'select',
     label: t('control-asked'),
     isMain: 'sample' in values,
-    isAdvanced: true,
+    isAdvanced: fits('all'),
     value: choices.find(fits) ?? 'other',
     choices,
     formatValue: (name) => t(`control-asked.${name}`, values),
@@ -167,7 +161,6 @@ function samplingControl({ values }) {
  */
 const strategyControl = (parsed) => ({
   ...strategyDropDown(parsed),
-  label: t('control-strategy'),
   changesFor: (strategy) => ({
     strategy,
     ...(parsed.faulty.length === 0 && { t: 1, faulty: null }),
@@ -224,13 +217,12 @@ function controlsAmongNeighbours(parsed) {
   const all = [
     { ...nodes, choices: [...nodes.choices, ...squares.map(String)] },
     graphControl(parsed),
-    { ...valuesControl(parsed), isAdvanced: true },
+    { ...valuesControl(parsed), isAdvanced: values.values === '2' },
     sampling,
     values.rule === 'plurality' &&
       sampling.value !== 'voter' && {
         ...choiceControl(parsed, 'tie', ['first', 'own', 'random', 'lowest']),
-        formatValue: (/** @type {string} */ tie) => t(`control-tie.${tie}`),
-        label: t('control-tie'),
+        isAdvanced: true,
       },
     choiceControl(parsed, 'update', ['in_place', 'sync', 'random']),
     noiseControl(parsed),
@@ -238,7 +230,6 @@ function controlsAmongNeighbours(parsed) {
       ...liars,
       otherKeys: ['faulty', 'strategy'],
       isMain: faulty.length > 0,
-      label: t('control-liars'),
       changesFor: (/** @type {string} */ count) => ({
         ...liars.changesFor(count),
         ...changesWithFaulty(parsed, +count),

@@ -82,8 +82,9 @@ exam-vote =
 
 ## The controls above the stage.
 
-control-strategy = Was sie tun
-control-liars = Lügner
+param-neighbours-t = Lügner
+param-neighbours-faulty = IDs der Lügner
+param-neighbours-strategy = Was Lügner tun
 control-asked = Wen fragen
     .all = alle Nachbarn
     .all-own = alle und sich selbst
@@ -95,12 +96,7 @@ control-asked = Wen fragen
             [on] {" "}und sich selbst
            *[off] {""}
         }
-control-tie = Bei Gleichstand
-    .first = erster Nachbar
-    .own = Wert behalten
-    .random = Münze werfen
-    .lowest = erster Buchstabe
-control-graph = Graph
+control-graph =
     .ring = Ring
     .star = Stern
     .grid = Gitter
@@ -109,7 +105,7 @@ control-graph = Graph
     .small_world = kleine Welt
     .random = zufällig
     .regular = zufällig, regulär
-    .complete = alle verbunden
+    .complete = vollständig verbunden
     .edges = Kantenliste
 
 ## The messages of phase 2.

@@ -79,8 +79,9 @@ exam-vote =
 
 ## The controls above the stage.
 
-control-strategy = What they do
-control-liars = Liars
+param-neighbours-t = Liars
+param-neighbours-faulty = Liar IDs
+param-neighbours-strategy = What liars do
 control-asked = Whom to ask
     .all = all neighbours
     .all-own = all, plus itself
@@ -92,12 +93,7 @@ control-asked = Whom to ask
             [on] , plus itself
            *[off] {""}
         }
-control-tie = In a tie
-    .first = first neighbour
-    .own = keep own value
-    .random = toss a coin
-    .lowest = first letter
-control-graph = Graph
+control-graph =
     .ring = ring
     .star = star
     .grid = grid
@@ -106,7 +102,7 @@ control-graph = Graph
     .small_world = small world
     .random = random
     .regular = random, regular
-    .complete = all connected
+    .complete = fully connected
     .edges = edge list
 
 ## The messages of phase 2.

@@ -1,7 +1,6 @@
 // The "All settings" dialog shows a field for each setting that has an effect, the scenario as
-// text, and the cost of running it. The common fields come first, and the others are folded. The
-// fields and the text area edit the same working copy of the scenario, which is kept exactly as
-// typed until the user runs it.
+// text, and the cost of running it. The fields and the text area edit the same working copy of the
+// scenario, which is kept exactly as typed until the user runs it.
 
 import { group } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -21,7 +20,6 @@ import {
   splitList,
   withParams,
 } from '../../trace/scenario.js';
-import { disclosure } from '../../ui/buttons.js';
 import { costCard } from '../../ui/cost.js';
 import { settingLabel, optionLabel } from '../../store/setting-labels.js';
 import { selectOptions } from '../../ui/setting-fields.js';
@@ -77,11 +75,12 @@ function choicesOf(kind, { values }) {
 function field({ explicitValues, parsed, errors, setValue }, param) {
   const { key, kind } = param;
   const error = errors.find((candidate) => candidate.key === key);
-  const defaultValue = decodeValue(parsed.values[key] ?? '');
+  const defaultValue =
+    key === 't' ? String(parsed.faulty.length) : decodeValue(parsed.values[key] ?? '');
   const edit = withInputValue((text) => setValue(param, text));
   const value = explicitValues[key] ?? defaultValue;
   const label = settingLabel(parsed, key);
-  const repeatsLabel = label.toLowerCase().replaceAll(' ', '_') === key;
+  const isKeyInLabel = label.toLowerCase().split(/[ ()]/).includes(key);
   const choices = choicesOf(kind, parsed);
   const input = choices
     ? html`<select id="field-${key}" class="field" aria-describedby="note-${key}" @change=${edit}>
@@ -92,28 +91,15 @@ function field({ explicitValues, parsed, errors, setValue }, param) {
           aria-describedby="note-${key}" aria-invalid=${error !== undefined} placeholder=${defaultValue}
           .value=${live(explicitValues[key] ?? '')} @input=${edit}>`;
   return html`<div class="setting">
-    <label for="field-${key}">${label} ${repeatsLabel ? null : html`<code>${key}</code>`}</label>${input}
+    <label for="field-${key}">${label} ${isKeyInLabel ? null : html`<code>${key}</code>`}</label>${input}
     <p id="note-${key}" class="setting-note">${
       error ? errorLine(error) : settingHelp(parsed.algorithm, key)
     }</p></div>`;
 }
 
 /**
- * Renders a list of fields. Lit's `repeat` keeps each field's element, and therefore the focus, when
- * other fields appear.
- * @param {SettingsForm} form
- * @param {Param[]} params
- */
-const fieldList = (form, params) =>
-  repeat(
-    params,
-    ({ key }) => key,
-    (param) => field(form, param),
-  );
-
-/**
  * Renders fields in one group for each role that the core gives to settings, such as the network
- * graph.
+ * graph. Lit's `repeat` keeps each field's element, and therefore the focus, when others appear.
  * @param {SettingsForm} form
  * @param {Param[]} params
  */
@@ -122,7 +108,11 @@ const fieldGroups = (form, params) =>
     group(params, ({ role }) => role),
     ([role]) => role,
     ([role, roleParams]) => html`<fieldset class="setting-list">
-      <legend><h3>${t(`settings-group.${role}`)}</h3></legend>${fieldList(form, roleParams)}</fieldset>`,
+      <legend><h3>${t(`settings-group.${role}`)}</h3></legend>${repeat(
+        roleParams,
+        ({ key }) => key,
+        (param) => field(form, param),
+      )}</fieldset>`,
   );
 
 /**
@@ -160,11 +150,11 @@ export function createSettingsDialog(store, { commands }, redraw) {
    */
   let parsed = null;
   /**
-   * For each field that the user has edited since the dialog opened, whether it was a common one.
-   * Such a field neither moves nor vanishes, because it would lose the focus.
-   * @type {Map<string, boolean>}
+   * The keys of the fields that the user has edited since the dialog opened, each with an empty
+   * value. Such a field does not vanish, because it would lose the focus.
+   * @type {Record<string, string>}
    */
-  const editedFields = new Map();
+  let editedFields = {};
 
   /** @param {string} typedText */
   async function setText(typedText) {
@@ -235,31 +225,23 @@ export function createSettingsDialog(store, { commands }, redraw) {
     const { description } = store.state();
     if (!description || !parsed) return nothing;
     const explicitValues = parseParams(editableText());
-    const errors = preview?.errors ?? [];
-    const emptyValues = Object.fromEntries(Array.from(editedFields, ([key]) => [key, '']));
-    const params = relevantParams(description, parsed, { ...emptyValues, ...explicitValues });
-    /** @param {Param} param */
-    const isCommon = ({ key, prominent }) =>
-      editedFields.get(key) ??
-      (prominent || key in explicitValues || errors.some((error) => error.key === key));
     /** @type {SettingsForm} */
     const form = {
       explicitValues,
       parsed,
-      errors,
-      setValue(param, value) {
-        editedFields.set(param.key, isCommon(param));
-        change({ [param.key]: value || null });
+      errors: preview?.errors ?? [],
+      setValue({ key }, value) {
+        editedFields[key] = '';
+        change({ [key]: value || null });
       },
     };
-    const folded = params.filter((param) => !isCommon(param));
-    return html`<div class="setting-list">${fieldList(form, params.filter(isCommon))}</div>
-      ${disclosure(t('settings-more'), fieldGroups(form, folded), 'more-settings')}`;
+    const params = relevantParams(description, parsed, { ...editedFields, ...explicitValues });
+    return fieldGroups(form, params);
   }
 
   return {
     onOpen() {
-      editedFields.clear();
+      editedFields = {};
       commands.loadDescription();
       syncToDisplayedScenario();
     },

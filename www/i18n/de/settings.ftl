@@ -1,9 +1,6 @@
 ## The controls above the stage.
 
-control-nodes = Knoten
-control-faulty = Anfangs fehlerhaft
-control-loss = Verlorene Nachrichten
-control-delay = Laufzeit im Netz
+control-delay =
     .regions = nach Region
 control-step =
     .less = { $label }: eins weniger
@@ -23,7 +20,6 @@ control-removed = Mit dieser Änderung hast du { $what } entfernt. Du kannst das
            *[other] { $count } Einträge
         } aus dem Fehlerplan
 control-followed = „{ $label }“ wurde auf „{ $value }“ geändert.
-control-swapped = Jetzt sind andere Knoten fehlerhaft.
 control-seed = Seed { $seed }
 control-another-run = Anderer Lauf
 control-more = Mehr Regler
@@ -32,7 +28,6 @@ control-examples = Beispiele
 ## All settings.
 
 settings-title = Alle Einstellungen
-settings-more = Weitere Einstellungen
 settings-text = Das Szenario als Text
 settings-repair = Einstellungen ändern
 settings-run = Starten
@@ -41,7 +36,7 @@ settings-run-anyway = Trotzdem starten
 settings-new-seed = Zufälliger Seed
 settings-group =
     .size = Größe
-    .faulty = Fehlerhafte Knoten
+    .faulty = Gegner
     .algorithm = Algorithmus
     .graph = Graph
     .network = Netz
@@ -124,11 +119,11 @@ param-rule = Nötige Stimmen
     .plurality = mehr als jeder andere
     .two_thirds = zwei Drittel
 param-tie = Bei Gleichstand
-    .first = der Wert des Nachbarn mit der kleinsten Nummer
-    .own = der eigene Wert
-    .random = ein zufälliger Wert
-    .lowest = der alphabetisch erste Wert
-param-strategy = Fehlerhafte Knoten
+    .first = erster Nachbar
+    .own = Wert behalten
+    .random = Münze werfen
+    .lowest = erster Buchstabe
+param-strategy = Was fehlerhafte Knoten tun
     .tamper = fälschen die Hälfte der Zahlungen
     .honest = bleiben ehrlich
     .stubborn = senden immer ihren Anfangswert
@@ -145,14 +140,14 @@ param-messengers = Boten
     .none = keine
     .own = einer pro Knoten
     .each = einer pro Nachricht
-param-delay = Laufzeit
+param-delay = Laufzeit im Netz
 param-jitter = Schwankung
 param-loss = Verlorene Nachrichten
 param-seed = Seed
 param-title = Titel
 param-names = Namen
 param-faulty = IDs der fehlerhaften Knoten
-param-t = Zahl der fehlerhaften Knoten
+param-t = Anfangs fehlerhaft
 param-schedule = Fehlerplan
 param-signatures = Signaturen
     .on = signiert

@@ -5,7 +5,6 @@ narration-failed = Der Lauf konnte nicht angezeigt werden. Dein Szenario bleibt 
 narration-invalid = Dieses Programm enthält einen Fehler. Behebe ihn im Tab „Code“ und führe es dann
     erneut aus.
 narration-unreadable = Dieser Link enthält kein Szenario, das Bivouac öffnen kann.
-narration-replay = Im Schnelldurchlauf zum neuen Ergebnis…
 narration-question = Der Lauf ist bereit. Beantworte die Frage, um ihn zu sehen.
 narration-progress = { $sent } von { details-all-messages } gesendet
     .open = { details-all-messages } gesendet

@@ -1,9 +1,6 @@
 ## The controls above the stage.
 
-control-nodes = Nodes
-control-faulty = Faulty at the start
-control-loss = Lost messages
-control-delay = Network delay
+control-delay =
     .regions = by region
 control-step =
     .less = { $label }: one fewer
@@ -23,7 +20,6 @@ control-removed = This change removed { $what }. You can undo it.
            *[other] { $count } entries
         } from the fault schedule
 control-followed = “{ $label }” was changed to “{ $value }”.
-control-swapped = A different set of nodes is now faulty.
 control-seed = Seed { $seed }
 control-another-run = Another run
 control-more = More controls
@@ -32,7 +28,6 @@ control-examples = Examples
 ## All settings.
 
 settings-title = All settings
-settings-more = More settings
 settings-text = The scenario as text
 settings-repair = Change the settings
 settings-run = Run
@@ -41,7 +36,7 @@ settings-run-anyway = Run anyway
 settings-new-seed = Random seed
 settings-group =
     .size = Size
-    .faulty = Faulty nodes
+    .faulty = Adversary
     .algorithm = Algorithm
     .graph = Graph
     .network = Network
@@ -134,11 +129,11 @@ param-rule = Votes needed
     .plurality = more than any other
     .two_thirds = two thirds
 param-tie = In a tie
-    .first = the value of the lowest-numbered neighbour
-    .own = the node’s own value
-    .random = a random value
-    .lowest = the first value in the alphabet
-param-strategy = Faulty nodes
+    .first = first neighbour
+    .own = keep own value
+    .random = toss a coin
+    .lowest = first letter
+param-strategy = What faulty nodes do
     .tamper = forge half of the payments
     .honest = stay honest
     .stubborn = always send their initial value
@@ -155,14 +150,14 @@ param-messengers = Messengers
     .none = none
     .own = one per node
     .each = one per message
-param-delay = Delay
+param-delay = Network delay
 param-jitter = Jitter
 param-loss = Lost messages
 param-seed = Seed
 param-title = Title
 param-names = Names
 param-faulty = IDs of the faulty nodes
-param-t = Number of faulty nodes
+param-t = Faulty at the start
 param-schedule = Fault schedule
 param-signatures = Signatures
     .on = signed

@@ -5,7 +5,6 @@ narration-stopped = You stopped this run. You can run it again.
 narration-failed = The run could not be shown. Your scenario has been kept, so you can try again.
 narration-invalid = This program contains an error. Fix it in the Code tab, then run it again.
 narration-unreadable = This link does not contain a scenario that Bivouac can open.
-narration-replay = Fast-forwarding to the new result…
 narration-question = The run is ready. Answer the question to see it.
 narration-progress = { $sent } of { details-all-messages } sent
     .open = { details-all-messages } sent

@@ -154,7 +154,7 @@ export function createCheckerCommands(
     const after = await parse(scenario);
     if (!ui || !before || !after || !report || state().opened !== opened) return false;
     set({ report: { ...report, scenario } });
-    const changes = sideEffectNotice(ui, { before, after, touched: ['seed'], history });
+    const changes = sideEffectNotice(ui, { before, after, history });
     const notice = triesOtherFaulty
       ? { ...changes, ...otherFaultyNotice(changes?.message) }
       : changes;
@@ -175,9 +175,7 @@ export function createCheckerCommands(
     // For a Python program, the Story consists of the checker's steps followed by one entry for the
     // violation, so `story.length` is the index of that entry.
     const entry = state().preview?.parsed?.has_program ? story.length : undefined;
-    // At the end of a run of generals, the user's next change shows its result at once.
-    const showsEnd = keepsExperiment(state()) && state().ui?.editing?.skipsReplay;
-    dispatch({ type: 'seek', now: showsEnd ? Infinity : tickOf(violation), entry });
+    dispatch({ type: 'seek', now: tickOf(violation), entry });
     // In the tab "Code", also select the violating node, so that the editor shows its lines and
     // variables.
     if (state().view === 'code' && id !== undefined) dispatch(selectAction('node', id));

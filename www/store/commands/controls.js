@@ -89,11 +89,11 @@ async function withoutConflicts(client, text, before) {
  */
 export function createChangeControl(store, client, { afterEdits }, loadUi) {
   /**
-   * The settings of the last run that the user saw, and the controls used since. After a drag or a
-   * quick series of changes, one notice covers them all.
-   * @type {{ before?: ParsedScenario, touched: string[] }}
+   * The settings of the last run that the user saw. After a drag or a quick series of changes, one
+   * notice covers them all.
+   * @type {ParsedScenario | null}
    */
-  let series = { touched: [] };
+  let lastSeen = null;
   /**
    * The undo history before the latest change. Each position of a drag starts from it again, so the
    * whole drag is one step.
@@ -123,7 +123,7 @@ export function createChangeControl(store, client, { afterEdits }, loadUi) {
     });
     const edited = withoutStaleDigestAndTitle(history, changed);
     const { text, after } = await withoutConflicts(client, edited, before);
-    const change = { before: (series.before ??= parsed), touched: series.touched, history };
+    const change = { before: (lastSeen ??= parsed), history };
     return {
       text: programs?.withSettingsInProgram(parsed.scenario, text) ?? text,
       notice: after && sideEffectNotice(ui, { ...change, after }),
@@ -133,19 +133,17 @@ export function createChangeControl(store, client, { afterEdits }, loadUi) {
   /**
    * Resolves when the new run is shown, or has been superseded by another.
    * @param {ComputeChanges} computeChanges
-   * @param {{ name?: string, drag?: symbol }} [control] the control that the user has used. The
-   *   button "Another run" has the name `seed`. A slider passes the same `drag` from press to release
+   * @param {symbol} [drag] a slider passes the same one from press to release
    */
-  return (computeChanges, { name = '', drag } = {}) =>
+  return (computeChanges, drag) =>
     afterEdits(async (open) => {
       const state = store.state();
       const followsControl = state.opened?.from === 'controls';
       const continuesDrag = followsControl && drag && drag === origin.drag;
       if (!continuesDrag) {
         origin = { history: historyWithPlayhead(state), drag };
-        if (!followsControl || !state.isOpening) series = { touched: [] };
+        if (!followsControl || !state.isOpening) lastSeen = null;
       }
-      series.touched.push(name);
       const baseHistory = origin.history;
       const unchanged = { text: currentStepScenario(origin), notice: null };
       const base = scenarioBeforeCheck(state, unchanged.text);
@@ -153,7 +151,6 @@ export function createChangeControl(store, client, { afterEdits }, loadUi) {
       const result = await apply(base, computeChanges).catch(() => unchanged);
       if (!result && !continuesDrag) return;
       const { text, notice } = result ?? unchanged;
-      const skipsReplay = Boolean(drag || (name !== 'seed' && state.ui?.editing?.skipsReplay));
-      await open(text, { from: 'controls', confirmed: true, baseHistory, skipsReplay, notice });
+      await open(text, { from: 'controls', confirmed: true, baseHistory, notice });
     });
 }

@@ -12,7 +12,7 @@ import { t } from '../../i18n/index.js';
 import { withFollowedNode } from '../followed-node.js';
 import { movesLeft, withoutReplacedMove } from '../move-limit.js';
 import { sideEffectNotice } from '../side-effects.js';
-import { editTick, isScenarioError, noticeAction } from '../state.js';
+import { isScenarioError, noticeAction } from '../state.js';
 
 /** @import { Edit, RunAtPlayhead } from '../fault-schedule.js' */
 /** @import { Store } from '../store.js' */
@@ -25,8 +25,7 @@ import { editTick, isScenarioError, noticeAction } from '../state.js';
  * @returns {RunAtPlayhead | null} null if there is no run
  */
 export function currentRunAtPlayhead(store) {
-  const { scenario, preview } = store.state();
-  const now = editTick(store.state());
+  const { scenario, preview, now } = store.state();
   const run = store.run();
   return run && preview?.parsed ? { run, scenario, parsed: preview.parsed, now } : null;
 }
@@ -84,7 +83,7 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       if (error) return store.dispatch(noticeAction(error.code, errorText(error)));
       const before = moment.parsed;
       const after = preview?.parsed ?? before;
-      const change = { before, after, touched: [edit.kind], history: store.state().history };
+      const change = { before, after, history: store.state().history };
       const notice = rules.canEditFreely
         ? sideEffectNotice(moment.run.ui, change, droppedCount)
         : null;
@@ -103,7 +102,6 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       return open(currentStepScenario(state), {
         from: 'comparison',
         compare,
-        skipsReplay: false,
         confirmed: true,
       });
     });

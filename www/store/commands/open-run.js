@@ -15,7 +15,6 @@ import { sleep } from '../../platform/browser.js';
 import { whenDownloadFails } from '../../platform/loading.js';
 import { unpack } from '../../platform/packed-text.js';
 import { decode } from '../../trace/decode.js';
-import { wouldFlash } from '../../trace/playback-speed.js';
 import { maxEndTick } from '../../trace/run.js';
 import {
   encodeValue,
@@ -303,7 +302,6 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
       dispatch({ type: 'notice', notice });
     const runs = comparison?.runs ?? [run];
     const start = moment ? findMomentTick(run, moment) : startTick(request, parsedAction.preview);
-    const skipsReplay = request.isReplay && (prefersReducedMotion?.() || runs.some(wouldFlash));
     const pause =
       request.edit && start < Infinity ? run.ui.editing?.pauseAfter?.(run, request.edit) : null;
     // Without playback, as with reduced motion, the playhead goes directly to that pause.
@@ -313,7 +311,7 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
       n: run.trace.header.n,
       ticks: maxEndTick(runs),
       messages: run.trace.messages.length,
-      at: skipsReplay ? Infinity : at,
+      at,
       pause,
       moment,
       comparison,

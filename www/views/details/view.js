@@ -7,7 +7,7 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { editTick, noticeAction, selectAction } from '../../store/state.js';
+import { noticeAction, selectAction } from '../../store/state.js';
 import { recordedOutcome } from '../../trace/decode.js';
 import { finalOutcome } from '../../trace/messages.js';
 import { isClient } from '../../trace/client-commands.js';
@@ -335,7 +335,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
     },
   };
   return {
-    reads: ['now', editTick, 'phase', 'selection', 'preview', 'stage'],
+    reads: ['now', 'phase', 'selection', 'preview', 'stage'],
     render: (state) =>
       html`<article class="card">${card(state, store, commands, algorithmElement, sectionChoice)}</article>`,
     dispose: algorithmView(algorithmElement, store, { commands }),

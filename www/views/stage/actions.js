@@ -14,7 +14,7 @@ import {
   toggleCrashed,
   toggleRole,
 } from '../../store/fault-schedule.js';
-import { editTick, selectAction } from '../../store/state.js';
+import { selectAction } from '../../store/state.js';
 import { isClient } from '../../trace/client-commands.js';
 import { sentValue } from '../../trace/votes.js';
 import { button, iconButton } from '../../ui/buttons.js';
@@ -200,7 +200,7 @@ export function createActionBar(store, commands, focusStage) {
   }
 
   return {
-    reads: ['selection', 'picked', editTick, 'rules', 'preview', store.run],
+    reads: ['selection', 'picked', 'now', 'rules', 'preview', store.run],
     render(state) {
       const { selection, picked, rules } = state;
       const mayAct = rules.canMove && rules.parts.includes('actions');

@@ -3,7 +3,6 @@
 
 import { distanceBetween } from '../../draw/points.js';
 import { showsMove, SOURCES } from '../../store/scenario-sources.js';
-import { editTick } from '../../store/state.js';
 import { watchDrag } from '../../ui/drag.js';
 import { pointerPosition, trackHover } from '../../ui/view.js';
 import { hitTest, targetAt, targetsOf } from './targets.js';
@@ -132,7 +131,7 @@ export function trackGestures(host, stage) {
       if (!press.hasMoved || !press.drag) return;
       const { preview, edit } = press.drag(at);
       press.edit = edit;
-      store.dispatch({ type: 'seek', now: editTick(store.state()) });
+      store.dispatch({ type: 'seek', now: store.state().now });
       showPreview(preview);
     },
     async pointerup() {
