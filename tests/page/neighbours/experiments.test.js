@@ -115,7 +115,7 @@ test('the button warns that other liars become stubborn too, and their chosen li
   );
   assert.match(roleButtons(page, 4)[1].label, /Stubborn affects all liars/);
   await makeStubborn(page, 4);
-  assert.match(noticesOf(page), /always send their initial value/);
+  assert.equal(page.store.state().preview.parsed.values.strategy, 'stubborn');
   assert.deepEqual(page.store.state().preview.parsed.schedule, []);
 });
 
