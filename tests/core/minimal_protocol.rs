@@ -77,7 +77,6 @@ impl Protocol for Broadcast {
             tolerance: None,
             strategies: &STRATEGIES,
             speed: Speed::Fast,
-            steps: &[],
             title: None,
             event_kinds: &[],
             measures: &[],

@@ -74,8 +74,8 @@ use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, property_infos};
 use bivouac_protocol::theorem::{Assumption, Condition, RunFaults, Theorem};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, DEFAULT_STEP, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
-    ProtocolHeader, ProtocolPreview, Scenario, SimulatedRun, Speed,
+    Algorithm, Config, Family, Members, Protocol, ProtocolHeader, ProtocolPreview, Scenario,
+    SimulatedRun, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::params::{Fallback, Param};
@@ -106,18 +106,6 @@ pub static OWN_PROGRAM: InPython =
 #[allow(clippy::unreadable_literal, reason = "the list is generated")]
 pub static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
 
-const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "tell", kinds: MESSAGE_EVENT_KINDS, ..DEFAULT_STEP },
-    AlgorithmStep {
-        name: "choose",
-        kinds: &["hold", "toss"],
-        rounds: (1, u16::MAX),
-        weight: 4,
-        ..DEFAULT_STEP
-    },
-    AlgorithmStep { name: "stop", kinds: &["decide"], weight: 9, ..DEFAULT_STEP },
-];
-
 const ALGORITHM: Algorithm = Algorithm {
     name: "program",
     alphabet: Alphabet::Letters,
@@ -127,7 +115,6 @@ const ALGORITHM: Algorithm = Algorithm {
     tolerance: Some("f"),
     strategies: &params::STRATEGIES,
     speed: Speed::Medium,
-    steps: STEPS,
     title: None,
     event_kinds: &[],
     measures: &[],

@@ -2,7 +2,6 @@
 
 use crate::report::Measure;
 use bivouac_scenario::Alphabet;
-use bivouac_sim::Round;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::EventKind;
 use serde::Serialize;
@@ -33,9 +32,6 @@ pub struct Algorithm {
     pub strategies: &'static [(&'static str, Strategy)],
     /// A rough class of how much computing time one run takes.
     pub speed: Speed,
-    /// The steps of the algorithm as the page presents them, such as "relay the order". Each event
-    /// of a run is assigned to the first step whose filter matches it.
-    pub steps: &'static [AlgorithmStep],
     /// The English title, for an algorithm from the library of Python programs.
     #[serde(skip)]
     pub title: Option<&'static str>,
@@ -75,42 +71,3 @@ pub enum Speed {
     /// Up to several seconds per run.
     Slow,
 }
-
-/// A step of an algorithm, such as "relay the order", with a filter for the events that belong to
-/// it.
-#[derive(Clone, Copy, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct AlgorithmStep {
-    /// The name of the step, from which the page derives the key of the UI text that describes it.
-    pub name: &'static str,
-    /// The kinds of event that belong to this step, by name. If empty, events of every kind do.
-    pub kinds: &'static [&'static str],
-    /// The kinds of message whose events belong to this step. If empty, the step does not filter by
-    /// message, and also includes events without one.
-    pub messages: &'static [&'static str],
-    /// The first and the last round whose events belong to this step.
-    pub rounds: (Round, Round),
-    /// The phase whose messages belong to this step, or 0 if those of every phase do.
-    pub phase: u8,
-    /// An optional `(key, value)` pair. The step only applies to scenarios with that setting.
-    pub only_with: Option<(&'static str, &'static str)>,
-    /// If two steps happen at about the same time, the page shows the one with the greater weight.
-    pub weight: u8,
-}
-
-/// A step that matches every event, to use as a base: `AlgorithmStep { name, ..STEP }`.
-pub const DEFAULT_STEP: AlgorithmStep = AlgorithmStep {
-    name: "",
-    kinds: &[],
-    messages: &[],
-    rounds: ANY_ROUND,
-    phase: 0,
-    only_with: None,
-    weight: 0,
-};
-
-const ANY_ROUND: (Round, Round) = (0, Round::MAX);
-
-/// The names of the event kinds that concern the delivery of a message.
-pub const MESSAGE_EVENT_KINDS: &[&str] =
-    &["send", "depart", "arrive", "handle", "lose", "withhold", "cut", "silence", "late"];

@@ -53,7 +53,7 @@ pub mod solution;
 pub mod theorem;
 pub mod violation;
 
-pub use algorithm::{Algorithm, AlgorithmStep, DEFAULT_STEP, Family, MESSAGE_EVENT_KINDS, Speed};
+pub use algorithm::{Algorithm, Family, Speed};
 pub use encode::ProtocolHeader;
 pub use preview::ProtocolPreview;
 pub use registry::Registry;

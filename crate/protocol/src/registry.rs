@@ -30,20 +30,14 @@ impl Registry {
     ///
     /// # Panics
     ///
-    /// If two event kinds have the same number, if a step names an unknown event kind, or if a
-    /// default is not a valid value of its parameter's type.
+    /// If two event kinds have the same number, or if a default is not a valid value of its
+    /// parameter's type.
     pub fn new(
         main: &[&'static dyn Protocol],
         library: &[&'static dyn Protocol],
         python: Python,
     ) -> Self {
         let protocols = [main, library].concat();
-        let event_names = event_names(&protocols);
-        for step in protocols.iter().flat_map(|protocol| protocol.algorithm().steps) {
-            for kind in step.kinds {
-                assert!(event_names.contains(kind), "the step {} has no event {kind}", step.name);
-            }
-        }
         Self {
             params: ParamTable::new(
                 params(&protocols),
@@ -51,7 +45,7 @@ impl Registry {
                 names(main),
                 python,
             ),
-            event_names,
+            event_names: event_names(&protocols),
             measures: measures(&protocols),
             protocols,
         }

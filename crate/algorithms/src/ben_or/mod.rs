@@ -25,8 +25,8 @@ use bivouac_protocol::report::measure;
 use bivouac_protocol::theorem::{Assumption, Condition, RunFaults, Theorem};
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, Family, MESSAGE_EVENT_KINDS,
-    Members, Protocol, ProtocolHeader, ProtocolReport, Scenario, SimulatedRun, Speed,
+    Algorithm, BasicSimulatedRun, Config, Family, Members, Protocol, ProtocolHeader,
+    ProtocolReport, Scenario, SimulatedRun, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Alphabet, Extension, ParamReader};
@@ -38,20 +38,6 @@ use bivouac_sim::trace::{EventKind, Record, Trace};
 /// The [`Protocol`] for Ben-Or's randomised agreement (`alg=ben-or`).
 pub struct BenOr;
 
-const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "report", kinds: MESSAGE_EVENT_KINDS, phase: 1, ..DEFAULT_STEP },
-    AlgorithmStep { name: "propose", kinds: MESSAGE_EVENT_KINDS, phase: 2, ..DEFAULT_STEP },
-    AlgorithmStep {
-        name: "adopt",
-        kinds: &["hold"],
-        rounds: (1, u16::MAX),
-        weight: 4,
-        ..DEFAULT_STEP
-    },
-    AlgorithmStep { name: "toss", kinds: &["toss"], weight: 6, ..DEFAULT_STEP },
-    AlgorithmStep { name: "decide", kinds: &["decide"], weight: 9, ..DEFAULT_STEP },
-];
-
 static ALGORITHM: Algorithm = Algorithm {
     name: "ben-or",
     alphabet: Alphabet::Letters,
@@ -61,7 +47,6 @@ static ALGORITHM: Algorithm = Algorithm {
     tolerance: Some("f"),
     strategies: &params::STRATEGIES,
     speed: Speed::Medium,
-    steps: STEPS,
     title: None,
     event_kinds: &[],
     measures: &[&[measure("tosses", "coins")]],

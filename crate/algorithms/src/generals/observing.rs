@@ -8,7 +8,7 @@
 
 use super::params::{self, OmConfig};
 use super::report_tree::final_trees;
-use super::{OralMessages, STEPS, message_count, start_run};
+use super::{OralMessages, message_count, start_run};
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, property_infos};
 use bivouac_protocol::properties::{FaultStatus, Nodes, Replay, value_changes};
@@ -36,12 +36,8 @@ pub struct NodeVector {
     pub vector: Option<Vec<ValueName>>,
 }
 
-static ALGORITHM: Algorithm = Algorithm {
-    name: "om-all",
-    speed: Speed::Medium,
-    steps: &[STEPS[0], STEPS[1], STEPS[3]],
-    ..super::ALGORITHM
-};
+static ALGORITHM: Algorithm =
+    Algorithm { name: "om-all", speed: Speed::Medium, ..super::ALGORITHM };
 
 /// The vector of each general at the end of a run, by id. A general decides only when its tree is
 /// complete, so this is also the vector by which it has decided.

@@ -39,8 +39,8 @@ pub(crate) use store::{Store, StoredPayment};
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, Family, Members, Protocol,
-    ProtocolHeader, ProtocolPreview, Scenario, SimulatedRun, Speed,
+    Algorithm, BasicSimulatedRun, Config, Family, Members, Protocol, ProtocolHeader,
+    ProtocolPreview, Scenario, SimulatedRun, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
@@ -62,31 +62,10 @@ pub(crate) const ALGORITHM: Algorithm = Algorithm {
     tolerance: None,
     strategies: &params::STRATEGIES,
     speed: Speed::Slow,
-    steps: STEPS,
     title: None,
     event_kinds: ledger::EVENT_KINDS,
     measures: &[measures::PAYMENT_MEASURES],
 };
-
-const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "make", kinds: &["produce", "skip"], weight: 5, ..DEFAULT_STEP },
-    AlgorithmStep { name: "keep", kinds: &["store", "reject"], ..DEFAULT_STEP },
-    AlgorithmStep { name: "link", kinds: &["link", "unlink"], ..DEFAULT_STEP },
-    AlgorithmStep { name: "pass", messages: &["item"], ..DEFAULT_STEP },
-    ASK,
-    LINK,
-    SPREAD,
-];
-
-pub(crate) const ASK: AlgorithmStep = AlgorithmStep {
-    name: "ask",
-    messages: &["known", "news", "request", "response"],
-    ..DEFAULT_STEP
-};
-pub(crate) const LINK: AlgorithmStep =
-    AlgorithmStep { name: "link", messages: &["hello", "ping", "pong", "bye"], ..DEFAULT_STEP };
-pub(crate) const SPREAD: AlgorithmStep =
-    AlgorithmStep { name: "spread", messages: &["block", "block_request"], ..DEFAULT_STEP };
 
 impl Protocol for Gossip {
     fn algorithm(&self) -> &'static Algorithm {

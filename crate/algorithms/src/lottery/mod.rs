@@ -35,8 +35,8 @@ use attacks::double_spend;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, Members, Protocol,
-    ProtocolHeader, ProtocolPreview, Scenario, SimulatedRun, Theorem,
+    Algorithm, BasicSimulatedRun, Config, Members, Protocol, ProtocolHeader, ProtocolPreview,
+    Scenario, SimulatedRun, Theorem,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
@@ -59,26 +59,9 @@ static ALGORITHM: Algorithm = Algorithm {
     // The engine only has to withhold the messages of `silent` miners. The miners' own code carries
     // out all other strategies; see `params::STRATEGIES`.
     strategies: &[("silent", Strategy::Silent)],
-    steps: STEPS,
     measures: &[gossip::measures::PAYMENT_MEASURES, report::CHAIN_MEASURES],
     ..gossip::ALGORITHM
 };
-
-const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "mine", kinds: &["mine"], weight: 7, ..DEFAULT_STEP },
-    AlgorithmStep { name: "choose", kinds: &["head", "reorganise"], weight: 3, ..DEFAULT_STEP },
-    AlgorithmStep {
-        name: "confirm",
-        kinds: &["confirm", "ship", "reverse"],
-        weight: 10,
-        ..DEFAULT_STEP
-    },
-    AlgorithmStep { name: "pay", kinds: &["produce", "store"], ..DEFAULT_STEP },
-    AlgorithmStep { name: "pay", messages: &["item"], ..DEFAULT_STEP },
-    gossip::ASK,
-    gossip::LINK,
-    gossip::SPREAD,
-];
 
 impl Protocol for Lottery {
     fn algorithm(&self) -> &'static Algorithm {

@@ -12,9 +12,8 @@ use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{Judgement, PropertyInfo, property_infos};
 use bivouac_protocol::report::ValueLabel;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, MESSAGE_EVENT_KINDS,
-    Members, Protocol, ProtocolHeader, ProtocolPreview, ProtocolReport, Scenario, SimulatedRun,
-    Theorem,
+    Algorithm, BasicSimulatedRun, Config, Members, Protocol, ProtocolHeader, ProtocolPreview,
+    ProtocolReport, Scenario, SimulatedRun, Theorem,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Allowed, Alphabet, Extension, ParamReader};
@@ -34,20 +33,8 @@ bivouac_sim::event_kinds! {
 /// The [`Protocol`] for the signed messages algorithm SM(m) (`alg=sm`).
 pub struct SignedMessages;
 
-const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "sign", kinds: MESSAGE_EVENT_KINDS, rounds: (0, 1), ..DEFAULT_STEP },
-    AlgorithmStep { name: "verify", kinds: &["add_order", "reject"], weight: 1, ..DEFAULT_STEP },
-    AlgorithmStep {
-        name: "countersign",
-        kinds: MESSAGE_EVENT_KINDS,
-        rounds: (2, Round::MAX),
-        ..DEFAULT_STEP
-    },
-    AlgorithmStep { name: "choose", kinds: &["decide"], weight: 2, ..DEFAULT_STEP },
-];
-
 static ALGORITHM: Algorithm =
-    Algorithm { name: "sm", steps: STEPS, event_kinds: EVENT_KINDS, ..super::ALGORITHM };
+    Algorithm { name: "sm", event_kinds: EVENT_KINDS, ..super::ALGORITHM };
 
 impl Protocol for SignedMessages {
     fn algorithm(&self) -> &'static Algorithm {
