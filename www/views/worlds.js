@@ -20,7 +20,7 @@ import { hitTest } from './stage/targets.js';
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { Frame, Scene } from './stage/scene.js' */
 
-/** @typedef {{ run: Run, tick: number, groupSize: number, scene: Scene }} World */
+/** @typedef {{ run: Run, tick: number, scene: Scene }} World */
 /**
  * The caption above a side-by-side run. `verdict` selects the colour and icon of `label`.
  * @typedef {{ name: string, title: string, verdict?: Verdict, label?: string, text?: string }} Caption
@@ -59,8 +59,7 @@ function displayedWorlds(state) {
     const picked = selection && state.picked;
     const stage = withFollowedNode(state, runs[runs.length - 1]);
     const scene = buildScene(run, { ...state, now: tick, stage, selection, picked, hover: null });
-    const groupSize = rules.worlds[i]?.groupSize ?? 1;
-    return { run, tick, groupSize, scene };
+    return { run, tick, scene };
   });
 }
 

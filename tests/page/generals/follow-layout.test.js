@@ -74,10 +74,8 @@ const polylinesCross = (one, other) =>
 function roadTroubles({ inbox, route, nodes, names, annexes, scale }) {
   const { senders, node, fontSize } = inbox;
   const roads = senders.map((id) => range(31).map((i) => route(id, node).at(i / 30)));
-  const obstacles = names.flatMap(({ id, x, y, name, decided }) => {
-    const width = Math.max(
-      ...[name, ...Object.values(decided)].map((text) => estimateTextWidth(text, fontSize)),
-    );
+  const obstacles = names.flatMap(({ id, x, y, text }) => {
+    const width = estimateTextWidth(text, fontSize);
     const tents = boxAround({ x, y: nodes[id].y - 20 * scale }, 44 * scale, 20 * scale);
     const label = boxAround({ x, y: y - 0.4 * fontSize }, 0.47 * width, 0.4 * fontSize);
     const vector = annexes.filter((annex) => annex.id === id);
@@ -113,7 +111,7 @@ const protrudingNames = (marks) =>
 function protrudingTexts(frame, marks) {
   const { x, y, width, height } = frame.layout.inbox;
   return marks
-    .filter(({ style, data }) => /^(axis-text|graph-)/.test(style) || 'result' in data)
+    .filter(({ style, data }) => /^(axis-text|label-strong|graph-)/.test(style) || 'result' in data)
     .filter((mark) => {
       const half = 0.47 * estimateTextWidth(mark.text ?? '', 12);
       return (

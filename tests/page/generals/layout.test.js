@@ -1,10 +1,9 @@
-// The ring of the generals does not mislead: arrows pass other camps, each general has the word for
-// its decision, and the commander is visible among its riders.
+// The ring of the generals does not mislead: arrows pass other camps, and the commander is visible
+// among its riders.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cross, range } from 'd3-array';
-import { placeActions } from '../../../www/algorithms/generals/stage/actions.js';
 import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 import { buildFrame, drawFrame, layOut } from '../../../www/views/stage/frame.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
@@ -28,7 +27,7 @@ for (const [n, size] of cross(range(3, 9), SIZES)) {
   const store = storeAt(scenario, 1, { stage: { layout: 'ring' } });
   const scene = buildScene(store.run() ?? assert.fail(), store.state());
   const frame = /** @type {CampFrame} */ (buildFrame(scene, layOut(scene, size)));
-  const { nodes, scale, riderScale, route, scenery } = frame.layout;
+  const { nodes, scale, riderScale, route } = frame.layout;
   const tents = nodes.map(({ x, y }) =>
     boxAround({ x, y: y - 20 * scale }, 44 * scale, 20 * scale),
   );
@@ -44,14 +43,6 @@ for (const [n, size] of cross(range(3, 9), SIZES)) {
     });
     assert.deepEqual(crossings, []);
   });
-
-  if (size === SIZES[0] && n <= 7)
-    test(`each general has the word for its decision: ${where}`, () => {
-      assert.deepEqual(
-        placeActions(frame, scenery).map(({ id }) => id),
-        range(n),
-      );
-    });
 
   test(`no flag of a rider starts on the commander's tents: ${where}`, () => {
     const covering = range(1, n).filter((to) => {

@@ -1,13 +1,15 @@
-// What the stage of the generals marks: each message of a traitor among four, and the selected
-// general.
+// What the stage of the generals marks: each message of a traitor among four, the selected
+// general, and the votes in a lesson.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cross, range } from 'd3-array';
 import { setLanguage } from '../../../www/i18n/index.js';
+import { DEFAULT_SHOW } from '../../../www/lessons/show.js';
 import { buildFrame, drawFrame, layOut } from '../../../www/views/stage/frame.js';
 import { fromLayers } from '../../../www/views/stage/scene.js';
 import { marksOf } from '../claims/observe.js';
+import { inLesson } from '../support/lesson-state.js';
 import { sampleOf } from '../support/level.js';
 import { AT_REST, measure, troublesOf } from '../support/placed.js';
 import { sceneAt } from '../support/stage.js';
@@ -88,5 +90,27 @@ test('a selected general has a disc instead of a ring, and a plus at its mask if
     assert.deepEqual(highlights, ['followed'], `general ${id}`);
     const pluses = marks.filter(({ text }) => text === '+').map(({ data }) => data.target);
     assert.deepEqual(pluses, id === 3 ? [] : [`mask-${id}`]);
+  }
+});
+
+test('on a phone, a lesson’s small army has its people, their votes and the labels of its arrows', () => {
+  for (const [n, votes] of /** @type {const} */ ([
+    [3, '1 = 1'],
+    [4, '2 > 1'],
+  ])) {
+    const run = load(`v=2&alg=om&n=${n}&t=1&messengers=lockstep`);
+    const step = inLesson({ show: { ...DEFAULT_SHOW, follow: 1 } });
+    const frame = frameAt(run, { width: 390, height: 240 }, step);
+    const marks = marksOf((pen) => drawFrame(pen, frame));
+    const people = new Set(marks.flatMap(({ data }) => (data.person ? data.node : [])));
+    assert.equal(people.size, n, 'people');
+    assert.ok(
+      marks.some(({ data, text }) => data.tally === 1 && text === votes),
+      votes,
+    );
+    assert.equal(
+      marks.filter(({ data, text }) => text && data.arrow?.endsWith('-1')).length,
+      n - 1,
+    );
   }
 });

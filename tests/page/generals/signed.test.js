@@ -26,13 +26,24 @@ const textsOf = (picture, style) =>
 
 test('a commander who signs two orders gives the four messages and the sets of figure 5', () => {
   const stage = figureOf('n=3&faulty=0&strategy=honest&schedule=alter-0-to-2-says-r', 'stage');
-  assert.deepEqual(textsOf(stage, /^tag/), ['attack:0', 'attack:0:1', 'retreat:0', 'retreat:0:2']);
+  assert.deepEqual(textsOf(stage, /^(tag-lost|value-text)/), [
+    'attack:0',
+    'attack:0:1',
+    'retreat:0',
+    'retreat:0:2',
+  ]);
   assert.deepEqual(textsOf(stage, /^count/), Array(2).fill('V = {attack, retreat}'));
 });
 
 test('a forgery is rejected in the last picture, but looks genuine without answers', async () => {
-  assert.equal(textsOf(figureOf('n=3&t=1', 'stage'), /^tag/).at(-1), 'retreat:0:2 rejected');
-  assert.equal(textsOf(await figureOf('n=3&t=1', 'stage', false), /^tag/).at(-1), 'retreat:0:2');
+  assert.equal(
+    textsOf(figureOf('n=3&t=1', 'stage'), /^(tag-lost|value-text)/).at(-1),
+    'retreat:0:2 rejected',
+  );
+  assert.equal(
+    textsOf(await figureOf('n=3&t=1', 'stage', false), /^(tag-lost|value-text)/).at(-1),
+    'retreat:0:2',
+  );
   assert.doesNotMatch(
     String(textsOf(await figureOf('n=3&t=1', 'diagram', false), /./)),
     /×|rejected/,

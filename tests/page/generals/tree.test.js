@@ -10,8 +10,7 @@ import {
   receivedCountsTable,
   forecastTable,
 } from '../../../www/algorithms/generals/received-counts.js';
-import { inboxTable, resultLine } from '../../../www/algorithms/generals/inbox.js';
-import { explainDecision } from '../../../www/algorithms/generals/reason.js';
+import { inboxContent } from '../../../www/algorithms/generals/inbox-view.js';
 import { shownLevels, treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { shownNode } from '../../../www/views/details/parts.js';
@@ -148,17 +147,15 @@ test('the number of a sender does not overlap the flag of the next report', () =
   }
 });
 
-test('the inbox has a row for each other general, and says what is a lie or missing', () => {
-  const inbox = (/** @type {string} */ strategy) => {
-    const run = load(`v=2&alg=om&n=4&t=1&strategy=${strategy}`);
-    return wordsOf([inboxTable(run, Infinity, 1), resultLine(run, Infinity, 1)]);
+test('Details lists the received messages, unless the stage has them in its table', () => {
+  const inbox = (/** @type {string} */ keys, stage = {}) => {
+    const run = load(`v=2&alg=om&t=1&messengers=lockstep&${keys}`);
+    const scene = sceneAt(run, { now: run.trace.header.ticks, stage });
+    return wordsOf(inboxContent(scene, 1, null, 0)).trim();
   };
-  assert.match(
-    inbox('retreat'),
-    /commander A attack General 2 A attack General 3 , traitor R retreat , a lie/,
-  );
-  assert.match(inbox('retreat'), /2 × attack , 1 × retreat so it attacks/);
-  assert.match(inbox('silent'), /traitor missing .*2 × attack , 1 × retreat/);
+  assert.match(inbox('n=4'), /^Inbox The commander attack( General (2 attack|3 retreat)){2}$/);
+  assert.equal(inbox('n=7'), '');
+  assert.equal(inbox('n=7', { layout: 'ring' }).match(/attack|retreat/g)?.length, 6);
 });
 
 test('the table of all generals has the counts, and the decisions of both rules', () => {
@@ -181,15 +178,4 @@ test('Details is about the selected node, or else about the first loyal lieutena
   const shown = (/** @type {any} */ selection) => shownNode({ ...INITIAL_STATE, selection }, run);
   assert.deepEqual([null, { kind: 'node', id: 0 }, { kind: 'node', id: 3 }].map(shown), [2, 0, 3]);
   assert.equal(shown({ kind: 'message', id: 4 }), run.trace.messages.to[4]);
-});
-
-test('from OM(3) on, Details calls a branch a majority of majorities', () => {
-  for (const [text, words] of /** @type {const} */ ([
-    ['v=2&alg=om&n=10&t=3', /a majority of majorities/],
-    [SEVEN, /the majority of its reports/],
-  ])) {
-    const scene = sceneOf(text, 1);
-    const context = /** @type {any} */ ({ run: scene.run, state: { now: scene.now } });
-    assert.match(explainDecision(context, 1), words);
-  }
 });

@@ -252,7 +252,6 @@ graph-column =
     .orders = gültige Befehle
     .same = alle zählen dieselbe Stimme
     .different = verschiedene Stimmen
-    .subject = zählt diese Stimme für General
     .heard = gehört, gesamt
     .votes = Stimmen
     .majority = je Zeile gilt die Mehrheit
@@ -325,11 +324,6 @@ tree-legend = Jedes Blatt ist eine Nachricht. Jeder andere Kreis zeigt die Mehrh
         als eine Stimme.
     .branch = Jeder Zweig enthält die Berichte darüber, was ein General gesagt hat. Sein
         Mehrheitsergebnis zählt als eine Stimme.
-    .majority =
-        { $m ->
-            [2] die Mehrheit seiner Berichte
-           *[other] eine Mehrheit von Mehrheiten, Ebene für Ebene gebildet
-        }
 
 stage-city = die feindliche Stadt
 stage-receipt =
@@ -338,10 +332,6 @@ stage-receipt =
        *[other] Quittung { $number }
     }
     .lost = { $name }: verloren
-stage-action =
-    .a = greift an
-    .r = zieht ab
-    .named = wählt { $value }
 stage-traffic = { $count } Nachrichten, zu Pfeilen gebündelt
 stage-mixed =
     { $hasNames ->
@@ -350,12 +340,10 @@ stage-mixed =
     }
 stage-queued = ungesendet
 stage-returning = reitet zurück
-stage-bricks = 1 Block = { $count } Stimmen
 
 follow-switch = Wessen Nachrichten zu sehen sind
     .all = Alle
 follow-each = Jeder Leutnant zählt seine Berichte genauso.
-    .short = Jeder Leutnant zählt so.
 follow-title = welchen Befehl jeder angeblich erhalten hat
     .short = Befehl laut General
     .rows = berichtet von
@@ -420,35 +408,17 @@ follow-omitted =
     }
 
 worlds-lie = Lüge
-worlds-triangle =
-    { $size ->
-        [1] Es gibt einen Befehlshaber und zwei Leutnants.
-       *[other] Drei Gruppen aus je { $size } Generälen spielen einen Befehlshaber und zwei
-            Leutnants.
-    } Es folgen ihre Posteingänge.
+worlds-triangle = Es gibt einen Befehlshaber und zwei Leutnants. Es folgen ihre Posteingänge.
 worlds-no-rule = Ein Verräter kann alles tun.
-worlds-acts-as = als { $role }
 worlds-same = derselbe Posteingang
-    .why =
-        { $count ->
-            [one] { CAPITALIZE($node) } kann
-           *[other] Diese Generäle können
-        } Welt { $one } und Welt { $other } nicht unterscheiden.
+    .why = { CAPITALIZE($node) } kann Welt { $one } und Welt { $other } nicht unterscheiden.
     .must =
-        In Welt { $one } { $count ->
-            [one] muss er
-           *[other] müssen sie
-        } { $order ->
+        In Welt { $one } muss er { $order ->
             [a] angreifen
            *[r] sich zurückziehen
         }, also auch in Welt { $other }.
     .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
 inbox-of = Posteingang { INFLECT($node, "von") }
-inbox-votes =
-    Stimmen: { $hasNames ->
-        [true] { $counts }
-       *[false] { $a } × { $attack }, { $r } × { $retreat }
-    }
 inbox-so = also
     .a = Angriff
     .r = Rückzug
@@ -462,17 +432,9 @@ inbox-so = also
 event-claim = { $node } sagte { $value }
     .nested = { $node } sagte: { CAPITALIZE($claim) }
 
-lesson-picture-generals = Posteingang
-
 generals-reason-faulty = Als Verräter ist er an dieses Ergebnis nicht gebunden und kann den übrigen
     Generälen etwas anderes sagen.
 reason-so = Also entscheidet er sich { order-preposition } { $value }.
-reason-branches =
-    { $count ->
-        [one] Zweig
-       *[other] die Zweige
-    } { $names }
-    .many = { $count } Zweige
 reason-om =
     .commander = Als Befehlshaber wählt er den Befehl selbst: { $value }.
     .traitor = Der Befehlshaber ist ein Verräter. Er hat deshalb keinen echten Befehl und kann
@@ -488,11 +450,9 @@ reason-om =
             [one] ließ nicht rechtzeitig von sich hören. Das zählt als { $default }
            *[other] ließen nicht rechtzeitig von sich hören. Das zählt jeweils als { $default }
         }.
-    .branch = Ein Zweig enthält alle Berichte darüber, was ein General den anderen gesagt hat. Als
-        Stimme des Zweigs zählt { tree-legend.majority }.
-    .flat = Er zählt jeden Bericht als eine Stimme.
+    .flat = Jeder Bericht ist eine Stimme.
     .votes =
-        Das ergibt { $hasNames ->
+        Er zählt { $hasNames ->
             [true] { $counts }
            *[false] { $a } × { $attack } und { $r } × { $retreat }
         }.
@@ -776,7 +736,6 @@ om-all-reason-faulty = Als Verräter muss er sich nicht an den Algorithmus halte
 om-all-graph-column =
     .votes = Vektor
 om-all-follow-each = Jeder General bildet seinen Vektor genauso.
-    .short = Jeder General macht das so.
 om-all-follow-title = was jeder angeblich beobachtet hat
     .short = beobachtet von
     .claim = was { $node } angeblich beobachtet hat
@@ -801,14 +760,7 @@ observing-exam =
     .depth = Nur ein Lauf mit m = 1 eignet sich als Klausuraufgabe, weil die Tabelle sonst schon
         Antworten enthält.
     .traitor = Ein Verräter muss sich nicht an den Algorithmus halten. Wähle einen loyalen General.
-observing-own = eigene Beobachtung
-observing-vectors = Unter dem Lager: sein Vektor.
-observing-flags =
-    { $hasPlans ->
-        [true] Fahnen zeigen Beobachtungen, später Pläne.
-       *[false] Fahnen zeigen Beobachtungen.
-    }
-observing-press = Wähle einen Bericht des Verräters, um ihn zu ändern.
+observing-flag = Beobachtung
 observing-no-ring = Ohne Befehlshaber gibt es keine Ringansicht, denn sie hätte zu viele Pfeile. Wähle
     einen General aus, um seine Nachrichten zu sehen.
 observing-no-stage = Dieser Lauf hat { $n ->
@@ -861,11 +813,7 @@ story-vector = { CAPITALIZE($node) } kam auf den Vektor { $vector }.
             [one] hat
            *[other] haben
         } am Ende einen Vektor.
-    .common-plan =
-        { $isTie ->
-            [true] Kein Wert hat darin die Mehrheit, also ist der Ersatzwert ihr Plan: { $value }.
-           *[false] Die meisten Einträge lauten { $value }, also ist das ihr Plan.
-        }
+    .common-plan = Ihr Plan ist { $value }.
 reason-vector = Er hat { $value } beobachtet.
     .incomplete = Er hat seinen Vektor nicht abgeschlossen.
     .complete = Sein Vektor ist { $vector }.

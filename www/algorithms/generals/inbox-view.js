@@ -1,26 +1,17 @@
-// Shows which messages one general received, and how it reaches its decision. OM(m) with m > 1 uses
-// a tree of relayed orders, and all other runs use a table. The view appears in the "Details" tab.
-// Lessons with a small army also show the table next to the stage.
+// Shows in the "Details" tab which messages one general has received. OM(m) with m > 1 uses a tree of
+// relayed orders. Other runs use a list, unless the stage shows the same messages as a table.
 
 import { range } from 'd3-array';
-import { html, noChange, nothing } from 'lit';
+import { html, nothing } from 'lit';
 import { ORIGIN } from '../../draw/points.js';
-import { boxCenter } from '../../draw/text-layout.js';
-import { t, tFor } from '../../i18n/index.js';
-import { memoizeLast } from '../../trace/memoize.js';
+import { capitalize, t, tFor } from '../../i18n/index.js';
+import { finalOutcome } from '../../trace/messages.js';
 import { hasNamedOrders, valueName } from '../../trace/votes.js';
 import { nodePhrase } from '../../ui/names.js';
-import { valueLabel } from '../../ui/values.js';
+import { coloredText, valueLabel, valueText } from '../../ui/values.js';
 import { dropDown, selectOptions } from '../../ui/setting-fields.js';
-import {
-  defineView,
-  paint,
-  measurePictureArea,
-  selectClicked,
-  textScale,
-  trackHover,
-} from '../../ui/view.js';
-import { shownNode } from '../../views/details/parts.js';
+import { defineView, paint, measurePictureArea, selectClicked, trackHover } from '../../ui/view.js';
+import { fact, facts, section, shownNode } from '../../views/details/parts.js';
 import { legendEntry, falseMessageKey, lineSymbol, withLegend } from '../../views/stage/legend.js';
 import { buildScene, sceneInputs } from '../../views/stage/scene.js';
 import {
@@ -33,9 +24,9 @@ import {
 } from './branch.js';
 import { shortName } from './graph/rounds.js';
 import { forecastTable } from './received-counts.js';
-import { inboxTable, resultLine } from './inbox.js';
-import { COMMANDER, hasRelays, hasTree, usesFlatMajority } from './orders.js';
-import { arrangeCamps } from './stage/layout.js';
+import { showsInbox } from './follow/lieutenant.js';
+import { COMMANDER, hasRelays, hasTree, isSigned, usesFlatMajority } from './orders.js';
+import { chainText, inboxAt } from './signatures.js';
 import { treeOwner } from './exam.js';
 import { drawOrder, hideMajorities, shownLevels, treePicture } from './report-tree.js';
 import { orderName, ordersOf } from './values.js';
@@ -47,28 +38,8 @@ import { orderName, ordersOf } from './values.js';
 const TREE_HEIGHT = 240;
 /** The space for a tree on an A4 page, in px. */
 const FIGURE_TREE_SIZE = { width: 750, height: 960, isFigure: true };
-/** On a narrower stage, in px, the inbox has no room beside the map. style.css has the same limit. */
-const BESIDE_WIDTH_MIN = 560;
-/** The least height of a stage that has room for an inbox below the map, in px. */
-const STRIP_STAGE_HEIGHT_MIN = 305;
-/** A typical size of the map beside an inbox, in px. */
-const MAP_SIZE = { width: 600, height: 520 };
-
-/**
- * Whether the inbox is a strip below the map.
- * @param {HTMLElement} el
- */
-function isStrip(el) {
-  const stage = el.closest('.stage');
-  if (!stage || stage.clientWidth >= BESIDE_WIDTH_MIN * textScale()) return false;
-  return stage.clientHeight >= STRIP_STAGE_HEIGHT_MIN * textScale();
-}
-
-/** On which side of the map a camp is, and how far down, in percent. */
-const campPlace = memoizeLast((/** @type {number} */ n, /** @type {number} */ node) => {
-  const { x, y } = boxCenter(arrangeCamps(n, MAP_SIZE).nodes[node].boxes[0]);
-  return { side: x > MAP_SIZE.width / 2 + 1 ? 'right' : 'left', top: (100 * y) / MAP_SIZE.height };
-});
+/** With more generals than this, the list would be too long. */
+const LISTED_GENERALS_MAX = 13;
 
 /** @type {(scene: Scene, tree: ReportTree, height: number) => number} */
 const hiddenLevelCount = (scene, tree, height) =>
@@ -135,16 +106,37 @@ function treeSection(scene, node, tree, height) {
 }
 
 /**
- * Renders a general's inbox under a heading, either as a table or as a tree of reports.
+ * Lists the messages that have reached a general. Choosing one selects it.
+ * @param {Scene} scene
+ * @param {number} node
+ */
+function messageList(scene, node) {
+  const { trace, now } = scene;
+  const { header, events, messages } = trace;
+  const rows = inboxAt(trace, now, node).map((event) => {
+    const id = events.message[event];
+    const fate = finalOutcome(trace, id);
+    const text = isSigned(scene) ? chainText(scene, id) : valueText(header, messages.value[id]);
+    return fact(
+      capitalize(nodePhrase(header, messages.from[id])),
+      html`<button class="plain" data-message=${id}><span>${coloredText(text)}
+        <span class="lie">${fate === 'delivered' ? nothing : t(`stage-${fate}`)}</span></span></button>`,
+    );
+  });
+  return rows.length > 0 ? section(t('inbox-title'), facts(rows)) : nothing;
+}
+
+/**
+ * Renders a general's inbox, either as a tree of reports or as a list.
  * @param {Scene} scene
  * @param {number} node
  * @param {ReportTree | null} tree null while the core is still computing the tree
  * @param {number} height the height available for the tree, in px
  */
 export function inboxContent(scene, node, tree, height) {
-  const { header } = scene.trace;
-  return html`<b>${t('inbox-of', { node: nodePhrase(header, node) })}</b>
-    ${hasTree(scene) ? treeSection(scene, node, tree, height) : inboxTable(scene.run, scene.now, node)}`;
+  if (hasTree(scene)) return treeSection(scene, node, tree, height);
+  const isListed = !showsInbox(scene) && scene.trace.header.n <= LISTED_GENERALS_MAX;
+  return isListed ? messageList(scene, node) : nothing;
 }
 
 /**
@@ -224,22 +216,15 @@ export const mount = defineView((host, { commands }) => {
     reads: [...sceneInputs(store), 'phase', 'preview'],
     render(state, run) {
       treeToDraw = null;
-      // Keep the previous run's inbox until the new run is ready, so that the stage does not change
-      // size.
-      if (!run) return state.phase === 'refused' ? forecastTable(state.preview?.parsed) : noChange;
+      if (!run) return state.phase === 'refused' ? forecastTable(state.preview?.parsed) : nothing;
       const scene = buildScene(run, state);
       const node = shownNode(state, run);
       if (!hasRelays(run) || node === COMMANDER) return nothing;
       const tree = hasTree(run) ? queryTree({ report_tree: { tick: state.now, node } }) : null;
       const treeScene = withOpenBranch(scene, node);
       treeToDraw = tree && { scene: treeScene, tree };
-      const { side, top } = campPlace(run.trace.header.n, node);
-      // The tab "Details" states the vote counts and the decision in its explanation, so they need
-      // a line of their own only where there are no tabs.
-      return html`<div class="inbox" ?data-strip=${isStrip(el)}
-        data-side=${side} .style=${`--camp: ${top}%`} @click=${onClick}
-        >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(treeScene, node, tree, TREE_HEIGHT)}
-        ${state.rules.hasTabs ? nothing : resultLine(run, state.now, node)}</div>`;
+      return html`<div class="inbox" @click=${onClick}
+        >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(treeScene, node, tree, TREE_HEIGHT)}</div>`;
     },
     updated() {
       if (!treeToDraw || !el.querySelector('svg.tree')) return;

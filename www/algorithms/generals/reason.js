@@ -1,11 +1,11 @@
 // Explains a general's decision for the "Details" tab. The votes and majorities of OM(m) come from
 // the core, and are not recomputed here.
 
-import { capitalize, formatList, t } from '../../i18n/index.js';
+import { formatList, t } from '../../i18n/index.js';
 import { joinSentences } from '../../ui/events.js';
-import { LISTED_NODES_MAX, customNames, nodeLabel, nodesPhrase } from '../../ui/names.js';
+import { nodesPhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
-import { liesText, programReason, votesText } from '../../views/details/reason.js';
+import { liesText, programReason } from '../../views/details/reason.js';
 import {
   COMMANDER,
   hasRelays,
@@ -20,58 +20,29 @@ import { additionsAt, chainText, ordersAt, orderSetText } from './signatures.js'
 import { orderArguments } from './values.js';
 import { tallyArguments, votesOf } from './votes.js';
 
-/** @import { Header } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Context } from '../../views/details/parts.js' */
 
 /**
- * Names the sources of a lieutenant's votes when m > 1, such as "the commander and the branches 1
- * and 5". A branch is everything that was relayed about one other lieutenant's order.
- * @param {Header} header
- * @param {number[]} ids
- */
-function branchesText(header, ids) {
-  const names = ids
-    .filter((id) => id !== COMMANDER)
-    .map((id) => nodeLabel(customNames(header), id));
-  const args = { count: names.length, names: formatList(names) };
-  const branches = t(
-    names.length > LISTED_NODES_MAX ? 'reason-branches.many' : 'reason-branches',
-    args,
-  );
-  const commander = ids.includes(COMMANDER) && nodesPhrase(header, [COMMANDER]);
-  return formatList([commander, names.length > 0 && branches].flatMap((text) => text || []));
-}
-
-/**
- * Describes the votes that a lieutenant counts in OM(m): the commander's order, and one vote for
- * each other lieutenant.
+ * Says that a lieutenant of OM(m) counts its missing messages as the default, if any are missing.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
  */
-function recursiveTexts({ trace, index }, tick, node) {
+function missingText({ trace, index }, tick, node) {
   const { header } = trace;
-  const isDeep = Number(header.settings.m) > 1;
   const votes = votesOf(trace).list(tick, node);
   const silentSenders = votes.filter(({ isMissing }) => isMissing).map(({ from }) => from);
-  const receivedVotes = votes.filter(({ isMissing }) => !isMissing);
-  const receivedText = votesText(header, receivedVotes, isDeep ? branchesText : nodesPhrase);
   const missingCount = silenceEvents({ trace, index }, tick, node).length - silentSenders.length;
-  const text = joinSentences(
-    receivedText && `${capitalize(receivedText)}.`,
+  return joinSentences(
     silentSenders.length > 0 &&
       t('reason-om.silent', {
         who: nodesPhrase(header, silentSenders),
         count: silentSenders.length,
         ...orderArguments(header),
       }),
-  );
-  const remark = joinSentences(
-    isDeep && t('reason-om.branch', { m: Number(header.settings.m) }),
     missingCount > 0 && t('story-vote.missing', { count: missingCount, ...orderArguments(header) }),
   );
-  return { text, remark };
 }
 
 /**
@@ -82,7 +53,6 @@ function recursiveTexts({ trace, index }, tick, node) {
  */
 function decisionReason(run, tick, node) {
   const { header } = run.trace;
-  const recursive = usesFlatMajority(run) ? null : recursiveTexts(run, tick, node);
   const votes = tallyArguments(run, tick, node);
 
   const hasOrder = votesOf(run.trace)
@@ -90,12 +60,11 @@ function decisionReason(run, tick, node) {
     .some(({ from }) => from === COMMANDER);
   const followsOrder = usesFlatMajority(run) && header.settings.tie === 'first' && hasOrder;
   return joinSentences(
-    recursive?.text ?? t('reason-om.flat'),
+    usesFlatMajority(run) ? t('reason-om.flat') : missingText(run, tick, node),
     t('reason-om.votes', votes),
     votes.isTie && t(followsOrder ? 'reason-om.tie-order' : 'reason-om.tie', votes),
     t('reason-so', { ...votes, value: valueText(header, run.index.decision(tick, node)) }),
     liesText(run, messagesTo(run, tick, node)),
-    recursive?.remark,
   );
 }
 

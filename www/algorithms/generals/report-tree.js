@@ -286,7 +286,7 @@ function drawReport(pen, scene, { level, i, path, x, y, isMajority, isLeaf }, r,
   }
   if (isLeaf) {
     pen.text(sender, x + r + 6, y + 4, 'twig-start');
-    if (!branch) pen.text(votes, x + r + 28, y + 4, 'count-start');
+    if (!branch) pen.text(votes, x + r + 28, y + 4, 'legend');
     return;
   }
   // The root gets no sender label, because its majority is the decision rather than the commander's

@@ -43,13 +43,10 @@ export function orderArguments(header) {
 
 /**
  * Says what a general does after deciding on a value, such as "attacks" or "chooses x".
- * @param {'stage-action' | 'inbox-so'} key
  * @param {string} value
  */
-export const actionText = (key, value) =>
-  value === 'a'
-    ? t(`${key}.a`)
-    : t(value === 'r' ? `${key}.r` : `${key}.named`, { value: orderName(value) });
+export const actionText = (value) =>
+  t(`inbox-so.${['a', 'r'].includes(value) ? value : 'named'}`, { value: orderName(value) });
 
 /**
  * The letter of an order, or a cross for `lost`.

@@ -42,7 +42,7 @@ export function drawFault(pen, fault, at) {
  * @param {Round | null} round
  */
 export const nameStyle = (graph, id, round) =>
-  faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'graph-name';
+  faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'label-strong';
 
 /**
  * Writes a general's name above a column of squares.

@@ -17,7 +17,6 @@ import { executionGraph } from './rounds.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Graph } from './draw.js' */
-/** @import { Table } from './marks.js' */
 
 /**
  * Draws the table at the pen's origin.
@@ -34,17 +33,17 @@ export function drawTable(pen, graph, width) {
 /**
  * Draws the column of decisions.
  * @param {Pen} pen
- * @param {Table} graph
+ * @param {Graph} graph
  * @param {number} x the centre of the column
  */
-export function drawDecisions(pen, graph, x) {
+function drawDecisions(pen, graph, x) {
   const { run, trace, index, now, layout } = graph;
-  pen.text(t('graph-column.decision'), x, -4, 'graph-name');
+  pen.text(t('graph-column.decision'), x, -4, 'label-strong');
   executionGraph(run).receivers.forEach((id, row) => {
     const y = layout.row * (row + 0.5);
     const fault = faultIn(graph, id, null);
     const order = !fault && valueName(trace.header, index.decision(now, id));
-    if (order) pen.text(orderName(order), x, y + 4, `tag-text.${order}`);
+    if (order) pen.text(orderName(order), x, y + 4, `value-text.${order}`);
     else drawFault(pen, fault, { x, y });
   });
 }
@@ -106,7 +105,7 @@ function drawVotes(pen, graph) {
   pen.text(t('graph-column.votes'), 0, FONT_SIZE_MIN - headingHeight, 'heading');
   if (isMatrix)
     pen.text(t('graph-column.majority'), 0, FONT_SIZE_MIN + LINE_HEIGHT - headingHeight, 'note');
-  drawVoteSquares(pen, graph, true);
+  drawVoteSquares(pen, graph);
 }
 
 /**
@@ -114,9 +113,9 @@ function drawVotes(pen, graph) {
  * takes its final majority. The square on the diagonal is the order received from the commander,
  * and each other square is the vote counted for another lieutenant.
  * @param {Pen} pen
- * @param {Table} graph
+ * @param {Graph} graph
  */
-export function drawVoteSquares(pen, graph, marksDiagonal = false) {
+function drawVoteSquares(pen, graph) {
   const { run, trace, now, hasAnswers } = graph;
   const { row: side, isStaggered } = graph.layout;
   const { receivers } = executionGraph(run);
@@ -136,7 +135,7 @@ export function drawVoteSquares(pen, graph, marksDiagonal = false) {
   paint('ground', ({ order }) => !order);
   for (const one of ordersOf(trace.header))
     paint(tileStyle('order', one), ({ order }) => order === one);
-  if (marksDiagonal) paint('own-vote', ({ x, y }) => x === y);
+  paint('own-vote', ({ x, y }) => x === y);
   for (const { x, y, order } of squares)
     if (order && !isStaggered)
       pen.text(outcomeLetter(order), x, y + 4.3, tileStyle('letter', order));
@@ -158,7 +157,7 @@ export function drawVoteSquares(pen, graph, marksDiagonal = false) {
  */
 function drawSets(pen, graph) {
   const { run, trace, now, layout, hasAnswers } = graph;
-  pen.text(t('graph-column.orders'), COLUMN_WIDTHS.heard, -4, 'graph-name');
+  pen.text(t('graph-column.orders'), COLUMN_WIDTHS.heard, -4, 'label-strong');
   executionGraph(run).receivers.forEach((id, row) => {
     if (!hasAnswers || faultIn(graph, id, null)) return;
     const text = orderSetText(ordersAt(trace, now, id), false);
@@ -174,10 +173,10 @@ function drawSets(pen, graph) {
 function drawCounts(pen, { run, trace, index, now, layout, hasAnswers }) {
   const heard = executionGraph(run).receivers.map((id) => index.receivedCounts(now, id));
   const bottom = layout.row * heard.length;
-  pen.text(t('graph-column.heard'), COLUMN_WIDTHS.heard, -LINE_HEIGHT - 4, 'graph-name');
+  pen.text(t('graph-column.heard'), COLUMN_WIDTHS.heard, -LINE_HEIGHT - 4, 'label-strong');
   ordersOf(trace.header).forEach((order, i) => {
     const x = COLUMN_WIDTHS.heard * (i + 0.5);
-    pen.text(outcomeLetter(order), x, -4, `tag-text.${order}`);
+    pen.text(outcomeLetter(order), x, -4, `value-text.${order}`);
     if (!hasAnswers) return;
     const counts = heard.map((all) => all[trace.header.values.indexOf(order)] ?? 0);
     counts.forEach((count, row) =>

@@ -1,19 +1,20 @@
 // Draws the stage for generals who all observe. It follows one general as ../follow does, and adds
-// the enemy city and the vector of each loyal general below its camp.
+// the enemy city, and the vector and plan of each loyal general below its camp.
 
-import { range, sort } from 'd3-array';
 import { html } from 'lit';
-import { distanceBetween } from '../../../draw/points.js';
-import { boxAround, boxCenter, placeLabel, wrapText } from '../../../draw/text-layout.js';
+import { overlaps, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
+import { clamp } from '../../../trace/clamp.js';
+import { valueName } from '../../../trace/votes.js';
 import { essential, legendEntry } from '../../../views/stage/legend.js';
 import { isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
-import { layOut as layOutCamps, OBSERVED_MARK_SIZE } from '../follow/layout.js';
+import { layOut as layOutCamps } from '../follow/layout.js';
 import { followRenderer } from '../follow/renderer.js';
-import { drawObservedMark, drawVote, inboxTargets, showsVotes } from '../follow/table.js';
+import { drawVote } from '../follow/table.js';
 import { hasPlans, OBSERVING_STAGE } from '../orders.js';
-import { roundLabelSize } from '../stage/camps.js';
+import { drawBanner } from '../stage/glyphs.js';
 import { cityBox, drawBackground } from '../stage/renderer.js';
+import { orderName } from '../values.js';
 import { vectorAt } from './vectors.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
@@ -21,13 +22,8 @@ import { vectorAt } from './vectors.js';
 /** @import { FollowLayout } from '../follow/layout.js' */
 /** @import { FollowFrame } from '../follow/renderer.js' */
 
-/** @typedef {ReturnType<typeof layOut>} ObservingLayout */
-/** @typedef {FollowFrame & { layout: ObservingLayout }} ObservingFrame */
-
-/** The scales at which the city is tried, the best first. */
-const CITY_SCALES = [0.8, 0.62, 0.48, 0.36, 0.26];
-/** The distance between the places at which it is tried, in px. */
-const CITY_STEP = 16;
+/** The room that the city needs at scale 1, in px, and the range of its scale, in which it has no name. */
+const CITY = { width: 200, height: 130, scaleMin: 0.2, scaleMax: 0.58 };
 /** The room around each entry of a camp's vector, in px. */
 const ENTRY_GAP = 2;
 const NOTE = { fontSize: 15, line: 22, widthMax: 420 };
@@ -37,118 +33,80 @@ export const hasStage = ({ trace: { header } }) =>
   header.n >= OBSERVING_STAGE.min && header.n <= OBSERVING_STAGE.max;
 
 /**
- * Places the city among the camps, as large and as central as possible. If there is no other way, roads
- * cross it, or it moves into the gap beside a camp with a long label.
- * @param {FollowLayout} layout
+ * Draws the city behind the roads, between the bend of the horseshoe and its ends, unless a camp
+ * is in the way.
+ * @param {Pen} pen
+ * @param {FollowFrame} frame
  */
-function placeCity({ size, inbox, scenery, parts, route, scale: campScale }) {
-  const field = { x: 0, y: 0, width: inbox.x - 8, height: size.height };
-  const points = sort(
-    range(0, field.width, CITY_STEP).flatMap((x) =>
-      range(0, field.height, CITY_STEP).map((y) => ({ x, y })),
-    ),
-    (point) => distanceBetween(point, boxCenter(field)),
-  );
-  const roundLabel = {
-    ...field,
-    width: 9 * roundLabelSize(size),
-    height: roundLabelSize(size) + 6,
-  };
-  const roads = inbox.senders.flatMap((id) =>
-    range(25).map((i) => boxAround(route(id, inbox.node).at(i / 24), 6)),
-  );
-  for (const obstacles of [[...scenery, ...roads], scenery, parts])
-    for (const scale of CITY_SCALES.filter((one) => one <= Math.max(campScale, CITY_SCALES[3]))) {
-      const cities = points.map((point) => ({ ...point, scale }));
-      const box = placeLabel(
-        cities.map((city) => ({ ...cityBox(city), city })),
-        [roundLabel, ...obstacles],
-        field,
-      );
-      if (box) return box.city;
-    }
-  return null;
+function drawCity(pen, { layout: { size, scenery } }) {
+  const [end] = scenery;
+  const room = { width: end.x - end.width, height: size.height - 2 * (end.y + end.height) };
+  const fitting = Math.min(room.width / CITY.width, room.height / CITY.height);
+  const scale = clamp(fitting, CITY.scaleMin, CITY.scaleMax);
+  const city = { x: end.width + room.width / 2, y: size.height / 2 + 40 * scale, scale };
+  if (!scenery.some((box) => overlaps(box, cityBox(city))))
+    drawBackground(pen, { layout: { city } });
 }
 
 /**
  * @param {Scene} scene
  * @param {Size} size
  */
-function layOut(scene, size) {
-  const layout = layOutCamps(scene, size, ({ fontSize, tileMin }) => ({
+const layOut = (scene, size) =>
+  layOutCamps(scene, size, ({ fontSize, tileMin }) => ({
     width: scene.trace.header.n * (Math.max(fontSize + 3, tileMin) + ENTRY_GAP),
-    height: fontSize + 5 + 2 * ENTRY_GAP + OBSERVED_MARK_SIZE,
+    height: fontSize + 3 + ENTRY_GAP + (hasPlans(scene) ? fontSize : ENTRY_GAP),
   }));
-  return { ...layout, city: placeCity(layout) };
-}
 
-/** @type {(frame: ObservingFrame, id: number) => boolean} */
-const hasVector = (frame, id) => frame.hasAnswers && !isByzantine(frame, id);
-
-/** @type {Layer<ObservingFrame>} */
+/** @type {Layer<FollowFrame>} */
 const vectors = {
   draw(pen, frame) {
     for (const annex of frame.layout.annexes)
-      if (hasVector(frame, annex.id)) drawVector(pen, frame, annex);
+      if (frame.hasAnswers && !isByzantine(frame, annex.id)) drawVector(pen, frame, annex);
   },
+  legend: ({ hasAnswers }) => [
+    essential(hasAnswers && legendEntry(t('observing-flag'), drawFlagSymbol, { width: 10 })),
+  ],
 };
 
-/**
- * Explains the vectors and the flags.
- * @param {ObservingFrame} frame
- */
-function legend(frame) {
-  const { annexes, inbox } = frame.layout;
-  const hasVectors = annexes.some(({ id }) => hasVector(frame, id));
-  const choosesLies =
-    frame.gestures.includes('lies') && frame.trace.header.settings.strategy === 'honest';
-  const drawMark = (/** @type {Pen} */ pen) => drawObservedMark(pen, boxAround({ x: 0, y: -3 }, 0));
-  return [
-    (hasVectors || showsVotes(inbox)) &&
-      legendEntry(t('observing-own'), drawMark, { width: 2 * OBSERVED_MARK_SIZE }),
-    hasVectors && t('observing-vectors'),
-    frame.hasAnswers && t('observing-flags', { hasPlans: hasPlans(frame) }),
-    choosesLies && inboxTargets(frame).some(({ edit }) => edit) && t('observing-press'),
-  ].map(essential);
-}
+/** @param {Pen} pen */
+const drawFlagSymbol = (pen) =>
+  pen.group({ x: -5, y: 23, scale: 0.38 }, () => drawBanner(pen, 'u', 0.38));
 
 /**
- * Draws a general's vector as far as it is certain, and marks the general's own observation.
+ * Draws a general's vector as far as it is certain, and below it the plan that follows from it.
  * @param {Pen} pen
- * @param {ObservingFrame} frame
- * @param {ObservingLayout['annexes'][number]} annex
+ * @param {FollowFrame} frame
+ * @param {FollowLayout['annexes'][number]} annex
  */
 function drawVector(pen, frame, { id, x, y, width, height }) {
-  const vector = vectorAt(frame, frame.now, id);
+  const { trace, index, now } = frame;
+  const size = frame.layout.inbox.fontSize;
+  const vector = vectorAt(frame, now, id);
   const step = width / vector.length;
+  const plan = hasPlans(frame) && valueName(trace.header, index.decision(now, id));
   /** @param {number} i */
   const boxOf = (i) => ({
     x: x + i * step + ENTRY_GAP / 2,
     y: y + ENTRY_GAP,
     width: step - ENTRY_GAP,
-    height: height - 2 * ENTRY_GAP - OBSERVED_MARK_SIZE,
+    height: size + 3,
   });
   pen.group({ opacity: nodeOpacity(frame, id), data: { vector: id } }, () => {
     vector.forEach((value, i) =>
-      pen.group({ data: { entry: i } }, () =>
-        drawVote(pen, boxOf(i), value, frame.layout.inbox.fontSize),
-      ),
+      pen.group({ data: { entry: i } }, () => drawVote(pen, boxOf(i), value, size)),
     );
-    drawObservedMark(pen, boxOf(id));
+    if (!plan) return;
+    const text = t('observing-node.plan', { value: orderName(plan, false) });
+    pen.text(text, x + width / 2, y + height - 1, `value-text.${plan}`, { size });
   });
 }
 
-/** @type {Renderer<ObservingLayout, ObservingFrame>} */
+/** @type {Renderer<FollowLayout, FollowFrame>} */
 export const observingRenderer = {
   layOut,
   locateMessages: followRenderer.locateMessages,
-  layers: [
-    { draw: (pen, { layout: { city } }) => city && drawBackground(pen, { layout: { city } }) },
-    vectors,
-    ...followRenderer.layers,
-    // A small legend omits its last entries, and must keep the key for a lie.
-    { legend },
-  ],
+  layers: [{ draw: drawCity }, vectors, ...followRenderer.layers],
 };
 
 /** @param {Scene} scene */

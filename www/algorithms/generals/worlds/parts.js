@@ -1,18 +1,16 @@
-// Defines how the generals appear in a lesson's side-by-side runs (worlds). Three generals, or
-// three groups, are drawn as a triangle with their inboxes below. Identical inboxes in adjacent
-// worlds are linked, to show that a general cannot tell those worlds apart.
+// Defines how the generals appear in a lesson's side-by-side runs (worlds). Three generals are drawn
+// as a triangle with their inboxes below. Identical inboxes in adjacent worlds are linked, to show
+// that a general cannot tell those worlds apart.
 
-import { range } from 'd3-array';
 import { html, nothing } from 'lit';
+import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { hasNamedOrders, literalOf, sentValue } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
 import { nodePhrase } from '../../../ui/names.js';
-import { hasVotes } from '../graph/layout.js';
-import { decisionText, inboxSummary, valueChip } from '../inbox.js';
 import { COMMANDER, hasRelays, isSigned, messagesTo, heldOrder, roleName } from '../orders.js';
+import { actionText, orderName } from '../values.js';
 import { drawTriangle, firstMessage, valueAsOrder } from './triangle.js';
-import { drawVoteTable } from './vote-table.js';
 
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { World, WorldParts } from '../../../views/worlds.js' */
@@ -24,56 +22,63 @@ const LIEUTENANTS = [1, 2];
  * such a run keeps its ordinary stage.
  * @param {World} world
  */
-const isTriangle = ({ run, groupSize }) =>
-  !isSigned(run) && !hasNamedOrders(run.trace.header) && run.trace.header.n === 3 * groupSize;
+const isTriangle = ({ run }) =>
+  !isSigned(run) && !hasNamedOrders(run.trace.header) && run.trace.header.n === 3;
 
 /** @type {WorldParts} */
 export const world = {
-  draw(one, size) {
-    if (one.scene.rules.parts.includes('votes') && hasVotes(one.run))
-      return (pen) => drawVoteTable(pen, one.scene, size);
-    return isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null;
-  },
-  // The nodes of a program or of groups have other names and values than the triangle shows.
+  draw: (one, size) => (isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null),
+  // The nodes of a program have other names and values than the triangle shows.
   describe: (one) =>
-    isTriangle(one) && (one.run.trace.header.program || one.groupSize > 1)
-      ? t('worlds-triangle', { size: one.groupSize })
-      : null,
+    isTriangle(one) && one.run.trace.header.program ? t('worlds-triangle') : null,
   property: (one) =>
     (isTriangle(one) || hasRelays(one.run)) && !one.run.trace.header.faulty.includes(COMMANDER)
       ? 'validity'
       : null,
   verdictKey: 'generals-world',
-  below(one) {
-    const { run, tick, scene } = one;
-    if (isTriangle(one))
-      return html`<div class="world-inboxes">${LIEUTENANTS.map((id) => worldInbox(one, id))}</div>`;
-    return scene.followedNode === null ? nothing : inboxSummary(run, tick, scene.followedNode);
-  },
+  below: (one) =>
+    isTriangle(one)
+      ? html`<div class="world-inboxes">${LIEUTENANTS.map((id) => worldInbox(one, id))}</div>`
+      : nothing,
   footer: sameInboxNotes,
 };
 
 /**
+ * Renders an order as a word or, where there is little room, as a letter. Without an order, the chip
+ * is empty.
+ * @param {string | null} [value]
+ */
+const orderChip = (value) =>
+  value
+    ? html`<b class="order-chip value-${value}"><span class="world-long">${orderName(value)}</span
+        ><span class="world-short" aria-hidden="true">${valueStyle(value).letter}</span></b>`
+    : html`<span class="order-chip"></span>`;
+
+/** @param {string} value */
+const decisionText = (value) =>
+  html`${t('inbox-so')} <b class="value value-${value}">${actionText(value)}</b>`;
+
+/**
  * @param {World} world
- * @param {number} node a lieutenant, or a group that acts as one
+ * @param {number} node a lieutenant
  * @param {string} [shortTitle] the heading where there is little room
  */
 function worldInbox(world, node, shortTitle = roleName(world.run, node)) {
-  const { run, tick, groupSize } = world;
-  if (run.index.faults.isByzantine(tick, node * groupSize)) {
+  const { run, tick } = world;
+  if (run.index.faults.isByzantine(tick, node)) {
     return html`<div class="world-no-inbox"><span class="world-long">${t('worlds-no-rule')}</span></div>`;
   }
   const row = (/** @type {number} */ from) => html`<li>
     <span class="world-long">${roleName(run, from)}</span>
     <span class="world-short" aria-hidden="true">${from === 0 ? icons.crown : from}</span>
-    ${valueChip(firstMessage(world, from, node)?.value, { isWord: true })}</li>`;
-  const decision = valueAsOrder(run, run.index.decision(tick, node * groupSize));
+    ${orderChip(firstMessage(world, from, node)?.value)}</li>`;
+  const decision = valueAsOrder(run, run.index.decision(tick, node));
   return html`<div class="world-inbox" role="group" aria-label=${t('inbox-of', { node: roleName(run, node) })}>
     <b aria-hidden="true"><span class="world-long">${t('inbox-title')}</span
       ><span class="world-short">${shortTitle}</span></b>
     <ul>${row(0)}${row(3 - node)}</ul>
     <p><span class="world-long">${decision ? decisionText(decision) : '?'}</span>
-      <span class="world-short" aria-hidden="true">${valueChip(decision)}</span></p>
+      <span class="world-short" aria-hidden="true">${orderChip(decision)}</span></p>
   </div>`;
 }
 
@@ -127,10 +132,10 @@ function mustObeyText(worlds, i) {
   const loyal = [i, i + 1].filter((k) => !worlds[k].run.trace.header.faulty.includes(0));
   if (loyal.length !== 1) return nothing;
   const [one] = loyal;
-  const { run, tick, groupSize: count } = worlds[one];
+  const { run, tick } = worlds[one];
   const order = valueAsOrder(run, heldOrder(run, tick, COMMANDER));
   const other = one === i ? i + 1 : i;
-  const names = { count, one: one + 1, other: other + 1, order: order ?? '' };
+  const names = { one: one + 1, other: other + 1, order: order ?? '' };
   return html`<br>${t('worlds-same.must', names)}`;
 }
 
@@ -160,15 +165,13 @@ function sameInboxNotes(worlds) {
   const nodes = hasInboxes ? LIEUTENANTS : follow === null ? [] : [follow];
   const kinds = worlds.map(({ run: { trace } }) => `${trace.header.n} ${trace.header.settings.m}`);
   if (nodes.length === 0 || new Set(kinds).size > 1) return nothing;
-  const links = worlds.slice(1).flatMap(({ run, tick, groupSize }, i) => {
-    const count = hasInboxes ? groupSize : 1;
-    const isSame = (/** @type {number} */ node) =>
-      range(count).every((k) => hasSameInbox(worlds[i].run, run, node * count + k, tick));
+  const links = worlds.slice(1).flatMap(({ run, tick }, i) => {
+    const isSame = (/** @type {number} */ node) => hasSameInbox(worlds[i].run, run, node, tick);
     return nodes.filter(isSame).map((node) => {
       const { header } = run.trace;
       const name = hasInboxes ? roleName(run, node) : nodePhrase(header, node);
       const isSameRule = header.settings.rule === worlds[i].run.trace.header.settings.rule;
-      const names = { node: name, count, one: i + 1, other: i + 2 };
+      const names = { node: name, one: i + 1, other: i + 2 };
       const columns = hasInboxes ? `grid-column: ${4 * i + 2 * node} / span 4` : '';
       return html`<li ?data-column=${hasInboxes} .style=${columns}>
         <b>${t('worlds-same')}</b>

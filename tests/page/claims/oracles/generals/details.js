@@ -14,6 +14,7 @@ import {
 } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
 import { falsehoodOf, stopsOf } from '../shared/stage.js';
+import { messagesAt } from './chains.js';
 import {
   allObserve,
   arrivalsAt,
@@ -30,7 +31,7 @@ import {
 } from './votes.js';
 
 /** @import { Mark } from '../../observe.js' */
-/** @import { RunRecord } from '../../record.js' */
+/** @import { Message, RunRecord } from '../../record.js' */
 /** @import { Context } from '../oracle.js' */
 /** @typedef {Context & { node: number } & ReturnType<typeof reportsOf>} General */
 
@@ -51,23 +52,9 @@ export const aboutGeneral = (pattern, isTrue) =>
 const decision = ({ run, tick, node }) => decisionOf(run, tick, node);
 
 /**
- * The generals whose vote is a value. A single message that is missing is no such vote.
- * @type {(general: General, value: string) => number[]}
- */
-function votersFor({ run, voteOf, eventOn, relaysOf }, value) {
-  const isMissing = (/** @type {number} */ id) =>
-    id === COMMANDER
-      ? eventOn([COMMANDER])?.kind === 'silence'
-      : depthOf(run) === 1 && eventOn([COMMANDER, id])?.kind === 'silence';
-  return [COMMANDER, ...relaysOf([COMMANDER])].filter(
-    (id) => voteOf(id) === value && !isMissing(id),
-  );
-}
-
-/**
  * The senders of some of the messages that have reached a general by its decision. If every general
  * observes, Details names them from their arrival on.
- * @type {(general: General, fits: (message: import('../../record.js').Message) => boolean) => number[]}
+ * @type {(general: General, fits: (message: Message) => boolean) => number[]}
  */
 function sendersOf({ run, node, tick: now }, fits) {
   const tick = allObserve(run)
@@ -94,22 +81,6 @@ const reason = [
     ({ run, tick, node }, count) => arrivalsAt(run, tick, node).length === count,
   ),
   aboutGeneral(
-    '{nodes} say[s|] {value}[;|.]',
-    (general, nodes, value) =>
-      (depthOf(general.run) < 2 || String(nodes) === String(COMMANDER)) &&
-      areNodes(nodes, votersFor(general, value)),
-  ),
-  aboutGeneral(
-    '{the commander and |}[branch {\\d+}|branches {[\\d, ]+ and \\d+}|{number} branches] say[s|] {value}[;|.]',
-    (general, commander, one, several, count, value) => {
-      const ids = [
-        commander ? COMMANDER : [],
-        (one ?? several ?? '').match(/\d+/g)?.map(Number) ?? [],
-      ].flat();
-      return areNodes(count ? { length: ids.length + count } : ids, votersFor(general, value));
-    },
-  ),
-  aboutGeneral(
     'Nothing arrived in time from {nodes}, so [the|each] missing message counts as {value}.',
     ({ run, silences }, nodes, value) =>
       !isFlat(run) &&
@@ -119,12 +90,12 @@ const reason = [
         silences.filter(({ round }) => round === 1 || depthOf(run) === 1).map(({ peer }) => peer),
       ),
   ),
-  aboutGeneral('It counts each report as a vote.', ({ run }) => isFlat(run)),
+  aboutGeneral('Each report is one vote.', ({ run }) => isFlat(run)),
   aboutGeneral(
-    'That makes {number} for attack and {number} for retreat.',
+    'It counts {number} for attack and {number} for retreat.',
     ({ tally }, ...said) => String(tally) === String(said),
   ),
-  aboutGeneral('That makes {counts}.', ({ votes }, counts) => areCounts(counts, votes)),
+  aboutGeneral('It counts {counts}.', ({ votes }, counts) => areCounts(counts, votes)),
   aboutGeneral(
     'No value has more than half of the votes, so the result is {value}.',
     (general, value) =>
@@ -163,16 +134,6 @@ const reason = [
   aboutGeneral(
     '[Waiting for its messenger: {number} message[s|]|{number} message[s|] waiting for its messenger[,|]]',
     ({ run, tick, node }, count, described) => queueOf(run, tick, node) === (count ?? described),
-  ),
-  ...labels('A branch contains all reports of what one general said.'),
-  aboutGeneral(
-    'The branch’s vote is {the majority of its reports|a majority of majorities, taken level by level}.',
-    ({ run, node, relaysOf }, words) => {
-      // The reports of a branch are majorities themselves if they were relayed once more.
-      const path = run.nodes.filter((id) => id !== node).slice(0, 3);
-      const isNested = relaysOf(path).length > 0;
-      return !isFlat(run) && words.includes('majorities') === isNested;
-    },
   ),
 
   aboutGeneral('decided: {value}[,|]', (general, value) => decision(general) === value),
@@ -220,32 +181,30 @@ const table = [
   ),
 ];
 
+/**
+ * Whether the next row of an inbox is the next message that has reached its general, and the inbox
+ * has a row for each such message.
+ * @type {(context: Context, from: number, remark: string, fits: (message: Message) => boolean) => boolean}
+ */
+export function isNextInInbox(context, from, remark, fits) {
+  const { run, tick, node = -1, text, view, position = 0 } = context;
+  const all = messagesAt(run, tick, node, 'arrive', 'late', 'reject');
+  const message = all[position];
+  context.position = position + 1;
+  return (
+    view === 'inbox' &&
+    all.length === text.split(': ').length - 1 &&
+    message.from === from &&
+    fits(message) &&
+    remark === { arrive: '', late: ' too late', reject: ' rejected' }[message.outcome]
+  );
+}
+
 const inbox = [
-  sentence('Inbox of {node}', ({ node }, said) => node === said),
-  aboutGeneral(
-    '{node}{, traitor|} |[ [{value}|{missing}]{, a lie|, conflicting orders|, changed|}|]',
-    ({ run, tick, eventOn }, ...[from, traitor, value, missing, remark]) => {
-      const word = value ?? missing;
-      const event = eventOn(from === COMMANDER ? [from] : [COMMANDER, from]);
-      const message = run.messages[Number(event?.message ?? -1)];
-      const expected = message ? falsehoodOf(message) : '';
-      return (
-        Boolean(traitor) === run.isByzantine(tick, from) &&
-        (word === (event && (event.value ?? 'missing')) ||
-          (isFlat(run) && !word && !event?.value)) &&
-        (remark ?? '') === expected
-      );
-    },
+  ...labels('Inbox'),
+  sentence('{node}: {value}{ rejected| too late|}', (context, from, value, remark) =>
+    isNextInInbox(context, from, remark, (message) => message.value === value),
   ),
-  aboutGeneral(
-    'Votes: {number} × attack, {number} × retreat',
-    ({ tally }, ...said) => String(tally) === String(said),
-  ),
-  aboutGeneral(
-    '{a tie, |no majority, |}so it {action}',
-    (general, tie, value) => decision(general) === value && Boolean(tie) === general.isTie,
-  ),
-  aboutGeneral('Votes: {counts}', ({ votes }, counts) => areCounts(counts, votes)),
   ...labels(
     'Each leaf is a message. Each inner circle shows the majority of the circles to its right.',
     'Each circle is a message, labelled with its sender’s number. Every message counts as one vote.',
@@ -318,7 +277,7 @@ const tree = fact(
       const circle = pictures.tree[pictures.tree.indexOf(name) - 1];
       expect(name.text, letterOf(run, colourOf(circle)), 'the name in a circle');
     }
-    const marks = take(pictures.tree, /^(sure\.|empty-disc|twig|count|run-name)/);
+    const marks = take(pictures.tree, /^(sure\.|empty-disc|twig|count|legend|run-name)/);
     /** @type {string[]} */
     const circles = [];
     for (const mark of marks) {

@@ -6,7 +6,6 @@ import { group } from 'd3-array';
 import { colourOf, cornersOf, fact, letterOf, take } from '../oracle.js';
 import { falsehoodOf, isFalse } from '../shared/stage.js';
 import { wordOf } from './chains.js';
-import { nearest } from './stage.js';
 import {
   allObserve,
   COMMANDER,
@@ -152,11 +151,9 @@ const tileLooks = (value, text, isUntrue) => [
   ...(isUntrue ? ['lie-corner'] : []),
 ];
 
-/** @type {(run: RunRecord, value: string, isOwn: boolean) => string[]} a pointer marks an observation */
-export const voteLooks = (run, value, isOwn) => [
-  ...(value === '?' ? ['empty-disc'] : [`plate.${value}`, letterOf(run, value)]),
-  ...(isOwn ? ['ink'] : []),
-];
+/** @type {(run: RunRecord, value: string) => string[]} */
+export const voteLooks = (run, value) =>
+  value === '?' ? ['empty-disc'] : [`plate.${value}`, letterOf(run, value)];
 
 /** @type {(mark: Mark, at: { x: number, y: number }, axis: 'x' | 'y') => boolean} */
 export function spans(mark, at, axis) {
@@ -364,11 +361,11 @@ const inbox = [
     }
   }),
   whileFollowing('a vote is the majority of its branch', (view, run, expect) => {
-    const { marksBy, hasTable, ids, node, voteOf, levels } = view;
+    const { marksBy, hasTable, ids, voteOf, levels } = view;
     const votes = marksBy('vote');
     expect([...votes.keys()], isFlat(run) || (hasTable && levels === 1) ? [] : ids);
     for (const [id, marks] of votes) {
-      expect(looksOf(marks), voteLooks(run, voteOf(id), id === node), `vote ${id}`);
+      expect(looksOf(marks), voteLooks(run, voteOf(id)), `vote ${id}`);
       const above = namesAt(
         view,
         'column',
@@ -412,28 +409,6 @@ const inbox = [
       outlines.map((outline) => namesAt(view, 'column', (name) => spans(outline, name, 'x'))),
       column === undefined ? [] : [[column], [column]],
     );
-  }),
-  whileFollowing('the camp of a loyal lieutenant shows its decision', (view, run, expect) => {
-    const { marksBy, senders, tick, nodes, words, width = 0 } = view;
-    const actions = marksBy('action');
-    // If long names or vectors leave no room for these labels, only the flags show the decisions.
-    const isTight = hasLongNames(run) || marksBy('vector').size > 0;
-    if (actions.size === 0 && isTight && width < WIDE_STAGE) return;
-    const decided = senders.filter(
-      (id) =>
-        hasPlans(run) &&
-        !isCommander(run, id) &&
-        !run.isByzantine(tick, id) &&
-        decisionOf(run, tick, id),
-    );
-    expect([...actions.keys()], decided);
-    for (const [id, marks] of actions) {
-      const value = decisionOf(run, tick, id) ?? '?';
-      expectWordings(expect, looksOf(marks), [words.action(id, value)]);
-      const [label] = marks;
-      const camps = nodes.map(({ x, y }) => ({ x, y: y < label.y ? y : Infinity }));
-      expect([colourOf(label), nearest(camps, label)], [value, id], label.text);
-    }
   }),
 ];
 
@@ -526,13 +501,9 @@ const explanations = [
     const isVisible = visibleLegend.some((text) => text.split(' ').includes(count));
     if (omitted.length > 0) expect(isVisible, true, String(visibleLegend));
   }),
-  whileFollowing('a note says that every lieutenant does the same', (view, _, expect) => {
-    const { pictures, passages, words } = view;
-    const lines = take(pictures.stage, /^note$/, ({ isTaken }) => !isTaken);
-    const caption = passages.find(({ text }) => words.each.includes(text));
-    if (caption) caption.isTaken = true;
-    const note = [...looksOf(lines), caption?.text ?? []].flat().join(' ');
-    expectWordings(expect, [note], [words.each]);
+  whileFollowing('a note may say that every lieutenant does the same', (view, _, expect) => {
+    const lines = take(view.pictures.stage, /^note$/, ({ isTaken }) => !isTaken);
+    if (lines.length > 0) expect(looksOf(lines).join(' '), view.words.each);
   }),
   whileFollowing('a hint on a false report says what is wrong', (view, _, expect) => {
     const { pictures, selection, hasTable, cells, hints, words } = view;

@@ -4,12 +4,12 @@
 import { group } from 'd3-array';
 import { randomFaults } from '../../faults.js';
 import { strategiesOf } from '../../strategies.js';
-import { areNodes, fact, sentence, take } from '../oracle.js';
+import { areNodes, colourOf, fact, letterOf, sentence, take } from '../oracle.js';
 import { happened, isSent } from '../shared/events.js';
 import { hasObservingStage } from '../shared/stage.js';
 import { isLieReported } from '../shared/story.js';
 import { aboutGeneral } from './details.js';
-import { looksOf, spans, voteLooks, whileFollowing } from './follow.js';
+import { looksOf, voteLooks, whileFollowing } from './follow.js';
 import { oracles as generals, randomDelay, randomTraitors, randomValues } from './index.js';
 import { nearest, textsIn } from './stage.js';
 import {
@@ -155,11 +155,9 @@ const story = [
     (context, count, all) =>
       count === correctVectors(context).length && all === context.run.correct.length,
   ),
-  aboutPlan('Most of the entries say {value}, so that is the [general’s|generals’] plan.', true),
-  aboutPlan(
-    'No value has a majority in this vector, so [the|the generals’] plan is the default: {value}.',
-    false,
-  ),
+  aboutPlan('Most of the entries say {value}, so that is the general’s plan.', true),
+  aboutPlan('Their plan is {value}.'),
+  aboutPlan('No value has a majority in this vector, so the plan is the default: {value}.', false),
   sentence(
     'The loyal generals have different vectors.',
     (context) => !areEqual(loyalVectors(context).values()),
@@ -288,54 +286,33 @@ const details = [
 ];
 
 const stage = [
-  whileFollowing(
-    'a loyal camp shows its vector, and marks its observation',
-    (view, run, expect) => {
-      const { marksBy, passages, senders, nodes, tick } = view;
-      const drawn = marksBy('vector');
-      const isAnnounced = passages.some(({ text }) => text === 'Below a camp: its vector.');
-      const loyal = senders.filter((id) => !run.isByzantine(tick, id));
-      expect([...drawn.keys()], isAnnounced ? loyal : [], 'the camps with a vector');
-      for (const [id, marks] of drawn) {
-        const entries = vectorOf(run, tick, id).flatMap((value) => voteLooks(run, value, false));
-        expect(looksOf(marks), [...entries, 'ink'], `the vector of general ${id}`);
-        const boxes = marks.filter(({ text, data }) => !text && 'entry' in data);
-        const places = boxes.map(({ x }) => x);
-        expect(
-          places,
-          places.toSorted((a, b) => a - b),
-          'the order of the entries',
-        );
-        const pointer = marks[marks.length - 1];
-        expect(
-          boxes.findIndex((box) => spans(box, pointer, 'x')),
-          id,
-          'the entry above the pointer',
-        );
-        const middle = { x: (places[0] + places[places.length - 1]) / 2, y: boxes[0].y };
-        const above = nodes.map(({ x, y }) => ({ x, y: y < middle.y ? y : Infinity }));
-        expect(nearest(above, middle), id, 'the camp above the vector');
-      }
-    },
-  ),
-  sentence('Below a camp: its vector.', ({ view }) => view === 'legend'),
-  whileFollowing('the legend explains the pointer if there is one', (view, _, expect) => {
-    const entry = view.passages.find(({ text }) => text === 'own observation');
-    const isDrawn = view.pictures.stage.some(
-      ({ style, data }) => style === 'ink' && ('vote' in data || 'vector' in data),
-    );
-    expect(entry?.mark?.style, isDrawn ? 'ink' : undefined);
-    if (entry) entry.isTaken = true;
+  whileFollowing('a loyal camp shows its vector and its plan', (view, run, expect) => {
+    const { marksBy, senders, nodes, tick } = view;
+    const drawn = marksBy('vector');
+    // On a small stage, no camp has room for its vector.
+    if (drawn.size === 0) return;
+    const loyal = senders.filter((id) => !run.isByzantine(tick, id));
+    expect([...drawn.keys()], loyal, 'the camps with a vector');
+    for (const [id, marks] of drawn) {
+      const entries = vectorOf(run, tick, id).flatMap((value) => voteLooks(run, value));
+      const plan = hasPlans(run) && decisionOf(run, tick, id);
+      const planLooks = plan ? [`plan: ${letterOf(run, plan)}`] : [];
+      expect(looksOf(marks), [...entries, ...planLooks], `the vector of general ${id}`);
+      if (plan) expect(colourOf(marks[marks.length - 1]), plan, 'the colour of the plan');
+      const boxes = marks.filter(({ text, data }) => !text && 'entry' in data);
+      const places = boxes.map(({ x }) => x);
+      expect(
+        places,
+        places.toSorted((a, b) => a - b),
+        'the order of the entries',
+      );
+      const middle = { x: (places[0] + places[places.length - 1]) / 2, y: boxes[0].y };
+      const above = nodes.map(({ x, y }) => ({ x, y: y < middle.y ? y : Infinity }));
+      expect(nearest(above, middle), id, 'the camp above the vector');
+    }
   }),
-  sentence(
-    'Flags show {observations, and later plans|observations}.',
-    ({ run }, text) => text.includes('plan') === hasPlans(run),
-  ),
-  sentence('Choose a traitor’s report to change it.', ({ run, tick, followed }) =>
-    run.messages.some(
-      ({ from, to, ended }) => to === followed && ended <= tick && run.everChosen.includes(from),
-    ),
-  ),
+  // stage.js checks that each flag has its general's observation.
+  sentence('observation', ({ view, mark }) => view === 'legend' && mark?.style === 'pole'),
   fact('an army without a stage has a note that says why', (moment, run, expect) => {
     if (hasObservingStage(run)) return;
     const n = run.nodes.length;

@@ -6,6 +6,7 @@ import { areNodes, colourOf, fact, labels, sentence, take } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
 import { happened, valueSent } from '../shared/events.js';
 import { acceptedBy, chainOf, forgedIn, hasBetrayed, messagesAt, setIn, setOf } from './chains.js';
+import { isNextInInbox } from './details.js';
 import { inTable } from './graph.js';
 import { oracles as generals } from './index.js';
 import { isLabelled, orderedTo } from './story.js';
@@ -166,10 +167,6 @@ const details = [
     (words, count) =>
       sentence(`${words} decides to {value}.`, (context, value) => isChoice(context, count, value)),
   ),
-  sentence(
-    'so it {value}s',
-    ({ run, tick, node = -1 }, value) => decisionOf(run, tick, node) === value,
-  ),
   sentence('has rejected a forgery[,|]', ({ run, tick, node = -1 }) =>
     hasRejectedForgery(run, tick, node),
   ),
@@ -181,21 +178,8 @@ const details = [
     'Forged signature: {node}',
     (message, { run }, signer) => forgedIn(run, message) === signer,
   ),
-  sentence(
-    '{node}{, traitor|} | {chain}{ rejected| too late|}',
-    (context, ...[from, traitor, chain, remark]) => {
-      const { run, tick, node = -1, text, position = 0 } = context;
-      const all = messagesAt(run, tick, node, 'arrive', 'late', 'reject');
-      const message = all[position];
-      context.position = position + 1;
-      return (
-        all.length === text.split('|').length - 1 &&
-        message.from === from &&
-        chainOf(message) === chain &&
-        Boolean(traitor) === run.isByzantine(tick, from) &&
-        remark === { arrive: '', late: ' too late', reject: ' rejected' }[message.outcome]
-      );
-    },
+  sentence('{node}: {chain}{ rejected| too late|}', (context, from, chain, remark) =>
+    isNextInInbox(context, from, remark, (message) => chainOf(message) === chain),
   ),
 ];
 

@@ -3,7 +3,7 @@
 
 import { colourOf, fact, labels, letterOf, sentence, take } from '../oracle.js';
 import { falsehoodOf, isFalse, onStage } from '../shared/stage.js';
-import { actionOf, isSigned, tagsOf } from './chains.js';
+import { isSigned, tagsOf } from './chains.js';
 import {
   allObserve,
   COMMANDER,
@@ -11,7 +11,6 @@ import {
   flagOf,
   hasNames,
   isCommander,
-  orderOf,
   queueOf,
   reportsOf,
   valuesOf,
@@ -188,26 +187,19 @@ export const oracles = [
   fact('a tally counts the votes of its general', ({ pictures, tick }, run, expect) => {
     const marks = take(pictures.stage, /./, ({ data }) => 'tally' in data);
     for (const node of new Set(marks.map(({ data }) => data.tally))) {
-      expect(hasNames(run), false, 'a tally has columns only for attack and retreat');
+      expect(hasNames(run), false, 'a tally has numbers only for attack and retreat');
       const own = marks.filter(({ data }) => data.tally === node);
       const [a, r] = reportsOf(run, tick, node).tally;
-      const hasDecided = decisionOf(run, tick, node) !== undefined;
-      // Before the decision, a single vote would only repeat the flag.
-      expect(a + r >= (hasDecided ? 1 : 2), true, `the needless tally of general ${node}`);
-      const numbers = hasDecided ? `${a} ${'<=>'[Math.sign(a - r) + 1]} ${r}` : '';
-      const texts = own.flatMap(({ text }) => text ?? []);
-      if (texts.length > 0) expect(texts.join(' '), numbers, `general ${node}`);
-      const bricks = ['a', 'r'].map(
-        (value) => (own.find(({ style }) => style === `brick.${value}`)?.points.length ?? 0) / 2,
+      expect(decisionOf(run, tick, node) !== undefined, true, `the early tally of general ${node}`);
+      expect(
+        own.toSorted((one, other) => one.x - other.x).map((mark) => mark.text ?? colourOf(mark)),
+        ['a', `${a} ${'<=>'[Math.sign(a - r) + 1]} ${r}`, 'r'],
+        `general ${node}`,
       );
-      const isTrue = [1, 2, 5, 10, 20, 50, 100].some(
-        (size) => String([a, r].map((votes) => Math.ceil(votes / size))) === String(bricks),
-      );
-      expect(isTrue, true, `the blocks of general ${node}`);
     }
   }),
   fact('scrolls are the messages that wait for a messenger', ({ pictures, tick }, run, expect) => {
-    const marks = take(pictures.stage, /^(scroll|count-start)$/, ({ data }) => 'queue' in data);
+    const marks = take(pictures.stage, /^(scroll|legend)$/, ({ data }) => 'queue' in data);
     for (const node of new Set(marks.map(({ data }) => data.queue))) {
       const own = marks.filter(({ data }) => data.queue === node);
       const count = queueOf(run, tick, node);
@@ -237,28 +229,6 @@ export const oracles = [
     },
   ),
   fact(
-    'at the end, a word at each loyal general says what it does',
-    ({ pictures, tick, followed }, run, expect) => {
-      if (followed !== null) return;
-      const marks = take(pictures.stage, /./, ({ data }) => 'action' in data);
-      if (marks.length === 0) return;
-      const expected = run.correct.flatMap((node) => {
-        const value = node === COMMANDER ? orderOf(run) : decisionOf(run, tick, node);
-        return value ? `${node} ${value} ${actionOf(value)}` : [];
-      });
-      expect(tick, run.end);
-      // A flagpole begins in the middle of its camp.
-      const camps = pictures.stage.filter(({ style }) => style === 'pole');
-      const middles = run.nodes.map(
-        (node) => camps.find(({ data }) => data.node === node)?.points[0] ?? marks[0],
-      );
-      expect(
-        marks.map((mark) => `${nearest(middles, mark)} ${colourOf(mark)} ${mark.text}`),
-        expected,
-      );
-    },
-  ),
-  fact(
     'dots are the messages in flight, if they are too many for riders',
     ({ pictures, tick }, run, expect) => {
       const dots = take(pictures.stage, /^dot/, ({ data }) => Object.keys(data).length === 0);
@@ -279,9 +249,6 @@ export const oracles = [
         : !changed && Boolean(lie) === kinds.includes(', a lie');
       return kinds.includes(', conflicting orders') && (view === 'stage' || isComplete);
     },
-  ),
-  sentence('1 block = {number} votes', ({ run }, size) =>
-    run.nodes.slice(1).some((node) => Math.max(...reportsOf(run, run.end, node).tally) > size),
   ),
   fact('a hint on the ring or on a flag says what a press does', ({ hints, tick }, run, expect) => {
     const words = wordsFor(run);

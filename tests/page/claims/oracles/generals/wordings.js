@@ -43,12 +43,6 @@ function valueWords(run) {
       `so it ${actionOf(value)}`,
       wordOf(value),
     ],
-    /** @type {(id: number, value: string) => string[]} */
-    action: (id, value) => [
-      `General ${id} ${actionOf(value)}`,
-      `${id}: ${wordOf(value)}`,
-      `${id}: ${letterOf(run, value)}`,
-    ],
     missingCounts: `missing, counts as ${wordOf(fallback)}`,
     /**
      * @param {string} correction empty for a true report
@@ -81,10 +75,7 @@ const WORDS = {
       : ['The vector is incomplete.', 'vector incomplete'],
 
   // The legend.
-  each: [
-    'Every lieutenant counts its own reports in the same way.',
-    'Each lieutenant does the same.',
-  ],
+  each: 'Every lieutenant counts its own reports in the same way.',
   missing: 'missing',
   passing: 'riding to another general',
   load: 'number of reports',
@@ -126,7 +117,7 @@ const OBSERVING_WORDS = {
   order: ['what it claims to have observed', 'observation'],
   votes: ['its vector: one entry for each general', 'its vector'],
   votesRow: 'Vector',
-  each: ['Every general finds its own vector in the same way.', 'Each general does the same.'],
+  each: 'Every general finds its own vector in the same way.',
   /** @param {number} id */
   claim: (id) => `what General ${id} claims to have observed`,
   decisionEntry: () => /computed the vector/,
