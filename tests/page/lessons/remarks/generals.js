@@ -142,8 +142,8 @@ export const GENERALS = {
     'Three of the five reports say attack, so General 2 counts attack as the vote of General 6.': ({
       now,
     }) => tally(branch(now, 2, 6)) === 'aaarr' && votes(now, 2) === 'aaaarr',
-    'Under OM(1), the lieutenants count different votes for General 6.': ({ worlds: [two] }) =>
-      two.record.correct.map((general) => rowOf(two, general)[5]).join('') === 'arraa',
+    'In round 3, each loyal lieutenant collects five reports about General 6.': ({ end }) =>
+      end.record.correct.every((general) => branch(end, general, 6).length === 5),
     'After the third round of OM(2), they all count the same vote for General 6.': ({ now }) =>
       now.record.correct.every((general) => rowOf(now, general) === 'rraaaa'),
     'Round 1: the commander of OM(2) sends its order. Nobody lies in this run.': ({ now, end }) =>
@@ -169,10 +169,10 @@ export const GENERALS = {
       hasTie(now, 1),
     'The same happens in column 3, so retreat wins by four votes to one.': ({ now }) =>
       hasTie(now, 3) && votes(now, 2) === 'arrrr' && now.values('decide')[2] === 'r',
-    // The boxes are the pairs 0 and 1, 2 and 3, and 4 and 5.
-    'If one general plays both roles in a box, the two masks belong to a single traitor.': ({
-      worlds: [{ record, liars }],
-    }) => record.nodes.length === 6 && liars() === '45',
+    'If one general plays both General 4 and General 5, the two masks belong to a single traitor.':
+      ({ worlds }) =>
+        worlds.map(({ record, liars }) => `${record.nodes.length} ${liars()}`).join() ===
+        '6 45,3 2',
     'The three generals with masks are the traitors.': ({ now }) => now.liars().length === 3,
   },
   'every-general': {
@@ -182,20 +182,18 @@ export const GENERALS = {
     'All four generals have the same vector, so they all attack.': ({ now }) =>
       new Set(now.record.nodes.map((id) => vectorOf(now, id))).size === 1 &&
       now.values('decide') === 'aaaa',
-    'Dan reports retreat to Bea, but attack to Alan and Carl.': ({ now }) =>
-      brief(now.sent({ from: 3 })) === '30a 31r 32a',
-    'Bea’s vector is tied, so she retreats, while Alan and Carl attack.': ({ now }) =>
-      vectorOf(now, 1) === 'aarr' && now.values('decide').startsWith('ara'),
-    'In round 2, Alan and Carl tell Bea what Dan told them.': ({ then }) =>
+    'Dan has not lied yet, so the three loyal generals attack.': ({ now }) =>
+      now.sent({ isLie: true }).length === 0 && now.values('decide').startsWith('aaa'),
+    'In round 2, Ali and Cem tell Bea what Dan told them.': ({ then }) =>
       brief([0, 2].flatMap((relay) => then.sent({ path: [3, relay], to: 1 }))) === '01a 21a' &&
       brief(then.heard({ path: [3] })) === '30a 31r 32a',
-    'Two of the three reports about Dan say attack, so Bea enters attack for Dan, as Alan and Carl do.':
+    'Two of the three reports about Dan say attack, so Bea enters attack for Dan, as Ali and Cem do.':
       ({ now }) =>
         reportsAbout(now, 1, 3) === 'aar' && [0, 1, 2].every((id) => vectorOf(now, id)[3] === 'a'),
-    'Dan tells Bea that Alan observed retreat, but Carl passes on the truth.': ({ then }) =>
+    'Dan tells Bea that Ali observed retreat, but Cem passes on the truth.': ({ then }) =>
       then.record.inputs[0] === 'a' &&
       brief([2, 3].flatMap((relay) => then.sent({ path: [0, relay], to: 1 }))) === '21a 31r',
-    'Two true reports outvote the lie, so Bea enters attack for Alan.': ({ now }) =>
+    'Two true reports outvote the lie, so Bea enters attack for Ali.': ({ now }) =>
       reportsAbout(now, 1, 0) === 'aar' && vectorOf(now, 1)[0] === 'a',
     'In round 2, the loyal generals pass on the three different numbers that Dan has told them.': ({
       then,

@@ -194,6 +194,7 @@ export const GENERALS = [
       'Without signatures, two traitors are too many for four generals',
       'It also works if each general plays m roles: without signatures, 3m generals cannot tolerate m traitors',
       'With six generals and two traitors, OM(2) can violate validity',
+      'Without signatures, it takes at least 3m + 1 generals to tolerate m traitors: four for one traitor, and seven for two',
       'Oral messages need at least 3m + 1 generals',
       ...about(
         'question-three-m',
@@ -203,13 +204,18 @@ export const GENERALS = [
     source: `${LAMPORT}, section 2, for all other rules`,
     always: (pick) => pick(isDefeated('om', 3, 1), isDefeated('om', pick(4, 5, 6), 2))(pick),
     butNot: isDefeated('sm', 3, 1),
-    examples: [['om&n=6&t=2&m=2', 'validity is violated']],
+    examples: [
+      ['om&n=6&t=2&m=2', 'validity is violated'],
+      [
+        'om-all&n=3&m=1&faulty=2&strategy=retreat&inputs=attack,retreat,attack',
+        'validity is violated',
+      ],
+    ],
     tries: FEW_TRIES,
   },
   {
     says: [
       'If messages arrive in time, four generals tolerate one traitor',
-      'If messages arrive in time, four generals can do so by comparing their orders',
       'A search is not a proof, but Lamport, Shostak and Pease proved the general rule: in a synchronous network, OM(m) tolerates m traitors among at least 3m + 1 generals',
       'In a synchronous network, it tolerates m traitors among at least 3m + 1 generals',
     ],
