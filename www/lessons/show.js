@@ -32,7 +32,6 @@ const STEP_PARTS = [
   'winners',
   'diagram',
   'chart',
-  'votes',
 ];
 
 /**
@@ -97,8 +96,7 @@ export function parseRemark(node, report) {
 export function withDirective(step, node, report) {
   const line = sourceLine(node);
   const show = step.show.line > step.line ? step.show : { ...DEFAULT_SHOW, parts: [], line };
-  const names =
-    node.name === 'show' ? ['view', 'follow', 'parts', 'phases'] : ['with', 'groups-of'];
+  const names = node.name === 'show' ? ['view', 'follow', 'parts', 'phases'] : ['with'];
   const { attributes, oneOf, number } = readAttributes(node, names, report);
   if (node.name === 'show') {
     const parts = attributes.parts?.split(' ').filter(Boolean) ?? [];
@@ -112,8 +110,7 @@ export function withDirective(step, node, report) {
   }
   if (show.worlds.length === WORLDS_MAX)
     report(node, t('lesson-problem-worlds', { max: WORLDS_MAX }));
-  const groupSize = number('groups-of', attributes['groups-of'] ?? '1');
-  const world = { label: toString(node), changes: attributes.with ?? '', groupSize, line };
+  const world = { label: toString(node), changes: attributes.with ?? '', line };
   return { ...show, worlds: [...show.worlds, world] };
 }
 
