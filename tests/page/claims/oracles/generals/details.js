@@ -196,7 +196,10 @@ export function isNextInInbox(context, from, remark, fits) {
     all.length === text.split(': ').length - 1 &&
     message.from === from &&
     fits(message) &&
-    remark === { arrive: '', late: ' too late', reject: ' rejected' }[message.outcome]
+    remark ===
+      { arrive: '', late: ' too late', reject: ' rejected' }[
+        message.isLate ? 'late' : message.outcome
+      ]
   );
 }
 
