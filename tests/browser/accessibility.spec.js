@@ -80,15 +80,9 @@ for (const [width, height, target] of [
   });
 }
 
-test('the algorithm’s page is beside the run, and its marked step follows the moment', async ({
-  page,
-}) => {
+test('the algorithm’s page leads to the glossary and to examples', async ({ page }) => {
   await open(page, `./#${FOUR}`);
   await openView(page, 'code');
-  const lit = page.locator('.step[aria-current=step]');
-  await expect(lit).toHaveAttribute('data-step', 'order');
-  await page.keyboard.press('End');
-  await expect(lit).toHaveAttribute('data-step', 'fold');
   await page.locator('.term', { hasText: 'majority' }).click();
   await expect(page.locator('#term-majority')).toBeFocused();
   await page.keyboard.press('Escape');

@@ -99,12 +99,6 @@ const STATES = {
     await goToEnd(page);
     await page.locator('.same-inboxes li').first().waitFor();
   },
-  'in a lesson with an inbox': async (page) => {
-    await page.goto('./?lesson#lesson=three-generals.5');
-    await page.locator('[data-answer=held]').click();
-    await goToEnd(page);
-    await page.locator('.inbox-total .value-r:visible').last().waitFor();
-  },
   'in a lesson in which nodes can be changed': async (page) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('./?lesson#lesson=neighbours.2');

@@ -17,7 +17,7 @@ import { fillWorksheet, SEED } from './support/worksheets.js';
 /** @import { Step } from '../page/support/lessons.js' */
 
 /**
- * An inbox, three worlds, a table of reports, choices, a puzzle, a worksheet, two charts, the
+ * A ring, three worlds, a table of reports, choices, a puzzle, a worksheet, two charts, the
  * execution graph and the blocks.
  */
 const SAMPLE =
@@ -48,7 +48,6 @@ const SUBJECT_BY_VIEW = {
 /** These belong to the subject wherever they appear. */
 const PARTS = [
   '.narration-text',
-  '#stage .inbox',
   '.world > canvas',
   '.world-inbox',
   '.same-inboxes',
@@ -83,17 +82,14 @@ async function audit(frame, moment, required, optional = PARTS) {
  * @param {Step} step
  * @param {boolean} isNarrow a narrow stage shows one of three worlds
  */
-function subjectOf({ scenario, show: { worlds, parts, view, follow } }, isNarrow) {
+function subjectOf({ show: { worlds, parts, view, follow } }, isNarrow) {
   if (worlds.length === 3 && isNarrow) return ['.world > canvas'];
   if (worlds.length > 0) return worlds.map((_, i) => `[data-world="${i}"]`);
   if (parts.includes('chart')) return ['.runs-figure'];
   if (view === 'blocks') return ['.block-levels'];
-  // From six generals on, and if all observe, the inbox is part of the animation. A drawn army has at
-  // least six.
-  const keys = new URLSearchParams(scenario);
-  const hasSideInbox =
-    follow !== null && Number(keys.get('n') ?? 6) < 6 && keys.get('alg') !== 'om-all';
-  return [SUBJECT_BY_VIEW[view], ...(hasSideInbox ? ['#stage .inbox'] : [])];
+  // A step about a lieutenant's votes needs the table of the execution graph, and scrolls to it.
+  if (view === 'diagram' && follow !== null) return ['.graph [data-table]'];
+  return [SUBJECT_BY_VIEW[view]];
 }
 
 /** Runs in the page, so that no key is pressed after the step is done. */

@@ -10,7 +10,7 @@ import '../../www/algorithms/generals/pen-styles.js';
 import { LIGHT_PALETTE, readPalette } from '../../www/draw/palette.js';
 import { serializeSvg, svgPen } from '../../www/draw/svg.js';
 import { resolveStyle } from '../../www/draw/styles.js';
-import { valueStyle, displayOrder } from '../../www/draw/values.js';
+import { valueStyle } from '../../www/draw/values.js';
 
 const SIZES = [
   [320, 300],
@@ -99,7 +99,6 @@ test('a value has a letter, a colour and a shape of its own', () => {
   assert.notEqual(attack.letter, retreat.letter);
   assert.notEqual(attack.token, retreat.token);
   assert.notEqual(attack.shape, retreat.shape);
-  assert.deepEqual(displayOrder(['r', 'a']), [1, 0]);
   assert.equal(resolveStyle('flag.a').fill, 'attack');
   assert.throws(() => resolveStyle('no such style'), /no style/);
 });

@@ -89,7 +89,7 @@ function gradeObservers({ run, question, solution }) {
     textsOf(solution, 'vote').map(({ text }) => text),
     vector,
   );
-  for (const key of ['vote', 'vector', 'action']) assert.deepEqual(textsOf(question, key), [], key);
+  for (const key of ['vote', 'vector']) assert.deepEqual(textsOf(question, key), [], key);
   assert.ok(
     question.every(({ style }) => !/^(lie-corner|flag|plate)/.test(style)),
     'an answer is marked',

@@ -52,12 +52,11 @@ const ANSWERS = {
   'the word lie': ({ text = '' }) => /\b(a lie|should say|altered)\b/.test(text),
   'a decision in space-time': ({ style }, figure) =>
     figure === 'spacetime' && /^decided/.test(style),
-  'the votes of a general': ({ style }) => /^(graph-count|brick)/.test(style),
+  'the votes of a general': ({ style, data }) => style === 'graph-count' || 'tally' in data,
   'the table of votes': ({ style, data }) => 'table' in data && /^(order|letter)-/.test(style),
   'the votes in a tree': ({ text = '' }) => /^\d+ : \d+$/.test(text),
   'a set V': ({ text = '', data }) => text.startsWith('V =') || 'set' in data,
   'a broken seal': ({ style }) => style === 'seal-broken',
-  'a decision in words': ({ text = '' }) => /^(attacks|retreats)$/.test(text),
   'the flag of a lieutenant': ({ style, data }) => /^flag\.[ar]/.test(style) && data.node > 0,
   'the counts of a round': ({ text = '' }) => /^\d+×[A-H]$/.test(text),
   'the end of a vote': ({ data }) => 'ending' in data,

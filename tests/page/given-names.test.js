@@ -36,7 +36,7 @@ test('the space-time diagram names its lifelines, downward and sideways', () => 
 test('the execution graph and the tree of reports show the first letters', () => {
   const { diagram, tree } = lastMoment('om&m=2&t=0').pictures;
   assert.deepEqual(
-    textsOf(diagram, /^graph-name/).filter(({ length }) => length <= 2),
+    textsOf(diagram, /^label-strong/).filter(({ length }) => length <= 2),
     ['An', 'Bo', 'Cl', 'Do'],
   );
   assert.deepEqual(textsOf(tree, /^twig/), ['An', 'Cl', 'Do']);

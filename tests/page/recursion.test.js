@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { range } from 'd3-array';
 import { selectedBranch } from '../../www/algorithms/generals/branch.js';
-import { drawVoteTable } from '../../www/algorithms/generals/worlds/vote-table.js';
 import { linkFragment } from '../../www/store/address.js';
 import { selectAction } from '../../www/store/state.js';
 import { availableFigures } from '../../www/views/figures.js';
@@ -56,7 +55,7 @@ test('a selected branch highlights its column, and changes nothing else on the s
     const [before, after] = [whole, selected].map(({ currentFrame }) =>
       marksOf((pen) => drawFrame(pen, currentFrame())),
     );
-    const outlines = after.filter(({ style }) => style === 'selected-column');
+    const outlines = after.filter(({ style, data }) => style === 'selected' && 'branch' in data);
     const headingsAbove = (/** @type {{ x: number }} */ outline) =>
       after
         .filter(({ data, x }) => 'column' in data && Math.abs(x - outline.x) < 5)
@@ -90,7 +89,7 @@ test('saved figures have the new marks, but not without answers', async () => {
   const four = 'om&n=4&m=1&faulty=0,3&strategy=split';
   const selfish = 'lottery&n=3&t=1&strategy=selfish&power=0.4';
   for (const [keys, name, hint] of /** @type {const} */ ([
-    [SEVEN, 'stage', /selected-column/],
+    [SEVEN, 'stage', /^selected /],
     [SEVEN, 'tree', /smaller-run|run-name|smaller run/],
     [four, 'stage', /different orders|lie-strong/],
     [four, 'diagram', /different|votes-|lie-strong/],
@@ -107,17 +106,19 @@ test('saved figures have the new marks, but not without answers', async () => {
   }
 });
 
-test('the lesson’s two tables differ only in the column of General 6', async () => {
+test('the lesson’s votes under OM(1) and OM(2) differ only in the column of General 6', async () => {
   const keys = lessonOf('oral-messages').steps[0].scenario.replace('v=2&alg=', '');
   for (const [m, column, caption] of [
     [1, 'ARRAA', 'different votes'],
     [2, 'AAAAA', 'all count the same vote'],
   ]) {
-    const frame = (await pageAt(keys.replace('&m=1', `&m=${m}`))).currentFrame();
-    const marks = marksOf((pen) => drawVoteTable(pen, frame, { width: 400, height: 400 }));
-    const letters = marks.filter(({ style }) => style.startsWith('letter')).map(({ text }) => text);
+    const page = await pageAt(keys.replace('&m=1', `&m=${m}`));
+    const marks = await page.figure('diagram', true);
+    const letters = marks
+      .filter(({ style, data }) => 'table' in data && style.startsWith('letter'))
+      .map(({ text }) => text);
     assert.equal(letters.join(''), String(column).replace(/./g, 'RRAAA$&'));
-    assert.equal(marks.at(-1)?.text, caption);
+    assert.ok(marks.some(({ text }) => text === caption));
   }
 });
 

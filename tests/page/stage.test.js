@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT_PALETTE } from '../../www/draw/palette.js';
-import { votesPerBrick } from '../../www/algorithms/generals/stage/tally.js';
 import { selectionAfter } from '../../www/views/stage/view.js';
 import { load } from './support/store.js';
 import { describeNode } from '../../www/views/stage/frame.js';
@@ -103,11 +102,12 @@ test('traitors and their lies are marked', () => {
   }
 });
 
-test('while the run is paused, a lie shows what should be said and what is said', () => {
+test('only a selected lie shows what should be said and what is said', () => {
   const scene = ringOf(SEVEN);
-  const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] + 2000 };
-  assert.match(draw(lying).text, /should say A, says R/);
-  assert.doesNotMatch(draw({ ...lying, isPaused: false }).text, /should say A, says R/);
+  const [id] = scene.index.lies;
+  const lying = { ...scene, now: scene.trace.messages.departed[id] + 2000 };
+  assert.doesNotMatch(draw(lying).text, /should say/);
+  assert.match(draw({ ...lying, selection: { kind: 'message', id } }).text, /should say A, says R/);
 });
 
 test('given names are shortened to the available room, or to their first letters', () => {
@@ -148,8 +148,10 @@ test('silence is shown where a message should be', () => {
   const scene = ringOf(`${SEVEN}&strategy=silent`);
   const silent = scene.trace.header.outcomes.indexOf('withheld');
   const id = scene.trace.messages.outcome.indexOf(silent);
-  const { text } = draw({ ...scene, now: scene.trace.messages.queued[id] });
-  assert.match(text, />missing</);
+  const { text, withheld } = draw({ ...scene, now: scene.trace.messages.queued[id] });
+  const dottedCount = (/** @type {string} */ svg) => svg.split('stroke-dasharray="1 4"').length;
+  assert.ok(withheld.some((message) => message.id === id));
+  assert.equal(dottedCount(text) - dottedCount(draw({ ...scene, now: 0 }).text), withheld.length);
 });
 
 test('the number of messages in transit decides how they are drawn, and the stage says so', () => {
@@ -169,12 +171,6 @@ test('the number of messages in transit decides how they are drawn, and the stag
     assert.equal(frame.form, expected);
     assert.ok(frame.text.includes(caption), caption);
   }
-});
-
-test('a block stands for one, two or five times a power of ten', () => {
-  // With OM(1) and no traitor, each lieutenant has n - 1 equal votes.
-  const worth = (/** @type {number} */ n) => votesPerBrick(sceneOf(`v=2&alg=om&n=${n}&m=1`));
-  assert.deepEqual([3, 8, 9, 16, 37].map(worth), [1, 1, 2, 5, 10]);
 });
 
 test('arrow keys select the next camp, and Escape selects nothing', () => {

@@ -3,7 +3,7 @@
 // n (unknown), votes use a to h, and u is an empty proposal. The generals' named values and any
 // other values of a Python program reuse the colours of a to h.
 
-import { range, sort } from 'd3-array';
+import { range } from 'd3-array';
 import {
   truncate,
   readMessageFields,
@@ -166,16 +166,4 @@ export function messageLabel(trace, id, value = trace.messages.value[id]) {
     !kind && name === 'u' && trace.header.program && fieldsText(readMessageFields(trace, id));
   if (fields) return isolateName(truncate(fields, KIND_LENGTH_MAX));
   return `${truncate(kind, KIND_LENGTH_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
-}
-
-/** @type {Record<string, number>} attack is shown first, then retreat, then all other values */
-const DISPLAY_RANKS = { a: 0, r: 1 };
-
-/**
- * The order in which to display a run's values.
- * @param {string[]} values the names of the run's values, as in `header.values`
- * @returns {number[]} indices into `values`, in the order of display
- */
-export function displayOrder(values) {
-  return sort(values.keys(), (i) => DISPLAY_RANKS[values[i]] ?? Infinity);
 }

@@ -142,10 +142,7 @@ async function checkShow({ scenario, show, task }, { preview }, report) {
       (worldPreview) => {
         const mistakes = errorTexts(worldPreview);
         if (mistakes.length > 0 || !worldPreview.parsed) return mistakes;
-        if (worldPreview.parsed.cost.band !== 'draw') return t('lesson-problem-large-run');
-        const hasMatchingSize =
-          world.groupSize === 1 || worldPreview.parsed.n === 3 * world.groupSize;
-        return hasMatchingSize ? [] : t('lesson-problem-groups', { size: world.groupSize });
+        return worldPreview.parsed.cost.band === 'draw' ? [] : t('lesson-problem-large-run');
       },
     );
     report(world.line, ...new Set(problems));

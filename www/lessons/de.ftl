@@ -134,9 +134,7 @@ worksheet-no-tree = Dieses Arbeitsblatt gibt es nur für OM(2) mit der rekursive
 
 ## The views of a step
 
-lesson-beside = Neben der Animation
 lesson-picture = Bild
-    .stage = Lauf
 lesson-trial = Du hast alle Möglichkeiten ausprobiert
     .result =
         { $count ->
@@ -150,8 +148,6 @@ lesson-problem-remark = Diese Anmerkung ist { $got } Zeichen lang, erlaubt sind 
     { $max }.
 lesson-problem-worlds = Ein Schritt kann höchstens { $max } Welten haben.
 lesson-problem-no-worlds = :::try braucht mindestens ein ::world im selben Schritt.
-lesson-problem-groups = Für Gruppen der Größe { $size } brauchst du einen Algorithmus mit
-    Befehlshaber und genau 3 × { $size } Generälen.
 
 ## Mistakes in the text of a lesson, for its author
 

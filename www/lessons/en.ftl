@@ -130,9 +130,7 @@ worksheet-no-tree = This worksheet is available only for OM(2) with the recursiv
 
 ## The views of a step
 
-lesson-beside = Beside the animation
 lesson-picture = Picture
-    .stage = Run
 lesson-trial = You have tried all the options
     .result =
         { $count ->
@@ -146,8 +144,6 @@ lesson-problem-remark = This remark is { $got } characters long, but it must hav
     { $max } characters.
 lesson-problem-worlds = A step can have at most { $max } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.
-lesson-problem-groups = To show groups of { $size }, use an algorithm with a commander and exactly
-    3 × { $size } generals.
 
 ## Mistakes in the text of a lesson, for its author
 

@@ -16,23 +16,14 @@ import { withSettings } from './settings.js';
 
 /**
  * The rules that a step's `::show` and `::world` set. `line` is where the first of them stands.
- * @typedef {Pick<Rules, 'view' | 'follow' | 'phases' | 'parts' | 'worlds'> & { line: number }} Show
+ * @typedef {Pick<Rules, 'view' | 'follow' | 'parts' | 'worlds'> & { line: number }} Show
  */
 
 /**
  * The optional elements of the page that a lesson step can show with `::show{parts="…"}`, such as
  * the nodes' ids, the program's source, or the buttons for faults.
  */
-const STEP_PARTS = [
-  'ids',
-  'program',
-  'tools',
-  'actions',
-  'timeouts',
-  'winners',
-  'diagram',
-  'chart',
-];
+const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'timeouts', 'winners', 'chart'];
 
 /**
  * The entries of `STEP_PARTS` that let the user act on nodes. `actions` allows every action,
@@ -49,7 +40,6 @@ export const NODE_ACTION_PARTS = ['actions', 'timeouts', 'winners'];
 export const DEFAULT_SHOW = {
   view: 'stage',
   follow: null,
-  phases: 3,
   parts: ['ids', 'tools'],
   worlds: [],
   line: 0,
@@ -96,7 +86,7 @@ export function parseRemark(node, report) {
 export function withDirective(step, node, report) {
   const line = sourceLine(node);
   const show = step.show.line > step.line ? step.show : { ...DEFAULT_SHOW, parts: [], line };
-  const names = node.name === 'show' ? ['view', 'follow', 'parts', 'phases'] : ['with'];
+  const names = node.name === 'show' ? ['view', 'follow', 'parts'] : ['with'];
   const { attributes, oneOf, number } = readAttributes(node, names, report);
   if (node.name === 'show') {
     const parts = attributes.parts?.split(' ').filter(Boolean) ?? [];
@@ -104,7 +94,6 @@ export function withDirective(step, node, report) {
       ...show,
       view: oneOf('view', attributes.view ?? 'stage', STEP_VIEWS),
       follow: attributes.follow ? number('follow', attributes.follow) : null,
-      phases: number('phases', attributes.phases ?? '0') || DEFAULT_SHOW.phases,
       parts: parts.map((part) => oneOf('parts', part, STEP_PARTS)),
     };
   }

@@ -1,5 +1,5 @@
-// Shows the view that a lesson step asks for. The view either replaces the stage or, if it comes
-// from the algorithm's UI, appears next to the stage. Side-by-side runs are drawn by worlds.js.
+// Shows the view that a lesson step asks for instead of the stage. Side-by-side runs are drawn by
+// worlds.js.
 
 import { nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -17,29 +17,24 @@ const chart = lazyView(() => import('./chart.js'));
 const STAGE_VIEWS = ['stage', 'spacetime'];
 
 /**
- * Returns the name of the view that the lesson step shows instead of the stage, or `beside` if the
- * algorithm's UI adds a view next to the stage, or an empty string for the stage alone. While a
- * question is unanswered, no view replaces the stage, because a diagram would reveal the answer.
+ * Returns the name of the view that the lesson step shows instead of the stage, or an empty string.
+ * While a question is unanswered, no view replaces the stage, because a diagram would reveal the answer.
  * Only a chart or the task's own picture does, because the question is about it.
  * @param {State} state
  */
 function chosenView(state) {
-  const { lesson, rules, ui } = state;
+  const { lesson, rules } = state;
   const { view, worlds, parts, isFrozen, isStill } = rules;
   if (!lesson || worlds.length > 0 || view === 'none') return '';
   if (parts.includes('chart')) return 'many-runs';
-  if (!STAGE_VIEWS.includes(view) && (!isFrozen || isStill)) return view;
-  return ui?.lesson?.sideView?.(state) ? 'beside' : '';
+  return !STAGE_VIEWS.includes(view) && (!isFrozen || isStill) ? view : '';
 }
 
 /**
  * @param {State} state
  * @returns {string[]} the names of a step's pictures, if it has several
  */
-function pictureNames(state) {
-  const { rules, preview } = state;
-  if (chosenView(state) === 'beside')
-    return [t('lesson-picture.stage'), t(`lesson-picture-${preview?.parsed?.family}`)];
+function pictureNames({ rules }) {
   // On a narrow screen, two side-by-side runs still fit above each other. Only three runs need
   // buttons to switch between them.
   const { worlds } = rules;
@@ -48,21 +43,17 @@ function pictureNames(state) {
 
 /**
  * A narrow screen shows only one of a lesson step's pictures. Returns the default: the first
- * side-by-side run that has violated a property, or, once the run has ended, the messages received
- * by the node whose viewpoint the step shows.
+ * side-by-side run that has violated a property.
  * @param {Store} store
  * @returns {number} an index into `pictureNames`
  */
 function defaultPicture(store) {
   const { rules, now } = store.state();
   if (rules.isFrozen || rules.gestures.includes('lies')) return 0;
-  if (rules.runs.length > 0)
-    return Math.max(
-      0,
-      rules.runs.findIndex((run) => firstViolatedProperty(run, now) !== null),
-    );
-  const end = store.run()?.trace.header.ticks ?? Infinity;
-  return rules.follow !== null && now >= end ? 1 : 0;
+  return Math.max(
+    0,
+    rules.runs.findIndex((run) => firstViolatedProperty(run, now) !== null),
+  );
 }
 
 /**
@@ -76,7 +67,7 @@ export const pictureSwitch = defineView(({ el, store, update }) => {
    */
   let chosenPicture = { key: '', picture: '' };
   return {
-    reads: ['lesson', chosenView, () => defaultPicture(store)],
+    reads: ['lesson', () => defaultPicture(store)],
     // Fire `change`, so that a side-by-side run that was hidden gets painted.
     updated: () => void el.dispatchEvent(new Event('change', { bubbles: true })),
     render(state) {
@@ -123,7 +114,6 @@ export function mount(el, store, control) {
   /** @type {(state: State) => import('../ui/view.js').Mount<any> | null | undefined} */
   function contentOf(state) {
     const name = chosenView(state);
-    if (name === 'beside') return state.ui?.lesson?.sideView?.(state);
     return control.step()?.task?.kind.view ?? (name === 'many-runs' ? chart : VIEWS[name]?.mount);
   }
   switchView(contentOf)(body, store, control);

@@ -132,8 +132,6 @@
 /**
  * What only lessons need.
  * @typedef {object} LessonParts
- * @property {(state: State) => View | null} [sideView] returns the view that a step shows beside
- *   the stage, if any. Its title has the key `lesson-picture-<family>`
  * @property {(menu: Menu) => unknown} [winnerButtons] renders the buttons of the step's part
  *   `winners`
  * @property {(scene: Scene, node: number) => TreeExercise | string} [treeExercise] the blanks in a

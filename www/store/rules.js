@@ -15,8 +15,6 @@ import { splitList, parseParams } from '../trace/scenario.js';
  * @property {readonly string[]} parts the optional elements that are visible, such as the nodes' `ids`
  * @property {number | null} follow the node from whose viewpoint the run is shown; if null, the
  *   algorithm's UI chooses
- * @property {number | null} phases how many of the latest phases the stage's space-time diagram
- *   shows; null for the whole run
  * @property {readonly World[]} worlds variants of the run that are shown side by side instead of
  *   `view`; empty for a single run
  * @property {readonly Run[]} runs the runs of `worlds`, once they are computed
@@ -61,8 +59,6 @@ import { splitList, parseParams } from '../trace/scenario.js';
  * @typedef {object} World
  * @property {string} label
  * @property {string} changes settings that replace those of the step's run, as in `faulty=0&n=4`
- * @property {number} groupSize how many nodes together act as one general in the picture; normally
- *   1
  * @property {number} line
  */
 
@@ -85,7 +81,6 @@ export const FREE_PLAY = {
   view: 'stage',
   parts: ['ids', 'tools', 'actions'],
   follow: null,
-  phases: null,
   worlds: [],
   runs: [],
   remarks: [],

@@ -24,7 +24,7 @@ test('on the first visit the reader guesses, and only then sees the run and its 
 }) => {
   await page.goto('./?first');
   const lesson = lessonOf(page);
-  await expect(lesson.getByRole('heading')).toHaveText('One of three lies');
+  await expect(lesson.getByRole('heading')).toHaveText('One traitor among three');
   await expect(page.locator('.stage-canvas')).toBeVisible();
   // The run stays at its start, and the keys do not move it.
   await expect(page.locator('#live-region')).toContainText('Answer the question');
@@ -268,16 +268,8 @@ test('the reader lets two proposers of Paxos outbid each other', async ({ page }
   await expect(page.locator('[data-timeout="0"]:disabled')).toContainText('run is over');
 });
 
-test('with room for one picture, a step turns to the inbox, or to the world that fails', async ({
-  page,
-}) => {
+test('with room for one picture, a step turns to the world that fails', async ({ page }) => {
   await page.setViewportSize({ width: 740, height: 330 });
-  await page.goto('./#lesson=three-generals.5');
-  await page.locator('[data-answer=held]').click();
-  await expect(page.locator('.inbox')).toBeHidden();
-  await goToEnd(page);
-  await expect(page.locator('.inbox')).toBeVisible();
-
   await page.goto('./#lesson=three-generals.3');
   await page.getByRole('button', { name: 'Obey the commander' }).click();
   await goToEnd(page);

@@ -20,7 +20,7 @@ const PHONES = [
 /** A run with a table of reports, two worlds, three worlds, a run with a toolbar, and blocks. */
 const SAMPLE = [
   'oral-messages.2',
-  'oral-messages.3',
+  'oral-messages.8',
   'three-generals.2',
   'three-generals.3',
   'neighbours.2',
@@ -74,7 +74,7 @@ for (const screen of IS_LONG ? PHONES : [PHONES[0]]) {
     await page.setViewportSize(screen);
     const sideMin = (2 / 3) * Math.min(screen.width, screen.height);
     const picture = page.locator(
-      '#stage :is(canvas:not(.legend), .step-body:has(> svg, .inbox:not([data-strip]), .replicated-logs, .block-card, .runs-figure)):visible',
+      '#stage :is(canvas:not(.legend), .step-body:has(> svg, .replicated-logs, .block-card, .runs-figure)):visible',
     );
     for (const step of IS_LONG ? namesIn(LESSONS).flatMap(stepsOf) : SAMPLE) {
       const [name, number] = step.split('.');
@@ -85,7 +85,7 @@ for (const screen of IS_LONG ? PHONES : [PHONES[0]]) {
       const count = show.worlds.length === 2 ? 2 : 1;
       await expect(picture, step).toHaveCount(count);
       // Inboxes below a picture take some of its room.
-      const hasInboxes = await page.locator('[data-strip], .world-inboxes').count();
+      const hasInboxes = await page.locator('.world-inboxes').count();
       const share = hasInboxes || count === 2 ? 0.5 : 1;
       const choices = await page.locator('.pictures button:visible').all();
       for (const choice of choices.length > 0 ? choices : [null]) {

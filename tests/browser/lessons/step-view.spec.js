@@ -1,19 +1,9 @@
-// A step shows worlds, an inbox or another view. They follow the playhead, and work by keyboard.
+// A step shows worlds or another view. They follow the playhead, and work by keyboard.
 
 import { goToEnd } from '../support/panel.js';
 import { recordPaintedTexts } from '../support/stage.js';
 import { expect, test } from '../support/test.js';
 import { pack } from '../../../www/platform/packed-text.js';
-
-/**
- * Returns the fragment of a step that follows General 1 in OM(1), at the end of the run.
- * @param {number} n the number of generals. Up to five, the inbox is beside the stage
- */
-function stepWithInbox(n) {
-  const scenario = `v=2&alg=om&n=${n}&t=1&at=last-decision`;
-  const text = `# T\n\n## S\n\n::run{scenario="${scenario}"}\n\n::show{follow="1"}`;
-  return `lesson-text=${pack(text)}.1`;
-}
 
 // Otherwise a step without a task would play.
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
@@ -49,25 +39,16 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
   await expect(page.locator('.world[data-broken], .same-inboxes li')).toHaveCount(0);
 });
 
-test('the inbox is that of the selected general, and closes with the lesson', async ({ page }) => {
-  await page.goto(`./#${stepWithInbox(5)}`);
-  const inbox = page.locator('#step-view .inbox');
-  await expect(inbox).toContainText('so it attacks');
-  for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
-  await expect(inbox).toContainText('Inbox of General 2');
-  await page.locator('#timeline [role=slider]').press('Home');
-  await expect(inbox).not.toContainText('so it');
-  await page.locator('[data-action=close-lesson]').click();
-  await expect(inbox).toBeHidden();
-});
-
-test('in a large army, the inbox is on the stage instead of beside it', async ({ page }) => {
-  await page.goto(`./#${stepWithInbox(7)}`);
+test('a step that follows a lieutenant turns to the one that the reader selects', async ({
+  page,
+}) => {
+  const scenario = 'v=2&alg=om&n=7&t=1&at=last-decision';
+  const text = `# T\n\n## S\n\n::run{scenario="${scenario}"}\n\n::show{follow="1"}`;
+  await page.goto(`./#lesson-text=${pack(text)}.1`);
   const inbox = page.locator('.stage-description');
   await expect(inbox).toContainText(/Inbox of General 1.*so it attacks/s);
   for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
   await expect(inbox).toContainText('Inbox of General 2');
-  await expect(page.locator('#step-view .inbox')).toHaveCount(0);
 });
 
 test('the remark appears after the answer, and follows the playhead', async ({ page }) => {
@@ -101,7 +82,7 @@ test('a step shows its view in place of the animation, and hides the program', a
   await expect(page.locator('.lesson-program')).toBeVisible();
 });
 
-test('in a frame and on a phone, the worlds and the inbox need no scrolling', async ({ page }) => {
+test('in a frame and on a phone, the worlds and the stage need no scrolling', async ({ page }) => {
   for (const [address, width, height] of /** @type {const} */ ([
     ['embed.html?controls=basic', 720, 600],
     ['?lang=de', 390, 664],
@@ -109,7 +90,7 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
     await page.setViewportSize({ width, height });
     for (const [step, part] of [
       ['three-generals.3', '.world > canvas'],
-      ['three-generals.4', '#step-view .inbox'],
+      ['three-generals.4', '.stage-canvas'],
       ['oral-messages.2', '.stage-canvas'],
     ]) {
       await page.goto(`./${address}#lesson=${step}`);

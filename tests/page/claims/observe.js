@@ -3,7 +3,6 @@
 
 import assert from 'node:assert/strict';
 import * as graph from '../../../www/algorithms/generals/graph/view.js';
-import { resultLine } from '../../../www/algorithms/generals/inbox.js';
 import { inboxContent } from '../../../www/algorithms/generals/inbox-view.js';
 import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { DEFAULT_TABLE } from '../../../www/algorithms/gossip/table/model.js';
@@ -248,7 +247,7 @@ function headlineIn(store) {
 }
 
 /**
- * The inbox or the tree of a general, as a lesson shows it.
+ * The inbox or the tree of a general, as the tab "Details" shows it.
  * @param {import('../../../www/views/stage/scene.js').Scene} scene
  * @param {number} node
  */
@@ -256,12 +255,8 @@ function reportsOf(scene, node) {
   const { algorithm, family, settings, n } = scene.trace.header;
   if (family !== 'generals' || algorithm === 'om-all' || node === 0 || n === 1) return {};
   const tree = algorithm === 'om' && Number(settings.m) > 1 ? reportTree(scene.now, node) : null;
-  const parts = [
-    inboxContent(scene, node, tree, PANEL.height),
-    resultLine(scene.run, scene.now, node),
-  ];
   return {
-    text: textIn(markupOf(parts)),
+    text: textIn(markupOf(inboxContent(scene, node, tree, PANEL.height))),
     tree: tree && marksOf(treePicture(scene, tree, PANEL).draw),
   };
 }

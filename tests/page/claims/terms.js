@@ -56,7 +56,8 @@ export function inTermsOf(moment, { algorithm, settings, valueNames }) {
   /** @param {Mark} mark */
   const ofMark = (mark) => ({
     ...withValueInStyle(mark, valueNames),
-    text: mark.text && rewrite(mark.text, /^(node-text|count|graph-)/.test(mark.style)),
+    text:
+      mark.text && rewrite(mark.text, /^(node-text|count|label-strong|graph-)/.test(mark.style)),
   });
   /** @param {Passage} passage */
   const ofPassage = (passage) => ({

@@ -77,8 +77,10 @@ test('the task and the explanation of each goal have predicates', () => {
     );
 });
 
-// The only possible move in the first step of this lesson reaches its goal.
-const FAILABLE_GOALS = GOALS.filter(({ id }) => id !== 'signed-messages.1');
+// In these steps, any first move reaches the goal.
+const FAILABLE_GOALS = GOALS.filter(
+  ({ id }) => !['signed-messages.1', 'every-general.2'].includes(id),
+);
 
 for (const { id, name, index, task } of sampleOf(FAILABLE_GOALS, { quick: 7 }))
   test(`${id}: a student who is stuck is offered the solution, and finishes with it`, async () => {

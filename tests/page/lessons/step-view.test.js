@@ -12,7 +12,7 @@ import { DEFAULT_SHOW, worldScenario } from '../../../www/lessons/show.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
 import { parseParams, splitNamedMoment, withParams } from '../../../www/trace/scenario.js';
 import { NO_PROPOSAL } from '../../../www/trace/votes.js';
-import { resultLine } from '../../../www/algorithms/generals/inbox.js';
+import { resultOf } from '../../../www/algorithms/generals/follow/cells.js';
 import { hasSameInbox } from '../../../www/algorithms/generals/worlds/parts.js';
 import { firstViolatedProperty } from '../../../www/lessons/worlds.js';
 import { ask, reportTree } from '../support/core.js';
@@ -21,7 +21,6 @@ import { LESSON_CORE, lessonOf } from '../support/lessons.js';
 import { slowTest } from '../support/slow-test.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load, sentenceAt } from '../support/store.js';
-import { markupOf } from '../support/template.js';
 import { inLesson } from '../support/lesson-state.js';
 
 /** @param {string} name */
@@ -70,24 +69,19 @@ function inboxOf(scenario, share = 1) {
   const run = load(splitNamedMoment(scenario).plain);
   const tick = Math.round(share * run.trace.header.ticks);
   const { attack, retreat } = reportTree(tick, 2).levels[1];
-  return attack.map((count, i) => `${count} : ${retreat[i]}`) + wordsOf(resultLine(run, tick, 2));
+  const { counts, conclusions } = resultOf(sceneAt(run, { now: tick }), 2);
+  return `${attack.map((count, i) => `${count} : ${retreat[i]}`)} ${counts[0]}, ${conclusions[0]}`;
 }
-
-/** @param {unknown} template */
-const wordsOf = (template) =>
-  markupOf(template)
-    .replace(/<[^>]*>/g, '')
-    .replace(/\s+/g, ' ');
 
 test('the inbox has the counts that the lessons name, and no result before it is known', () => {
   const six = inboxOf(SIX.scenario);
   assert.equal(six.match(/2 : 2/g)?.length, 2);
-  assert.match(six, /1 × attack, 4 × retreat.*so it retreats/);
+  assert.match(six, /1 for attack, 4 for retreat.*so it retreats/);
   assert.doesNotMatch(inboxOf(SIX.scenario, 0.5), /2 : 2|so it/);
   const seven = inboxOf(SEVEN.scenario);
   assert.match(seven, /^0 : 5,5 : 0,5 : 0,5 : 0,3 : 2/);
-  assert.match(seven, /4 × attack, 2 × retreat.*so it attacks/);
-  assert.match(inboxOf(FLAT.scenario), /10 × attack, 16 × retreat/);
+  assert.match(seven, /4 for attack, 2 for retreat.*so it attacks/);
+  assert.match(inboxOf(FLAT.scenario), /10 for attack, 16 for retreat/);
 });
 
 test('a loyal pair gets the same messages in two worlds, as a general among three does', () => {
@@ -232,22 +226,19 @@ test('a step hides ids unless it names them', () => {
   assert.deepEqual([has([]), has(['ids'])], [false, true]);
 });
 
-test('at the end the arrows stay, only loyal generals act, and the traitor has no flag', () => {
+test('at the end the arrows stay, and the traitor has no flag', () => {
   const run = load(`${OM}&n=3&t=1`);
   const words = (/** @type {object} */ state) => {
     const { text } = draw(sceneAt(run, state));
     // A text with a halo is drawn twice.
     return text
       .replace(/<text[^>]* stroke=[^<]*/g, '')
-      .match(/(?<=>)(attacks?|retreats?|A|R)(?=<)/g)
+      .match(/(?<=>)(attack|retreat|A|R)(?=<)/g)
       ?.sort()
       .join(' ');
   };
   const tick = run.trace.header.ticks;
-  assert.equal(
-    words({ now: tick }),
-    'A A R R attack attack attack attack attacks retreat retreat retreats',
-  );
+  assert.equal(words({ now: tick }), 'A A R R attack attack attack attack retreat retreat');
 });
 
 test('if the receipts stop early, the story says that both generals retreat', () => {
@@ -310,7 +301,6 @@ test('mistakes in what a step shows are named', async () => {
     ['::remark[A]{with="rule=dice"}', /dice/],
     ['::remark[A]{from="5"}', /“5”. It accepts only 0ms/],
     ['::remark[A]{rows="2"}', /“rows”. It accepts only node, with, from, until/],
-    ['::world[A]{groups-of="2"}', /groups of 2/],
     ['::world[A]\n'.repeat(4), /at most 3 worlds/],
     [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],
     ['::world[A]\n\n:::try\nTry.\n\n- `rule=dice` No\n:::', /dice/],

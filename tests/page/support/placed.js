@@ -12,7 +12,7 @@ import { boxAround, boxCenter, overlaps } from '../../../www/draw/text-layout.js
 
 /**
  * @typedef {'name' | 'label' | 'text' | 'letter' | 'peer' | 'messenger' | 'camp' | 'flag' | 'tag'
- *   | 'tally' | 'action' | 'horse' | 'arrow' | 'head' | 'face' | 'banner' | 'entry'} Kind
+ *   | 'horse' | 'arrow' | 'head' | 'face' | 'banner' | 'entry'} Kind
  */
 /** @typedef {Box & { kind: Kind, what: string, style?: string, owner?: string }} Part */
 
@@ -58,10 +58,8 @@ export const AT_REST = {
   letter: ['letter'],
   flag: ['flag', 'letter'],
   tag: [...TEXTS, 'tag', 'camp', 'head'],
-  tally: [...TEXTS, 'tag', 'tally', 'camp', 'head'],
-  action: [...TEXTS, 'tag', 'tally', 'action', 'camp', 'head', 'arrow'],
-  horse: [...TEXTS, 'tag', 'tally', 'action', 'camp', 'head'],
-  banner: [...TEXTS, 'tag', 'action', 'banner', 'entry'],
+  horse: [...TEXTS, 'tag', 'camp', 'head'],
+  banner: [...TEXTS, 'tag', 'banner', 'entry'],
   entry: [...TEXTS, 'entry', 'camp'],
 };
 /** The style of the parts that are a block, a miner or the stall, and the boxes of the last two. */
@@ -115,7 +113,6 @@ function figureFinder(add, isArrow, isEntry) {
     /** @param {string} style */
     paint(style) {
       if (style.startsWith('tag.')) add('tag', 'a tag', boundsOf(path));
-      else if (style.startsWith('brick.')) add('tally', 'a tally', boundsOf(path));
       else if (isEntry()) add('entry', 'an entry of a vector', boundsOf(path));
       else if (isArrow() && path.length <= 4) add('head', 'the tip of an arrow', boundsOf(path));
       else if (isArrow()) for (const at of path) add('arrow', 'an arrow', boxAround(at, 0.5));
@@ -142,7 +139,6 @@ function partsOf(picture) {
   let isEntry = false;
   let isCamp = false;
   /** Whether what follows is the word for a general's decision. */
-  let isAction = false;
   /**
    * The rectangle of a message that shows its kind.
    * @type {Box | null}
@@ -183,7 +179,7 @@ function partsOf(picture) {
       const size = ink?.size ?? style.size ?? 12;
       const width = WIDE * estimateTextWidth(text, size, style.weight);
       const left = { start: 0, middle: width / 2, end: width }[style.anchor ?? 'start'];
-      add(isBanner ? 'banner' : isAction ? 'action' : (KINDS[name] ?? 'text'), text, {
+      add(isBanner ? 'banner' : (KINDS[name] ?? 'text'), text, {
         style: name,
         x: x - left,
         y: y - HIGH * size,
@@ -211,7 +207,6 @@ function partsOf(picture) {
       flies ||= data?.message !== undefined;
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
       [radius, label] = [0, null];
-      isAction = data?.action !== undefined;
       isEntry = data?.entry !== undefined;
       if (data) isCarried = 'rider' in data || 'message' in data;
       if (['general', 'commander'].includes(String(data?.person)))
@@ -220,7 +215,7 @@ function partsOf(picture) {
       if (data?.arrow) isArrow = opacity === 1;
       body(pen);
       if (data?.arrow) isArrow = false;
-      [isAction, isEntry] = [false, false];
+      isEntry = false;
       if (data) isCarried = false;
       if (data?.node !== undefined && scale === 1) {
         add('peer', `peer ${data.node}`, {
@@ -318,7 +313,7 @@ export function troublesOf(picture, clashes = IN_PASSING) {
   const clipped = parts
     .filter(
       ({ kind, x, y, ...box }) =>
-        [...TEXTS, 'tag', 'tally', 'action', 'banner', 'entry'].includes(kind) &&
+        [...TEXTS, 'tag', 'banner', 'entry'].includes(kind) &&
         (x < -1 || y < -1 || x + box.width > width + 1 || y + box.height > height + 1),
     )
     .map(({ what }) => `“${what}” is clipped`);

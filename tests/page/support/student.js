@@ -52,7 +52,7 @@ const messageOf = (from, to, { text }) =>
 
 /** @param {Mark[]} panel one round of an execution graph, as a matrix or as a ring */
 function messagesOfRound(panel) {
-  const names = labels(panel, /^graph-(name|traitor)/);
+  const names = labels(panel, /^(label-strong|graph-traitor)/);
   const rows = names.filter(({ text }) => text.startsWith('to '));
   const columns = names.filter((name) => !rows.includes(name));
   const spots = styled(panel, /^(trail|silence)/)
@@ -64,7 +64,7 @@ function messagesOfRound(panel) {
         ends: [nearest(names, from), nearest(names, to)],
       })),
     );
-  return labels(panel, /^(letter|tag)-/).flatMap((label) => {
+  return labels(panel, /^(letter-|tag-|value-text)/).flatMap((label) => {
     const [from, to] =
       rows.length > 0
         ? [nearest(columns, label), nearest(rows, label)]
@@ -75,10 +75,10 @@ function messagesOfRound(panel) {
 
 /** @param {Mark[]} marks an execution graph, or the stage of the generals */
 function readArmy(marks) {
-  const names = labels(marks, /^(name|graph-name|graph-traitor)/).filter(({ text }) =>
+  const names = labels(marks, /^(name|label-strong|graph-traitor)/).filter(({ text }) =>
     /^C|\d/.test(text),
   );
-  const onStage = labels(marks, /^tag-/)
+  const onStage = labels(marks, /^(tag-|value-text)/)
     .filter(({ data }) => 'arrow' in data)
     .flatMap((tag) => {
       const [from, to] = numbersIn(String(tag.data.arrow));

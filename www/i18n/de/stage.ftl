@@ -48,7 +48,6 @@ stage-forged = gefälscht
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 
 stage-lie-label = müsste { $held } sagen, sagt { $value }
-    .short = müsste { $held } sagen
 stage-signed = { $before }, signiert von { $signer }
     .next = { $before }, dann von { $signer }
 stage-fault =

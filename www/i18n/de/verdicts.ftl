@@ -5,6 +5,7 @@ verdict-label =
        *[other] { CAPITALIZE($property) }
     }
 verdict-title =
+    .vector-agreement = Übereinstimmung der Vektoren
     .finality = Endgültigkeit nach { $depth } { $depth ->
             [one] Block
            *[other] Blöcken

@@ -47,7 +47,6 @@ stage-forged = forged
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 
 stage-lie-label = should say { $held }, says { $value }
-    .short = should say { $held }
 stage-signed = { $before }, signed by { $signer }
     .next = { $before }, then by { $signer }
 stage-fault =

@@ -8,6 +8,7 @@ verdict-label =
     }
 # Titles that name a setting on which the verdict depends.
 verdict-title =
+    .vector-agreement = agreement on vectors
     .finality = finality after { $depth } { $depth ->
             [one] block
            *[other] blocks

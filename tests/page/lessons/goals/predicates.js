@@ -225,6 +225,22 @@ export const PREDICATES = {
         return isDeepStrictEqual(counts.map(String).sort(), ['1,1', '1,2']);
       },
   },
+  'every-general.2': {
+    'Make the loyal generals choose different plans.': (end) =>
+      new Set(decisions(end, end.record.correct)).size === 2,
+    'A general who hears attack from you has three entries for attack. One who hears retreat has a tie and retreats.':
+      ({ record, heard, values }) =>
+        record.correct.every((to) => {
+          const said = tally(heard({ from: 3, to }));
+          const attacks = count(record.report.nodes[to].vector.join(''), 'a');
+          return attacks === (said === 'a' ? 3 : 2) && values('decide')[to] === said;
+        }),
+    'This violates agreement, which requires all loyal generals to have the same vector.': ({
+      record,
+    }) => new Set(record.correct.map((id) => String(record.report.nodes[id].vector))).size > 1,
+    'Nobody notices the lie, because nobody learns what you told the others.': ({ sent }) =>
+      sent({}).every(({ path }) => path.length === 1),
+  },
   'three-generals.4': {
     'Add loyal generals until no lie can do harm.': isUnharmed,
     'With four or more generals, General 1 gets at least two true messages, which outvote the one lie.':

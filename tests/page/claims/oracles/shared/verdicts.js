@@ -20,6 +20,15 @@ const PROPERTIES = {
   no_double_spend: ['No double spend', 'A coin was spent twice'],
 };
 
+/**
+ * If every general observes, the label of `agreement` says that it is about vectors.
+ * @type {[string, string[]][]}
+ */
+const LABELS = [
+  ['agreement', ['Agreement on vectors', 'Agreement on vectors is violated']],
+  ...Object.entries(PROPERTIES),
+];
+
 /** The label of `no_double_spend` if it holds only because the merchant knows no better. */
 export const UNSEEN_DOUBLE_SPEND = 'The merchant has seen no double spend';
 
@@ -35,12 +44,9 @@ export const PLAIN_VIOLATIONS = {
 };
 
 /** @type {(label: string, column: number) => string | undefined} */
-const propertyOf = (label, column) =>
-  Object.entries(PROPERTIES).find(([, texts]) => texts[column] === label)?.[0];
+const propertyOf = (label, column) => LABELS.find(([, texts]) => texts[column] === label)?.[0];
 const choiceOf = (/** @type {number} */ column) =>
-  `{${Object.values(PROPERTIES)
-    .map((texts) => texts[column])
-    .join('|')}}`;
+  `{${LABELS.map(([, texts]) => texts[column]).join('|')}}`;
 
 /**
  * A verdict that comes after the last event is shown at that event.
@@ -109,6 +115,7 @@ export const oracles = [
       const depth = context.property === 'finality' ? run.settings.confirmations : undefined;
       return (
         (verdict === recorded || mayWait) &&
+        label.endsWith('vectors') === (run.algorithm === 'om-all' && label.startsWith('Agree')) &&
         after?.match(/\d+/)?.[0] === depth &&
         (isVacuous ? ['vacuous'] : ['held', 'open']).includes(String(verdict))
       );
