@@ -140,7 +140,7 @@ function presentInFullScreen(store, view) {
   if (!['diagram', 'many-runs'].includes(VIEWS[view]?.tab)) return;
   const { dataset } = document.documentElement;
   document.addEventListener('fullscreenchange', () => {
-    const isOpen = store.state().view === view && store.state().rules.hasTabs;
+    const isOpen = store.state().view === view && !store.state().rules.isLesson;
     if (document.fullscreenElement && isOpen) Object.assign(dataset, { few: '', view });
     else for (const key of ['few', 'view']) delete dataset[key];
   });

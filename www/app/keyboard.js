@@ -92,7 +92,7 @@ function handleClickerKey(store, commands, lessons, direction) {
     callDeck(direction === 1 ? 'next' : 'prev');
   }
   // A chart of many runs has no playhead.
-  if (document.documentElement.dataset.view === 'many-runs' && store.state().rules.hasTabs)
+  if (document.documentElement.dataset.view === 'many-runs' && !store.state().rules.isLesson)
     return turnSlide();
   // A lesson bypasses the edit queue, because opening a step drops all input that waits there.
   if (!store.state().lesson) commands.afterRun(() => goToStop(store, direction) || turnSlide());

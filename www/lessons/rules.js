@@ -24,12 +24,10 @@ export function rulesFor(lesson, step) {
     ...show,
     runs,
     remarks,
-    hasTabs: false,
-    followsStory: true,
+    isLesson: true,
     isStill: view === 'none' || parts.includes('chart'),
     hidesExpressions: phase === 'playing' ? !answer : phase !== 'done',
     isFrozen,
-    canEditFreely: false,
     canMove: !isFrozen && parts.some((part) => NODE_ACTION_PARTS.includes(part)),
     gestures: parts.flatMap((part) => GESTURES_BY_PART[part] ?? []),
     // A chosen winner shows its result at once, so that the next one builds on it.

@@ -100,7 +100,7 @@
 /**
  * @typedef {object} Editing
  * @property {(menu: ActionMenu, node: number) => unknown} [actions] renders additional buttons for a
- *   selected node. If the user cannot edit freely, they replace the standard ones, such as "Crash"
+ *   selected node. In a lesson, they replace the standard ones, such as "Crash"
  * @property {(menu: Menu, node: number, usual: unknown) => unknown} [roleButtons] renders the buttons
  *   that change a node's role, given the usual one that makes it faulty or honest
  * @property {(menu: Menu, node: number) => unknown} [nodeMoveButtons] renders the buttons that a

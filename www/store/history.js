@@ -50,8 +50,8 @@ export function reachableStep(state, direction) {
   const { steps, currentIndex } = state.history;
   const index = currentIndex + direction;
   const isOwnMove = showsMove(state) && steps[Math.max(index, currentIndex)]?.edit;
-  const { canEditFreely, canMove } = state.rules;
-  return canEditFreely || (isOwnMove && canMove) ? (steps[index] ?? null) : null;
+  const { isLesson, canMove } = state.rules;
+  return !isLesson || (isOwnMove && canMove) ? (steps[index] ?? null) : null;
 }
 
 /**

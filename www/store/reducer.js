@@ -92,7 +92,7 @@ function stageAfterSelecting({ stage, selection, preview, ui }, target) {
  * @param {State} state
  */
 const selectionOpensDetails = ({ rules, view, preview }) =>
-  rules.hasTabs && !(view === 'code' && preview?.parsed?.has_program);
+  !rules.isLesson && !(view === 'code' && preview?.parsed?.has_program);
 
 /**
  * Returns the length of a new run's timeline and the initial position of the playhead. If the stage
@@ -102,7 +102,7 @@ const selectionOpensDetails = ({ rules, view, preview }) =>
  * @param {Extract<Action, { type: 'ready' }>} ready
  */
 function initialTimeline({ rules, ui }, { ticks, at, moment }) {
-  const extra = rules.followsStory && rules.worlds.length === 0 && ui?.lesson?.extraPlayTime;
+  const extra = rules.isLesson && rules.worlds.length === 0 && ui?.lesson?.extraPlayTime;
   const end = extra ? Math.round(ticks * (1 + extra)) : ticks;
   return { ticks: end, now: extra && moment === 'last-decision' ? end : Math.min(at, end) };
 }
@@ -250,7 +250,7 @@ const REDUCERS = {
  * @param {Action} action
  */
 function isForbidden({ rules }, action) {
-  if (action.type === 'dialog') return action.dialog === 'settings' && !rules.canEditFreely;
+  if (action.type === 'dialog') return action.dialog === 'settings' && rules.isLesson;
   const selectsMessage = action.type === 'select' && action.target?.kind === 'message';
   return rules.isFrozen && (selectsMessage || ['play', 'seek', 'tick'].includes(action.type));
 }

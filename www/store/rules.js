@@ -1,6 +1,6 @@
 // The rules say what the page shows and what the user may do. Free play has constant rules, and the
 // lesson player supplies others for each step (lessons/rules.js). The rest of the page reads
-// `state.rules`, and never asks whether a lesson is open.
+// `state.rules`, and never the lesson's own state.
 
 import { splitList, parseParams } from '../trace/scenario.js';
 
@@ -19,9 +19,8 @@ import { splitList, parseParams } from '../trace/scenario.js';
  *   `view`; empty for a single run
  * @property {readonly Run[]} runs the runs of `worlds`, once they are computed
  * @property {readonly Remark[]} remarks the comments on the displayed run
- * @property {boolean} hasTabs whether the side panel is there, with its explanations in "Details"
- * @property {boolean} followsStory true if the pictures turn by themselves to what the Story is
- *   about, and false if the user chooses what to look at
+ * @property {boolean} isLesson true while a lesson is open. There are then no tabs, the pictures turn
+ *   by themselves to what the Story is about, and the user can change a run only by moves
  * @property {boolean} [isStill] true if the run is not played, so that there is no timeline
  * @property {boolean} [hidesAnswers] true if the stage shows no messages, lies or decisions
  * @property {boolean} [hidesExpressions] true if faces must not give away how the run ends
@@ -34,8 +33,6 @@ import { splitList, parseParams } from '../trace/scenario.js';
  * @typedef {object} Allowed
  * @property {boolean} [isFrozen] true if the user may neither move the playhead nor look into a
  *   message, and nothing tells how the run goes on
- * @property {boolean} canEditFreely whether the user may change any setting, and undo or compare
- *   any change. If not, there are only moves, and the run after each is played in full
  * @property {boolean} canMove whether the user may make a move at this moment
  * @property {GestureKind[]} gestures the moves that the pointer can make
  * @property {string} [onlyAction] the only action on nodes that is offered, `crash` or `split`
@@ -84,9 +81,7 @@ export const FREE_PLAY = {
   worlds: [],
   runs: [],
   remarks: [],
-  hasTabs: true,
-  followsStory: false,
-  canEditFreely: true,
+  isLesson: false,
   canMove: true,
   gestures: ['lies', 'roles', 'winners', 'network', 'edges'],
 };

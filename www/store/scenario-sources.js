@@ -40,7 +40,7 @@ function startAtEdit({ edit, prefersReducedMotion }, state) {
   const { rules, ui, now, ticks, playing, isOpening, opened } = state;
   if (rules.editTick !== undefined) return { at: rules.editTick, play: false };
   const at = edit?.tick ?? 0;
-  if (!rules.canEditFreely) return { at, play: true };
+  if (rules.isLesson) return { at, play: true };
   const wasAtEnd = isOpening ? opened?.at === Infinity : now >= ticks;
   if (wasAtEnd && !edit?.continuesRun) return { at: Infinity, play: false };
   const staysAtStart = ui?.editing?.staysAtStart && edit?.tick === 0 && now === 0 && !playing;

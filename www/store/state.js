@@ -286,7 +286,7 @@ export const INITIAL_STATE = Object.freeze({
  * @returns
  */
 export const sideBySideRuns = ({ rules, comparison }) =>
-  rules.canEditFreely && comparison?.runs.length === 2 ? comparison.runs : rules.runs;
+  !rules.isLesson && comparison?.runs.length === 2 ? comparison.runs : rules.runs;
 
 /**
  * The longest of the displayed runs, which determines the playback speed.

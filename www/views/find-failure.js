@@ -32,7 +32,7 @@ export const mount = defineView(({ store, query }, { commands }) => {
       // simulate message by message.
       const isTooLarge = state.phase === 'refused' || run?.trace.header.has_messages === false;
       const parsed = usableSettings(state);
-      if (!state.rules.canEditFreely || !parsed || isTooLarge) return nothing;
+      if (state.rules.isLesson || !parsed || isTooLarge) return nothing;
       const search = state.ui?.search;
       if (search === false || search?.isPointless?.(parsed)) return nothing;
       const view = state.programs?.checkView;

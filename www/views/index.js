@@ -46,7 +46,7 @@ const lazyWorlds = lazyView(() => import('./worlds.js'));
  * The view that replaces the stage while the user compares two runs.
  */
 export const worlds = switchView(({ rules, comparison }) =>
-  rules.canEditFreely && comparison ? lazyWorlds : null,
+  !rules.isLesson && comparison ? lazyWorlds : null,
 );
 
 /**

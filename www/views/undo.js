@@ -34,7 +34,7 @@ export const mount = defineView((_, { commands }) => ({
       historyButton('redo', next, 'Control+Shift+Z'),
     ];
     // Lies and chosen winners have their own ways back, and a phone has room for one button.
-    if (!rules.canEditFreely)
+    if (rules.isLesson)
       return previous && rules.parts.includes('actions') ? historyButtons[0] : nothing;
     return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? historyButtons : nothing}`;
   },

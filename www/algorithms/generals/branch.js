@@ -48,7 +48,7 @@ function parseBranch({ trace: { header } }, name) {
  */
 export function selectedBranch(scene) {
   const { options, followedNode, storyNode, remarkedNode, rules } = scene;
-  const remarked = rules.followsStory && followedNode !== null && (storyNode ?? remarkedNode);
+  const remarked = rules.isLesson && followedNode !== null && (storyNode ?? remarkedNode);
   const name =
     options.branch ?? (remarked && remarked !== followedNode && branchName([COMMANDER, remarked]));
   return name && hasBranches(scene) ? parseBranch(scene, name) : null;

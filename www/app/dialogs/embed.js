@@ -83,7 +83,7 @@ export function createEmbedSection(store, redraw, copyField) {
   function selectOpenView() {
     const state = store.state();
     const view = shownView(store, activeView(state));
-    chosenOptions.view = view === 'story' || !state.rules.hasTabs ? 'stage' : view;
+    chosenOptions.view = view === 'story' || state.rules.isLesson ? 'stage' : view;
   }
 
   /**

@@ -124,13 +124,13 @@ export function createShareDialog(store, { href, commands }, redraw) {
         ? html`<p>${t('share-too-long', { max: LINK_LENGTH_MAX })}</p>`
         : nothing;
       return html`${
-        rules.canEditFreely && hasUnrunEdit(store.state())
+        !rules.isLesson && hasUnrunEdit(store.state())
           ? html`<p class="notice"><span>${t('share-not-run')}
         ${linkButton('share-run', t('share-not-run.run'), runEdit)}</span></p>`
           : nothing
       }
         ${link ? linkSection(link) : tooLongNotice}
-        ${rules.canEditFreely ? section('export', exportSection(link ?? shareFragment(store)), isLong) : nothing}
+        ${rules.isLesson ? nothing : section('export', exportSection(link ?? shareFragment(store)), isLong)}
         ${link && section('embed', embedSection.render(href(), link))}
         ${lesson?.fingerprint ? section('homework', homeworkSection?.(lesson, saveStatus), false, loadHomework) : nothing}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;

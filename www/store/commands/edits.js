@@ -49,7 +49,7 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const state = store.state();
       const text = reachableStep(state, direction)?.text;
       const step = state.history.currentIndex + direction;
-      const from = state.rules.canEditFreely ? 'history' : 'lesson-history';
+      const from = state.rules.isLesson ? 'lesson-history' : 'history';
       return text && open(text, { from, step, confirmed: true });
     });
 
@@ -84,9 +84,7 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const before = moment.parsed;
       const after = preview?.parsed ?? before;
       const change = { before, after, history: store.state().history };
-      const notice = rules.canEditFreely
-        ? sideEffectNotice(moment.run.ui, change, droppedCount)
-        : null;
+      const notice = rules.isLesson ? null : sideEffectNotice(moment.run.ui, change, droppedCount);
       // The edit may change who is involved in a violation, but the stage must not jump to them.
       store.dispatch({ type: 'stage', options: withFollowedNode(store.state(), moment.run) });
       await open(scenario, { from: 'faults', edit, notice, confirmed: true });

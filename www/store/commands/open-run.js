@@ -344,7 +344,7 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
     dispatch({ type: 'failed', notice });
     const { history, rules } = store.state();
     const isChange = from === 'controls' || from === 'faults' || reason?.code === 'E_MEMORY';
-    if (notice.code !== 'E_MEMORY' || !isChange || !rules.canEditFreely) return;
+    if (notice.code !== 'E_MEMORY' || !isChange || rules.isLesson) return;
     shownScenarios.delete(currentStep(history)?.text ?? '');
     const step = history.steps.findLastIndex(({ text }) => shownScenarios.has(text));
     if (step < 0) return;

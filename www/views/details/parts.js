@@ -43,7 +43,7 @@ export function shownNode(state, run) {
     selection?.kind === 'message' ? run.trace.messages.to[selection.id] : selection?.id;
   const followed = followedNode(state, run);
   return (
-    (state.rules.followsStory ? (followed ?? selected) : (selected ?? followed)) ?? defaultNode(run)
+    (state.rules.isLesson ? (followed ?? selected) : (selected ?? followed)) ?? defaultNode(run)
   );
 }
 

@@ -143,7 +143,7 @@ function reason({ state: { now }, run: { trace, index } }, node, { reason: text,
  */
 function nodeCard(context, node, algorithmView, sectionChoice) {
   const { store, run, commands } = context;
-  const menu = context.state.rules.canEditFreely && createMenuContext(store, commands);
+  const menu = !context.state.rules.isLesson && createMenuContext(store, commands);
   const additions = run.ui.details?.node(context, node) ?? {};
   const parts = [reason(context, node, additions), algorithmView];
   return html`<header data-node=${node}>${nodeChoice(context, node)}

@@ -80,7 +80,7 @@ const stageScene = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
   const { run, rules, remarkedNode, selection } = frame;
   const node = selection?.kind === 'node' ? selection.id : remarkedNode;
   // With clients, every node's notes matter, because they explain the answers.
-  const emphasis = rules.followsStory && run.trace.header.clients === 0 ? { node } : undefined;
+  const emphasis = rules.isLesson && run.trace.header.clients === 0 ? { node } : undefined;
   return { ...frame, isOnStage: true, emphasis };
 });
 
@@ -105,7 +105,7 @@ function medianTransit(run) {
  */
 function layOut({ run, rules }, size) {
   const longerSide = Math.max(size.width, size.height);
-  const shortest = rules.followsStory ? LABELLED_ARROW_LENGTH_MIN : ARROW_LENGTH_MIN.length;
+  const shortest = rules.isLesson ? LABELLED_ARROW_LENGTH_MIN : ARROW_LENGTH_MIN.length;
   const arrowLength = Math.max(shortest, ARROW_LENGTH_MIN.share * longerSide);
   return layOutAt(
     run,

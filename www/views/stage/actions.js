@@ -80,16 +80,16 @@ function roleButtons(menu, node) {
  * Lit does not reuse a focused button for another action.
  * @param {ActionMenu} menu
  * @param {number} node
- * @param {boolean} canEditFreely
+ * @param {boolean} isLesson
  */
-function nodeButtons(menu, node, canEditFreely) {
+function nodeButtons(menu, node, isLesson) {
   const { run, now } = menu;
   const { header } = run.trace;
   const algorithmButtons = run.ui.editing?.actions?.(menu, node);
   // Offer no fault buttons in a trace without messages, or for the clients of a Python program,
   // which never fail.
   const canFail = header.has_messages && !(header.program && isClient(header, node));
-  if (!canFail || (algorithmButtons && !canEditFreely)) return [algorithmButtons];
+  if (!canFail || (algorithmButtons && isLesson)) return [algorithmButtons];
   const isUp = !run.index.faults.isCrashed(now, node);
   const request = (/** @type {RunAtPlayhead} */ moment) =>
     addFault(moment, { kind: 'request', node, value: unusedCommandName(moment) });
@@ -109,10 +109,10 @@ function nodeButtons(menu, node, canEditFreely) {
     isUp &&
       acceptsFreeTextRequests(run) &&
       actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
-    canEditFreely && !isClient(header, node) && roleButtons(menu, node),
+    !isLesson && !isClient(header, node) && roleButtons(menu, node),
     // These buttons appear and disappear during playback, so they come last to keep the others in
     // place.
-    isUp && canEditFreely && run.ui.editing?.nodeMoveButtons?.(menu, node),
+    isUp && !isLesson && run.ui.editing?.nodeMoveButtons?.(menu, node),
   ];
 }
 
@@ -139,12 +139,12 @@ function messageButtons(menu, message) {
 /**
  * @param {ActionMenu} menu
  * @param {Target} selection
- * @param {boolean} canEditFreely
+ * @param {boolean} isLesson
  */
-function selectionRow(menu, { kind, id }, canEditFreely) {
+function selectionRow(menu, { kind, id }, isLesson) {
   const isNode = kind === 'node';
-  const buttons = isNode ? nodeButtons(menu, id, canEditFreely) : messageButtons(menu, id);
-  if (!buttons.some(Boolean) || (!canEditFreely && !isNode)) return null;
+  const buttons = isNode ? nodeButtons(menu, id, isLesson) : messageButtons(menu, id);
+  if (!buttons.some(Boolean) || (isLesson && !isNode)) return null;
   const name = isNode ? capitalize(menu.name(id)) : messageName(menu.run.trace, id);
   return html`<b>${name}</b>${buttons.map((rendered) => rendered || nothing)}`;
 }
@@ -206,14 +206,14 @@ export function createActionBar(store, commands, focusStage) {
       const mayAct = rules.canMove && rules.parts.includes('actions');
       const menu = mayAct && createMenuContext(store, commands);
       if (!menu) return nothing;
-      const { limit, onlyAction, canEditFreely } = rules;
+      const { limit, onlyAction, isLesson } = rules;
       const row = picked
         ? pickingRow(store, menu, pendingAction, picked)
         : selection &&
           selectionRow(
             { ...menu, pickButton, onlyKey: limit?.key, onlyAction },
             selection,
-            canEditFreely,
+            isLesson,
           );
       const canHeal =
         !picked && onlyAction !== 'crash' && menu.run.index.faults.isPartitioned(menu.now);

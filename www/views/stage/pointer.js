@@ -32,7 +32,7 @@ const DRAG_DISTANCE_MIN = 10;
  * @param {State['selection']} target
  */
 export function chooseOnStage({ state, dispatch }, target) {
-  if (target?.block && state().view === 'blocks' && state().rules.hasTabs)
+  if (target?.block && state().view === 'blocks' && !state().rules.isLesson)
     dispatch({ type: 'stage', options: { around: target.block } });
   else if (!state().picked) dispatch({ type: 'select', target, isOnStage: true });
   else if (target?.kind === 'node') dispatch({ type: 'pick', node: target.id });

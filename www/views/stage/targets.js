@@ -53,7 +53,7 @@ const HINT = { fontSize: 13, height: 24, padding: 16, distance: 6 };
  */
 export function allowedGestures(state, hasControls = true) {
   const { rules, picked, comparison } = state;
-  const isOff = picked || comparison || (rules.canEditFreely && !hasControls);
+  const isOff = picked || comparison || (!rules.isLesson && !hasControls);
   return rules.canMove && !isOff ? rules.gestures : [];
 }
 

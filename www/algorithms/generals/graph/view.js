@@ -98,7 +98,7 @@ export function messageItem(scene, id) {
  * @param {Store} store
  */
 const formSwitch = (graph, store) =>
-  graph && hasBothForms(graph.run) && !graph.rules.followsStory
+  graph && hasBothForms(graph.run) && !graph.rules.isLesson
     ? choiceButtons(
         t('graph-form'),
         ['arrows', 'matrix'],
@@ -201,7 +201,7 @@ export const mount = defineView((host) => {
       // When the Story ends, scroll down to the table of results, which may be out of view on
       // a small stage.
       const end = store.run()?.trace.header.ticks ?? Infinity;
-      if (rules.followsStory && now >= end && (previous?.now ?? 0) < end)
+      if (rules.isLesson && now >= end && (previous?.now ?? 0) < end)
         el.scrollTop = el.scrollHeight;
     },
   };
