@@ -14,6 +14,7 @@ const FOLDERS = [
   'platform',
   'i18n',
   'trace',
+  'scenario',
   'draw',
   'worker',
   'store',

@@ -4,7 +4,8 @@
 import { readLink } from '../../www/platform/link.js';
 import { expect, test } from './support/test.js';
 import { nextSeedChanges } from '../../www/store/controls.js';
-import { setInputs, toggleCrashed } from '../../www/store/fault-schedule.js';
+import { toggleCrashed } from '../../www/scenario/faults.js';
+import { setInputs } from '../../www/scenario/inputs.js';
 import { pageWith, stepControl } from '../page/support/commands.js';
 import { chooser } from '../page/support/random.js';
 import { load } from '../page/support/store.js';

@@ -11,7 +11,7 @@ import { expect, test } from './support/test.js';
 import { readLink } from '../../www/platform/link.js';
 import { splitComparison } from '../../www/store/address.js';
 import { visibleControls } from '../../www/store/controls.js';
-import { withoutParams } from '../../www/trace/scenario.js';
+import { withoutParams } from '../../www/scenario/text.js';
 import { memoize } from '../../www/trace/memoize.js';
 import { parse, run } from '../page/support/core.js';
 import { byLevel } from '../page/support/level.js';

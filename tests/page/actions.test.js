@@ -3,8 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EXAMPLES } from '../../www/store/examples.js';
-import { addFault, setInputs, toggleFaulty, toggleRole } from '../../www/store/fault-schedule.js';
-import { parseParams } from '../../www/trace/scenario.js';
+import { addFault } from '../../www/scenario/faults.js';
+import { setInputs } from '../../www/scenario/inputs.js';
+import { toggleFaulty, toggleRole } from '../../www/scenario/roles.js';
+import { parseParams } from '../../www/scenario/text.js';
 import { parse } from './support/core.js';
 import { sampleOf } from './support/level.js';
 import { draw, sceneAt } from './support/stage.js';

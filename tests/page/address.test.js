@@ -18,7 +18,7 @@ import {
   parseParams,
   isSameRunScenario,
   withParams,
-} from '../../www/trace/scenario.js';
+} from '../../www/scenario/text.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { parseTime } from '../../www/trace/time.js';
 import { readFile } from '../../www/ui/open-file.js';

@@ -4,9 +4,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
-import { setInputs, toggleCrashed, toggleFaulty } from '../../www/store/fault-schedule.js';
+import { toggleCrashed } from '../../www/scenario/faults.js';
+import { setInputs } from '../../www/scenario/inputs.js';
+import { toggleFaulty } from '../../www/scenario/roles.js';
 import { linkFragment } from '../../www/store/address.js';
-import { withParams } from '../../www/trace/scenario.js';
+import { withParams } from '../../www/scenario/text.js';
 import { sideBySideRuns } from '../../www/store/state.js';
 import { comparisonCaption } from '../../www/views/comparison.js';
 import { storyList } from '../../www/views/story/list.js';

@@ -9,7 +9,7 @@ import { EXAMPLES } from '../../www/store/examples.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { parseParams, withParams } from '../../www/trace/scenario.js';
+import { parseParams, withParams } from '../../www/scenario/text.js';
 import { Client } from '../../www/worker/client.js';
 import { EngineError } from '../../www/worker/supervised-worker.js';
 import { strategiesOf } from './claims/strategies.js';

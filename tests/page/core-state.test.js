@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readEvent } from '../../www/ui/events.js';
-import { withParams } from '../../www/trace/scenario.js';
+import { withParams } from '../../www/scenario/text.js';
 import { decode } from '../../www/trace/decode.js';
 import { versionLetter } from '../../www/algorithms/gossip/names.js';
 import { DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/model.js';

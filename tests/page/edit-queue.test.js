@@ -3,17 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nextSeedChanges } from '../../www/store/controls.js';
-import {
-  addFault,
-  healPartitions,
-  removeFault,
-  setInputs,
-  toggleCrashed,
-  toggleFaulty,
-} from '../../www/store/fault-schedule.js';
+import { addFault, healPartitions, removeFault, toggleCrashed } from '../../www/scenario/faults.js';
+import { setInputs } from '../../www/scenario/inputs.js';
+import { toggleFaulty } from '../../www/scenario/roles.js';
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { currentStepScenario } from '../../www/store/history.js';
-import { withParams } from '../../www/trace/scenario.js';
+import { withParams } from '../../www/scenario/text.js';
 import { applyFault, createMenuContext } from '../../www/ui/fault-menus.js';
 import { stoppedError } from '../../www/worker/supervised-worker.js';
 import { never, pageWith, quickClient, stepControl } from './support/commands.js';

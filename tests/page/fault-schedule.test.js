@@ -4,23 +4,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { bisectRight } from 'd3-array';
-import { parseParams } from '../../www/trace/scenario.js';
-import {
-  faultyMessageGroups,
-  flipLie,
-  addFault,
-  isInTransit,
-  removeFault,
-  setLies,
-  toggleFaulty,
-  toggleRole,
-} from '../../www/store/fault-schedule.js';
+import { parseParams } from '../../www/scenario/text.js';
+import { isInTransit } from '../../www/scenario/fault-timing.js';
+import { addFault, removeFault } from '../../www/scenario/faults.js';
+import { faultyMessageGroups, flipLie, setLies } from '../../www/scenario/lies.js';
+import { toggleFaulty, toggleRole } from '../../www/scenario/roles.js';
 import { decode } from '../../www/trace/decode.js';
 import { cycleLies } from '../../www/ui/lies.js';
 import { parse, run as compute } from './support/core.js';
 import { runOf } from './support/store.js';
 
-/** @typedef {import('../../www/store/fault-schedule.js').RunAtPlayhead} Now */
+/** @typedef {import('../../www/scenario/edit.js').RunAtPlayhead} Now */
 
 const SEVEN = 'v=2&alg=om&n=7&faulty=5&m=2&strategy=flip';
 const VOTES = 'v=2&alg=majority&n=7&t=2&values=3&strategy=same&rounds=6';

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { boxCenter, overlaps } from '../../www/draw/text-layout.js';
-import { splitOff, toggleCrashed, toggleRole } from '../../www/store/fault-schedule.js';
+import { splitOff, toggleCrashed } from '../../www/scenario/faults.js';
+import { toggleRole } from '../../www/scenario/roles.js';
 import { selectAction } from '../../www/store/state.js';
 import { drawFrame } from '../../www/views/stage/frame.js';
 import { hitTest, targetAt } from '../../www/views/stage/targets.js';
@@ -18,7 +19,7 @@ import { troublesOf } from './support/placed.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 import { slowTest } from './support/slow-test.js';
 
-/** @import { Edit } from '../../www/store/fault-schedule.js' */
+/** @import { Edit } from '../../www/scenario/edit.js' */
 
 const MINERS = 'lottery&n=4&blocks=6&delay=250ms';
 const SEEDS = Array.from({ length: byLevel(2, 3, 200) }, (_, i) => FIRST_SEED + i);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cross, group, range } from 'd3-array';
-import { withParams } from '../../www/trace/scenario.js';
+import { withParams } from '../../www/scenario/text.js';
 import { marksOf, open } from './claims/observe.js';
 import { draw, sceneAt } from './support/stage.js';
 import { parse } from './support/core.js';

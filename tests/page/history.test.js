@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reachableStep, currentStep, withStep, NO_HISTORY } from '../../www/store/history.js';
 import { FREE_PLAY } from '../../www/store/rules.js';
-import { isSameRunScenario, withParams } from '../../www/trace/scenario.js';
+import { isSameRunScenario, withParams } from '../../www/scenario/text.js';
 import { pageWith } from './support/commands.js';
 
-/** @import { FaultEdit } from '../../www/store/fault-schedule.js' */
+/** @import { FaultEdit } from '../../www/scenario/edit.js' */
 
 /** @type {FaultEdit} */
 const CRASH = { kind: 'crash', node: 1, tick: 5 };

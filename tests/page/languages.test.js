@@ -21,7 +21,7 @@ import { describe, parse } from './support/core.js';
 import { sentencesOf } from './support/fluent.js';
 import { goldens } from './support/scenarios.js';
 import { EXAMPLES } from '../../www/store/examples.js';
-import { parseParams } from '../../www/trace/scenario.js';
+import { parseParams } from '../../www/scenario/text.js';
 import { slowTest } from './support/slow-test.js';
 
 /** Texts that are wrong in many ways, beside every parameter with a value that it cannot have. */

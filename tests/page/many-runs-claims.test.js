@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { range } from 'd3-array';
 import { t } from '../../www/i18n/index.js';
-import { paramKeysWithRole, parseParams, withParams } from '../../www/trace/scenario.js';
+import { paramKeysWithRole, parseParams, withParams } from '../../www/scenario/text.js';
 import { settingLabel } from '../../www/store/setting-labels.js';
 import { variedKeys } from '../../www/store/chart.js';
 import { axisScale } from '../../www/views/many-runs/chart.js';
@@ -20,7 +20,7 @@ import { slowTest } from './support/slow-test.js';
 import { load } from './support/store.js';
 
 /** @import { RunSet } from '../../www/pkg/types.js' */
-/** @import { Changes } from '../../www/trace/scenario.js' */
+/** @import { Changes } from '../../www/scenario/text.js' */
 /** @import { Pick } from './support/random.js' */
 /** @import { Plan } from '../../www/views/many-runs/plan.js' */
 

@@ -11,7 +11,7 @@ import { chartableFacts, shownChart, variedKeys } from '../../www/store/chart.js
 import { reduce } from '../../www/store/reducer.js';
 import { sealScenario } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { parseParams, scenarioWith } from '../../www/trace/scenario.js';
+import { parseParams, scenarioWith } from '../../www/scenario/text.js';
 import { finishedCells } from '../../www/views/many-runs/chart.js';
 import { sweepCommand, tableCsv } from '../../www/views/many-runs/form.js';
 import { built } from '../browser/support/site.js';

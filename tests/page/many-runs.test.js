@@ -9,7 +9,7 @@ import { loadUi } from '../../www/app/algorithms.js';
 import { errorText } from '../../www/i18n/core-texts.js';
 import { hasTranslation, t } from '../../www/i18n/index.js';
 import { chartableFacts, shownChart } from '../../www/store/chart.js';
-import { parseParams, scenarioWith, withParams } from '../../www/trace/scenario.js';
+import { parseParams, scenarioWith, withParams } from '../../www/scenario/text.js';
 import { optionLabel } from '../../www/store/setting-labels.js';
 import {
   cellSymbol,

@@ -10,7 +10,7 @@ import { byLevel } from './support/level.js';
 import { scenarios } from './support/scenarios.js';
 import { slowTest } from './support/slow-test.js';
 import { endingOf, storeAt, stagePicture } from './support/store.js';
-import { parseParams, withParams } from '../../www/trace/scenario.js';
+import { parseParams, withParams } from '../../www/scenario/text.js';
 import { gossipQueries } from '../../www/algorithms/gossip/queries.js';
 import { indexTrace } from './support/trace-index.js';
 

@@ -9,14 +9,14 @@ import { reduce } from '../../www/store/reducer.js';
 import { sealScenario, withDigest } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { withParams } from '../../www/trace/scenario.js';
+import { withParams } from '../../www/scenario/text.js';
 import { pageWith } from './support/commands.js';
 import { parse, run } from './support/core.js';
 import { lessonAction } from './support/lesson-state.js';
 import { slowTest } from './support/slow-test.js';
 
 /** @import { Opened } from '../../www/store/state.js' */
-/** @import { Changes } from '../../www/trace/scenario.js' */
+/** @import { Changes } from '../../www/scenario/text.js' */
 
 const TEXT = 'v=2&alg=om&n=4&t=1';
 const { digest } = run(TEXT).report;

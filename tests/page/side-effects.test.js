@@ -8,7 +8,7 @@ import { nextSeedChanges } from '../../www/store/controls.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { settingLabel } from '../../www/store/setting-labels.js';
 import { selectAction } from '../../www/store/state.js';
-import { parseParams } from '../../www/trace/scenario.js';
+import { parseParams } from '../../www/scenario/text.js';
 import { targetAt } from '../../www/views/stage/targets.js';
 import { randomScenario as randomGenerals } from './claims/oracles/generals/index.js';
 import { randomScenario as randomLottery } from './claims/oracles/lottery/index.js';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { withParams } from '../../www/trace/scenario.js';
+import { withParams } from '../../www/scenario/text.js';
 import { plainText } from '../../www/ui/values.js';
 import { currentHeadline } from '../../www/views/story/headline.js';
 import { recordOf } from './claims/record.js';

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { programIn } from '../../www/programs/library.js';
 import { deflateRawSync } from 'node:zlib';
 import { LINK_LENGTH_MAX } from '../../www/store/address.js';
-import { withParams } from '../../www/trace/scenario.js';
+import { withParams } from '../../www/scenario/text.js';
 import { shareFragment } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { parse, run } from './support/core.js';

@@ -3,7 +3,7 @@
 // meant for the user.
 
 import { t } from '../i18n/index.js';
-import { withParams } from '../trace/scenario.js';
+import { withParams } from '../scenario/text.js';
 import { rasterizeToCanvas, toSvgDocument } from '../ui/picture.js';
 import { plainText } from '../ui/values.js';
 import { examObstacle, availableFigures } from '../views/figures.js';

@@ -3,7 +3,7 @@
 
 import { tryOrNull } from '../platform/browser.js';
 import { linkFragment } from '../store/address.js';
-import { baseAlgorithm } from '../trace/scenario.js';
+import { baseAlgorithm } from '../scenario/text.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */

@@ -3,7 +3,7 @@
 
 import { t } from '../i18n/index.js';
 import { typesetFormulas } from '../markdown/parse.js';
-import { isEditable, splitNamedMoment, parseParams, withParams } from '../trace/scenario.js';
+import { isEditable, splitNamedMoment, parseParams, withParams } from '../scenario/text.js';
 import { errorText, requestErrorText } from '../i18n/core-texts.js';
 import { drawExercise, isExercise, withExercise } from './exercise.js';
 import { LessonError, parseLesson } from './parse.js';

@@ -8,7 +8,7 @@ import { formatList, formatNumber, t } from '../i18n/index.js';
 import { optionLabel } from '../store/setting-labels.js';
 import { truncate } from '../trace/fields.js';
 import { listEdges } from '../trace/run.js';
-import { decodeValue, splitList, splitNamedMoment, withParams } from '../trace/scenario.js';
+import { decodeValue, splitList, splitNamedMoment, withParams } from '../scenario/text.js';
 import { parseTime } from '../trace/time.js';
 import { nodesPhrase, timeText } from '../ui/names.js';
 

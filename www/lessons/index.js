@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { byId, isFramed, prefersReducedMotion } from '../platform/browser.js';
 import { createDocuments } from '../platform/documents.js';
 import { unpack } from '../platform/packed-text.js';
-import { splitList } from '../trace/scenario.js';
+import { splitList } from '../scenario/text.js';
 import { followLesson, handleClickerPress, lessonPosition } from './clicker.js';
 import { createLessonController } from './controller.js';
 import { ignoreSecondPresses } from './double-press.js';

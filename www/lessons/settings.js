@@ -2,7 +2,7 @@
 // scenario.
 
 import { noticeText } from '../i18n/core-texts.js';
-import { parseAmount, withParams, parseParams } from '../trace/scenario.js';
+import { parseAmount, withParams, parseParams } from '../scenario/text.js';
 import { programIn } from '../programs/library.js';
 import { parseTime, formatScenarioTime } from '../trace/time.js';
 

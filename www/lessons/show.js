@@ -4,7 +4,7 @@
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { sourceLine } from '../markdown/parse.js';
-import { parseParams, splitNamedMoment, withParams } from '../trace/scenario.js';
+import { parseParams, splitNamedMoment, withParams } from '../scenario/text.js';
 import { VIEW_NAMES } from '../views/index.js';
 import { readAttributes, timeAttribute } from './directives.js';
 import { withSettings } from './settings.js';

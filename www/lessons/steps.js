@@ -4,7 +4,7 @@ import { maxIndex } from 'd3-array';
 import { requestErrorText } from '../i18n/core-texts.js';
 import { showsMove } from '../store/scenario-sources.js';
 import { noticeAction } from '../store/state.js';
-import { isSameRunScenario, splitNamedMoment, withParams } from '../trace/scenario.js';
+import { isSameRunScenario, splitNamedMoment, withParams } from '../scenario/text.js';
 import { drawExercise, isExercise } from './exercise.js';
 import { NEW_STEP } from './session.js';
 import { withSettings } from './settings.js';

@@ -3,7 +3,7 @@
 // JavaScript, so that the menus above the editor update as the user types, without waiting for the
 // core.
 
-import { parseParams } from '../trace/scenario.js';
+import { parseParams } from '../scenario/text.js';
 
 /** @typedef {Record<string, string | undefined>} LineChanges a key without a value is removed */
 

@@ -2,7 +2,7 @@
 // crate/programs/library, which has one folder per algorithm. CONTRIBUTING.md says what a folder
 // contains.
 
-import { parseParams } from '../trace/scenario.js';
+import { parseParams } from '../scenario/text.js';
 import folders from '../pkg/library.json' with { type: 'json' };
 
 /**

@@ -14,7 +14,7 @@ import {
   withoutParams,
   withoutSizeDependentParams,
   withParams,
-} from '../trace/scenario.js';
+} from '../scenario/text.js';
 import { firstLineChanges, parseFirstLine, withFirstLine } from './first-line.js';
 import { libraryAlgorithm, programIn } from './library.js';
 

@@ -6,7 +6,7 @@
 // The page's parameters follow, such as `&view=diagram&node=2`.
 
 import { readLink, writeLink } from '../platform/link.js';
-import { parseParams, withoutParams, withParams } from '../trace/scenario.js';
+import { parseParams, withoutParams, withParams } from '../scenario/text.js';
 import { formatScenarioTime } from '../trace/time.js';
 import { CHART_KEYS, chartOptions } from './chart.js';
 import { shownCounterexample } from './counterexample.js';
@@ -37,7 +37,7 @@ export const defaultStartTick = (view = '') => (DIAGRAM_VIEWS.includes(view) ? I
 /**
  * Returns the parameters that say how the user looks at the run. Defaults are omitted.
  * @param {State} state
- * @returns {import('../trace/scenario.js').Changes}
+ * @returns {import('../scenario/text.js').Changes}
  */
 function lookOptions(state) {
   const { view, selection, entry, headline, stage, preview } = state;

@@ -7,7 +7,7 @@
 /** @import { Size } from '../draw/pen.js' */
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
-/** @import { Changes } from '../trace/scenario.js' */
+/** @import { Changes } from '../scenario/text.js' */
 /** @import { EventWording, RunEvent } from '../ui/events.js' */
 /** @import { Menu } from '../ui/fault-menus.js' */
 /** @import { Picture } from '../ui/picture.js' */
@@ -117,7 +117,7 @@
  *   run move by move. At the end of a run, they continue it instead of applying from the start
  * @property {boolean} [staysAtStart] true if a run that is paused at its start stays there after an
  *   edit on the stage, so that the user can prepare it with several edits
- * @property {(run: Run, edit: import('./fault-schedule.js').FaultEdit) => number | null}
+ * @property {(run: Run, edit: import('../scenario/edit.js').FaultEdit) => number | null}
  *   [pauseAfter] the tick at which playback pauses after an edit; null to play on
  */
 /**

@@ -11,11 +11,11 @@ import {
   withoutParams,
   withoutSizeDependentParams,
   withParams,
-} from '../trace/scenario.js';
-import { changesRemovingLies } from './fault-schedule.js';
+} from '../scenario/text.js';
+import { changesRemovingLies } from '../scenario/lies.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
-/** @import { Changes } from '../trace/scenario.js' */
+/** @import { Changes } from '../scenario/text.js' */
 /** @import { ManyRuns } from './algorithm-ui.js' */
 /** @import { State } from './state.js' */
 

@@ -4,12 +4,12 @@
 
 import { minIndex, range, sort } from 'd3-array';
 import { formatNumber, formatPercent, t } from '../i18n/index.js';
-import { parseAmount } from '../trace/scenario.js';
+import { parseAmount } from '../scenario/text.js';
 import { MS, SECOND } from '../trace/time.js';
 import { settingLabel } from './setting-labels.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
-/** @import { Changes } from '../trace/scenario.js' */
+/** @import { Changes } from '../scenario/text.js' */
 
 /**
  * @typedef {object} Control

@@ -1,6 +1,6 @@
 // Provides the selectors for counterexamples, which are violating runs that the checker has found.
 
-import { isSameRunScenario } from '../trace/scenario.js';
+import { isSameRunScenario } from '../scenario/text.js';
 
 /** @import { State } from './state.js' */
 /** @import { CheckReport, Counterexample } from '../pkg/types.js' */

@@ -7,7 +7,7 @@ import { group } from 'd3-array';
 import { inEnglish, tIfDefined, translationKeySuffixes, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
 import { memoizeLast } from '../trace/memoize.js';
-import { runKey, withParams } from '../trace/scenario.js';
+import { runKey, withParams } from '../scenario/text.js';
 
 /**
  * Where the header lists an algorithm. Within a group, lower positions come first. If `example`

@@ -2,9 +2,9 @@
 // edited. Only the latest `STEPS_MAX` steps are kept.
 
 import { showsMove } from './scenario-sources.js';
-import { baseAlgorithm, parseParams, withoutParams } from '../trace/scenario.js';
+import { baseAlgorithm, parseParams, withoutParams } from '../scenario/text.js';
 
-/** @import { FaultEdit } from './fault-schedule.js' */
+/** @import { FaultEdit } from '../scenario/edit.js' */
 
 /**
  * @typedef {object} Step

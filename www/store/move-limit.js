@@ -1,7 +1,7 @@
 // Counts the moves in a puzzle, in which the user may change one setting in a few places.
 
 import { difference, union } from 'd3-array';
-import { splitList, parseParams, withParams } from '../trace/scenario.js';
+import { splitList, parseParams, withParams } from '../scenario/text.js';
 
 /**
  * @typedef {object} MoveLimit

@@ -4,7 +4,7 @@
 
 import { errorText, unappliedFaultText, noticeText } from '../i18n/core-texts.js';
 import { t, tIfDefined } from '../i18n/index.js';
-import { decodeValue } from '../trace/scenario.js';
+import { decodeValue } from '../scenario/text.js';
 import { EngineError } from '../worker/supervised-worker.js';
 import { isScenarioError } from './state.js';
 

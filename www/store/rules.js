@@ -2,7 +2,7 @@
 // lesson player supplies others for each step (lessons/rules.js). The rest of the page reads
 // `state.rules`, and never the lesson's own state.
 
-import { splitList, parseParams } from '../trace/scenario.js';
+import { splitList, parseParams } from '../scenario/text.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { MoveLimit } from './move-limit.js' */

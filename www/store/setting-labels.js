@@ -1,7 +1,7 @@
 // Looks up the translated labels of settings and of their values.
 
 import { hasTranslation, t } from '../i18n/index.js';
-import { baseAlgorithm } from '../trace/scenario.js';
+import { baseAlgorithm } from '../scenario/text.js';
 
 /**
  * Selects the wording: a parsed scenario, whose settings are its `values`, or the header of a run.

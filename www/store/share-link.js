@@ -9,7 +9,7 @@ import {
   scenarioWith,
   withoutParams,
   withParams,
-} from '../trace/scenario.js';
+} from '../scenario/text.js';
 import { linkFragment } from './address.js';
 
 /** @import { State } from './state.js' */

@@ -3,7 +3,7 @@
 // controls, gestures and searches do not have to report their own side effects.
 
 import { t } from '../i18n/index.js';
-import { parseParams } from '../trace/scenario.js';
+import { parseParams } from '../scenario/text.js';
 import { findExample } from './examples.js';
 import { optionLabel, settingLabel } from './setting-labels.js';
 

@@ -7,12 +7,12 @@
 import { greatest } from 'd3-array';
 import { NO_HISTORY, withPlayhead } from './history.js';
 import { FREE_PLAY } from './rules.js';
-import { decodeValue } from '../trace/scenario.js';
+import { decodeValue } from '../scenario/text.js';
 import { clamp } from '../trace/clamp.js';
 
 /** @import { CheckReport, InputError, Preview, Progress, Description } from '../pkg/types.js' */
 /** @import { Assignment, Grade, ParsedScenario } from '../pkg/types.js' */
-/** @import { FaultEdit } from './fault-schedule.js' */
+/** @import { FaultEdit } from '../scenario/edit.js' */
 /** @import { LessonState } from './lesson-state.js' */
 /** @import { Rules } from './rules.js' */
 /** @import { History } from './history.js' */

@@ -8,14 +8,9 @@ import { repeat } from 'lit/directives/repeat.js';
 import { unappliedFaultText } from '../i18n/core-texts.js';
 import { capitalize, formatNumber, t, tFor } from '../i18n/index.js';
 import { readNumber } from '../i18n/numbers.js';
-import {
-  addFault,
-  isInTransit,
-  isAtEnd,
-  removeFault,
-  messageScheduleName,
-  effectiveTick,
-} from '../store/fault-schedule.js';
+import { messageScheduleName } from '../scenario/entries.js';
+import { isInTransit, isAtEnd, effectiveTick } from '../scenario/fault-timing.js';
+import { addFault, removeFault } from '../scenario/faults.js';
 import { currentRunAtPlayhead, outdatedEditAction } from '../store/commands/edits.js';
 import { selectAction } from '../store/state.js';
 import { isClient, nonClientCount } from '../trace/client-commands.js';
@@ -32,7 +27,7 @@ import { MS, tickOf } from '../trace/time.js';
 import { disclosure, linkButton } from './buttons.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Fault, FaultEdit, FaultTiming, RunAtPlayhead } from '../store/fault-schedule.js' */
+/** @import { Fault, FaultEdit, FaultTiming, RunAtPlayhead } from '../scenario/edit.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
 

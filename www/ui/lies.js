@@ -5,7 +5,7 @@
 import { group, sum } from 'd3-array';
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../i18n/index.js';
-import { faultyMessageGroups, faultyMessages, setLies } from '../store/fault-schedule.js';
+import { faultyMessageGroups, faultyMessages, setLies } from '../scenario/lies.js';
 import { messagesCarryValues } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
 import { valueNames } from '../trace/votes.js';
@@ -15,7 +15,8 @@ import { nodePhraseFor } from './names.js';
 import { coloredText, valueLabel } from './values.js';
 import { withInputValue } from './view.js';
 
-/** @import { FaultyMessage, MessageGroup, RunAtPlayhead } from '../store/fault-schedule.js' */
+/** @import { RunAtPlayhead } from '../scenario/edit.js' */
+/** @import { FaultyMessage, MessageGroup } from '../scenario/lies.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Menu } from './fault-menus.js' */
 

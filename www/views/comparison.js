@@ -5,7 +5,7 @@
 import { capitalize, t } from '../i18n/index.js';
 import { sideBySideRuns } from '../store/state.js';
 import { memoizeLast } from '../trace/memoize.js';
-import { decodeValue, paramKeysWithRole } from '../trace/scenario.js';
+import { decodeValue, paramKeysWithRole } from '../scenario/text.js';
 import { hasOnlyRounds } from '../trace/lockstep.js';
 import { faultText } from '../ui/fault-menus.js';
 import { settingLabel, optionLabel } from '../store/setting-labels.js';

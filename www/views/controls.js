@@ -13,7 +13,7 @@ import { nextSeedChanges, visibleControls } from '../store/controls.js';
 import { findExample, EXAMPLES } from '../store/examples.js';
 import { SOURCES } from '../store/scenario-sources.js';
 import { noticeAction, usableSettings } from '../store/state.js';
-import { parseAmount, baseAlgorithm, withParams } from '../trace/scenario.js';
+import { parseAmount, baseAlgorithm, withParams } from '../scenario/text.js';
 import { button } from '../ui/buttons.js';
 import { counterField } from '../ui/counter-field.js';
 import { selectOptions } from '../ui/setting-fields.js';

@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { copyText } from '../platform/browser.js';
 import { noticeAction } from '../store/state.js';
-import { withCodeElided } from '../trace/scenario.js';
+import { withCodeElided } from '../scenario/text.js';
 import { disclosure, linkButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { withKeyAsCode } from '../ui/values.js';

@@ -4,7 +4,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { isScenarioError } from '../store/state.js';
-import { parseParams } from '../trace/scenario.js';
+import { parseParams } from '../scenario/text.js';
 import { button } from '../ui/buttons.js';
 import { defineView, paint, measurePictureArea } from '../ui/view.js';
 

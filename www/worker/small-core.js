@@ -2,7 +2,7 @@
 // algorithms, but no Python, checks, sweeps or questions.
 
 import { unpack } from '../platform/packed-text.js';
-import { parseParams } from '../trace/scenario.js';
+import { parseParams } from '../scenario/text.js';
 
 /**
  * If a compressed scenario expands to more than this many bytes, it is sent to the full WebAssembly

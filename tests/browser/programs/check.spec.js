@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { openView } from '../support/panel.js';
 import { expect, test } from '../support/test.js';
 import { programIn } from '../../../www/programs/library.js';
-import { scenarioWith } from '../../../www/trace/scenario.js';
+import { scenarioWith } from '../../../www/scenario/text.js';
 
 const py = readFileSync(
   new URL('../../data/corpus/wrong-paxos-counts-duplicates.py', import.meta.url),

@@ -2,7 +2,7 @@
 // types, and an error leads to its line, its node and its moment.
 
 import { expect, test } from '../support/test.js';
-import { scenarioWith } from '../../../www/trace/scenario.js';
+import { scenarioWith } from '../../../www/scenario/text.js';
 
 /** @import { Page } from '@playwright/test' */
 

@@ -3,7 +3,7 @@
 import { openView } from '../support/panel.js';
 import { expect, test } from '../support/test.js';
 import { programIn } from '../../../www/programs/library.js';
-import { scenarioWith } from '../../../www/trace/scenario.js';
+import { scenarioWith } from '../../../www/scenario/text.js';
 
 const LAPTOP = { width: 1280, height: 600 };
 const PHONE = { width: 390, height: 664 };

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { cross, pairs, range } from 'd3-array';
 import { setLanguage } from '../../../www/i18n/index.js';
 import { linkFragment, readLook } from '../../../www/store/address.js';
-import { withParams } from '../../../www/trace/scenario.js';
+import { withParams } from '../../../www/scenario/text.js';
 import { DEFAULT_SHOW } from '../../../www/lessons/show.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE, selectAction } from '../../../www/store/state.js';

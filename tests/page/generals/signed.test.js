@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { faultyMessageGroups, setLies } from '../../../www/store/fault-schedule.js';
+import { faultyMessageGroups, setLies } from '../../../www/scenario/lies.js';
 import { eventsByKind } from '../../../www/trace/events-by-kind.js';
 import { eventText } from '../../../www/ui/events.js';
 import { availableFigures } from '../../../www/views/figures.js';

@@ -8,7 +8,7 @@ import { parseLesson } from '../../../www/lessons/parse.js';
 import { toString } from 'mdast-util-to-string';
 import { checkAnswers, readLesson } from '../../../www/lessons/check.js';
 import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks/question.js';
-import { withParams } from '../../../www/trace/scenario.js';
+import { withParams } from '../../../www/scenario/text.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors.js';
 import { animationAddress, pictureAddress, SVG_BOMB, svgAddress } from '../support/authors.js';
 import { ask } from '../support/core.js';

@@ -9,7 +9,7 @@ import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
 import { createLessonController } from '../../../www/lessons/controller.js';
 import { fillBlank } from '../../../www/lessons/tasks/tree.js';
-import { parseParams } from '../../../www/trace/scenario.js';
+import { parseParams } from '../../../www/scenario/text.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { openPractice, PRACTISED_BLANKS } from '../../../www/lessons/practice.js';
 import { createProgress } from '../../../www/lessons/progress.js';
@@ -261,7 +261,7 @@ for (const { name, step, wrong, right } of [
   test(`in ${name}, the right action at a node finishes the task`, async () => {
     const { store, control, act, settle, phase } = lessonPage({ prefersReducedMotion: true });
     await control.open(name, step);
-    /** @param {import('../../../www/trace/scenario.js').Changes} changes */
+    /** @param {import('../../../www/scenario/text.js').Changes} changes */
     async function phaseAfter(changes) {
       store.dispatch({ type: 'seek', now: 0 });
       await act(changes);

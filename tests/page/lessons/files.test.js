@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { linkTo } from '../../../www/store/address.js';
 import { pack } from '../../../www/platform/packed-text.js';
-import { withParams } from '../../../www/trace/scenario.js';
+import { withParams } from '../../../www/scenario/text.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';

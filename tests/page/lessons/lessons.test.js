@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
 import { sentencesOf } from '../support/fluent.js';
-import { splitNamedMoment } from '../../../www/trace/scenario.js';
+import { splitNamedMoment } from '../../../www/scenario/text.js';
 import { readLink } from '../../../www/platform/link.js';
 import { pack, unpack } from '../../../www/platform/packed-text.js';
 import { reduce } from '../../../www/store/reducer.js';

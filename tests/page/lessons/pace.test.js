@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseLesson } from '../../../www/lessons/parse.js';
-import { splitList, parseParams } from '../../../www/trace/scenario.js';
+import { splitList, parseParams } from '../../../www/scenario/text.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { currentHeadline } from '../../../www/views/story/headline.js';
 import { lessonPage } from '../support/lesson-page.js';

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { deviation, mean, pairs, range } from 'd3-array';
 import { chainOf } from '../../../www/algorithms/lottery/chain.js';
 import { listEdges } from '../../../www/trace/run.js';
-import { parseParams, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, withParams } from '../../../www/scenario/text.js';
 import { parseTime } from '../../../www/trace/time.js';
 import { resultsOf, sample } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';

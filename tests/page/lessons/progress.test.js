@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { homeworkFingerprint } from '../../../www/lessons/fingerprint.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { fillBlank } from '../../../www/lessons/tasks/tree.js';
-import { parseParams } from '../../../www/trace/scenario.js';
+import { parseParams } from '../../../www/scenario/text.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { submit } from '../support/worksheet.js';
 

@@ -7,7 +7,7 @@ import { NODE_MOVES, toggleEdges } from '../../../www/algorithms/neighbours/acti
 import { readLesson } from '../../../www/lessons/check.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { movesLeft } from '../../../www/store/move-limit.js';
-import { parseParams, splitList, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, splitList, withParams } from '../../../www/scenario/text.js';
 import { drawFrame } from '../../../www/views/stage/frame.js';
 import { allowedGestures, targetsOf } from '../../../www/views/stage/targets.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
@@ -21,7 +21,7 @@ import { load } from '../support/store.js';
 import { inLesson } from '../support/lesson-state.js';
 import { slowTest } from '../support/slow-test.js';
 
-/** @import { Edit } from '../../../www/store/fault-schedule.js' */
+/** @import { Edit } from '../../../www/scenario/edit.js' */
 
 const { steps } = lessonOf('neighbours');
 const [MINORITY, GROUPS, LIAR] = [1, 3, 4];

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseParams, isSameRunScenario, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, isSameRunScenario, withParams } from '../../../www/scenario/text.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
 import { recordOf } from '../claims/record.js';
 import { GENERALS } from './remarks/generals.js';

@@ -10,7 +10,7 @@ import {
   isSameRunScenario,
   splitNamedMoment,
   withParams,
-} from '../../../www/trace/scenario.js';
+} from '../../../www/scenario/text.js';
 import { parseTime } from '../../../www/trace/time.js';
 import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
 import { treePicture } from '../../../www/algorithms/generals/report-tree.js';

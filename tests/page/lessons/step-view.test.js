@@ -10,7 +10,7 @@ import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { readLesson } from '../../../www/lessons/check.js';
 import { DEFAULT_SHOW, worldScenario } from '../../../www/lessons/show.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
-import { parseParams, splitNamedMoment, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, splitNamedMoment, withParams } from '../../../www/scenario/text.js';
 import { NO_PROPOSAL } from '../../../www/trace/votes.js';
 import { resultOf } from '../../../www/algorithms/generals/follow/cells.js';
 import { hasSameInbox } from '../../../www/algorithms/generals/worlds/parts.js';

@@ -12,8 +12,8 @@ import {
   winnerButtons,
 } from '../../../www/algorithms/lottery/moves.js';
 import { currentRunAtPlayhead } from '../../../www/store/commands/edits.js';
-import { addFault } from '../../../www/store/fault-schedule.js';
-import { splitNamedMoment } from '../../../www/trace/scenario.js';
+import { addFault } from '../../../www/scenario/faults.js';
+import { splitNamedMoment } from '../../../www/scenario/text.js';
 import { lotteryOf } from '../claims/oracles/lottery/lottery.js';
 import { recordOf } from '../claims/record.js';
 import { lessonOf } from '../support/lessons.js';
@@ -41,7 +41,7 @@ test('a win at the end extends a run that has reached its blocks or its time lim
 /**
  * Makes moves as the page does, each at the pause after the one before it.
  * @param {string} keys of a lottery
- * @param {import('../../../www/store/fault-schedule.js').Edit[]} moves
+ * @param {import('../../../www/scenario/edit.js').Edit[]} moves
  * @returns {string[]} each block with its parent, such as `2b on 1`
  */
 function treeAfter(keys, moves) {

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controls } from '../../../www/algorithms/neighbours/controls.js';
-import { parseParams } from '../../../www/trace/scenario.js';
+import { parseParams } from '../../../www/scenario/text.js';
 import { openFile, readFile } from '../../../www/ui/open-file.js';
 import { pageWith } from '../support/commands.js';
 import { slowTest } from '../support/slow-test.js';

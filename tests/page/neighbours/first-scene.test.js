@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { firstLiars } from '../../../www/algorithms/neighbours/controls.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
-import { withParams } from '../../../www/trace/scenario.js';
+import { withParams } from '../../../www/scenario/text.js';
 import { recordOf } from '../claims/record.js';
 import { parse } from '../support/core.js';
 import { lessonOf } from '../support/lessons.js';

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { overlaps } from '../../../www/draw/text-layout.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
-import { unusedCommandName } from '../../../www/store/fault-schedule.js';
+import { unusedCommandName } from '../../../www/scenario/faults.js';
 import { baseSpeed, playbackScale } from '../../../www/trace/playback-speed.js';
 import { buildCard, messageContent, entryText } from '../../../www/programs/cards/content.js';
 import { layOut } from '../../../www/programs/cards/layout.js';

@@ -16,7 +16,7 @@ import {
   isCheckResultCurrent,
 } from '../../../www/programs/checker/fault-model.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
-import { withParams } from '../../../www/trace/scenario.js';
+import { withParams } from '../../../www/scenario/text.js';
 import { buttonText, result, searchResult } from '../../../www/programs/checker/view.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
 import { runCheck } from '../../../www/programs/checker/job.js';

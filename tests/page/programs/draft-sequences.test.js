@@ -11,7 +11,7 @@ import { createProgramServices } from '../../../www/programs/services.js';
 import { linkFragment } from '../../../www/store/address.js';
 import { shareFragment } from '../../../www/store/share-link.js';
 import { programSource } from '../../../www/store/state.js';
-import { parseParams } from '../../../www/trace/scenario.js';
+import { parseParams } from '../../../www/scenario/text.js';
 import { planOfState } from '../support/charts.js';
 import { draftsIn, emptyPage, quickClient, stepControl } from '../support/commands.js';
 import { call } from '../support/core.js';

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { readLink } from '../../../www/platform/link.js';
 import { programSource } from '../../../www/store/state.js';
 import { shareFragment } from '../../../www/store/share-link.js';
-import { parseParams, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, withParams } from '../../../www/scenario/text.js';
 import { programIn } from '../../../www/programs/library.js';
 import { createProgramServices } from '../../../www/programs/services.js';
 import { readFile } from '../../../www/ui/open-file.js';

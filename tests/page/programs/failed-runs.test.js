@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cellText } from '../../../www/views/many-runs/texts.js';
-import { encodeValue } from '../../../www/trace/scenario.js';
+import { encodeValue } from '../../../www/scenario/text.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { run, sample } from '../support/core.js';
 import { sentenceIn, storeAt } from '../support/store.js';

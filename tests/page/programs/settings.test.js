@@ -11,7 +11,7 @@ import { searchResult } from '../../../www/programs/checker/view.js';
 import { modelRow } from '../../../www/programs/editor/model.js';
 import { LIBRARY, programIn } from '../../../www/programs/library.js';
 import { programSource } from '../../../www/store/state.js';
-import { parseParams, scenarioWith, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, scenarioWith, withParams } from '../../../www/scenario/text.js';
 import { built } from '../../browser/support/site.js';
 import { planOfState } from '../support/charts.js';
 import { pageWithPrograms, stepControl } from '../support/commands.js';

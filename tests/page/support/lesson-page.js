@@ -9,7 +9,7 @@ import { createDocuments } from '../../../www/platform/documents.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
-import { withParams } from '../../../www/trace/scenario.js';
+import { withParams } from '../../../www/scenario/text.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
 import { emptyPage } from './commands.js';
 import { ask } from './core.js';
@@ -84,7 +84,7 @@ export function lessonPage({
 
   /**
    * Changes the run as an action at a node does.
-   * @param {import('../../../www/trace/scenario.js').Changes} changes
+   * @param {import('../../../www/scenario/text.js').Changes} changes
    */
   async function act(changes) {
     await commands.editRun(() => ({

@@ -11,7 +11,7 @@ import {
   sizeControls,
   integerStrings,
 } from '../../store/controls.js';
-import { splitList } from '../../trace/scenario.js';
+import { splitList } from '../../scenario/text.js';
 import { choiceControl, strategyDropDown } from '../../ui/setting-fields.js';
 import { RACING_STRATEGIES } from './moves.js';
 

@@ -3,7 +3,7 @@
 
 import { bisectLeft, group } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
-import { parseAmount, splitList } from '../../trace/scenario.js';
+import { parseAmount, splitList } from '../../scenario/text.js';
 import { formatScenarioTime } from '../../trace/time.js';
 import { attackerPower } from './controls.js';
 import { MINER_ACTIONS } from './moves.js';

@@ -3,9 +3,11 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { changesRemovingLies, setInputs, toggleFaulty } from '../../store/fault-schedule.js';
+import { setInputs } from '../../scenario/inputs.js';
+import { changesRemovingLies } from '../../scenario/lies.js';
+import { toggleFaulty } from '../../scenario/roles.js';
 import { listEdges } from '../../trace/run.js';
-import { paramKeysWithRole, withoutParams, withParams } from '../../trace/scenario.js';
+import { paramKeysWithRole, withoutParams, withParams } from '../../scenario/text.js';
 import { valueNames } from '../../trace/votes.js';
 import { button } from '../../ui/buttons.js';
 import { editButton } from '../../ui/fault-menus.js';
@@ -14,7 +16,7 @@ import { letterLabel } from '../../ui/values.js';
 import { computePositions } from '../../views/stage/dots/arrangements.js';
 import { isSmallVote } from './stage-choice.js';
 
-/** @import { EditedRun, RunAtPlayhead } from '../../store/fault-schedule.js' */
+/** @import { EditedRun, RunAtPlayhead } from '../../scenario/edit.js' */
 
 /**
  * Returns the edit that toggles the edges from one node to the other given nodes. The new scenario

@@ -190,7 +190,7 @@ export const firstLiars = (parsed) => ({ ...changesWithFaulty(parsed, 1), faulty
 /**
  * Adds a limit on the rounds to changes that would otherwise make a vote with noise too large to run.
  * @param {ParsedScenario} parsed
- * @param {import('../../trace/scenario.js').Changes} changes
+ * @param {import('../../scenario/text.js').Changes} changes
  */
 function withAffordableRounds({ values }, changes) {
   const { noise, graph, n, rounds } = { ...values, ...changes };

@@ -5,7 +5,7 @@
 
 import { range } from 'd3-array';
 import { t } from '../../i18n/index.js';
-import { splitList } from '../../trace/scenario.js';
+import { splitList } from '../../scenario/text.js';
 import { VALUE_LETTERS } from '../../trace/votes.js';
 import { firstLiars } from './controls.js';
 

@@ -4,7 +4,7 @@
 import { cross, cumsum, maxIndex, min, range } from 'd3-array';
 import { distanceBetween } from '../../draw/points.js';
 import { fnv1a } from '../../store/share-link.js';
-import { splitList } from '../../trace/scenario.js';
+import { splitList } from '../../scenario/text.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 

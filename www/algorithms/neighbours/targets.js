@@ -7,7 +7,7 @@ import { distanceToSegment, distanceToPath } from '../../draw/arrow.js';
 import { distanceBetween, ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
-import { setInputs } from '../../store/fault-schedule.js';
+import { setInputs } from '../../scenario/inputs.js';
 import { valueNames } from '../../trace/votes.js';
 import { linkPaths } from '../../views/stage/links.js';
 import { nearestInRange, TARGET_SIZE_MIN } from '../../views/stage/targets.js';

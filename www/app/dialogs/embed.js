@@ -7,7 +7,7 @@ import { t } from '../../i18n/index.js';
 import { isSingleFileBuild } from '../../platform/browser.js';
 import { linkTo } from '../../store/address.js';
 import { shareFragment } from '../../store/share-link.js';
-import { withoutParams } from '../../trace/scenario.js';
+import { withoutParams } from '../../scenario/text.js';
 import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { runTitle } from '../../ui/names.js';

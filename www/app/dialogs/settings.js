@@ -19,7 +19,7 @@ import {
   isSameRunScenario,
   splitList,
   withParams,
-} from '../../trace/scenario.js';
+} from '../../scenario/text.js';
 import { costCard } from '../../ui/cost.js';
 import { settingLabel, optionLabel } from '../../store/setting-labels.js';
 import { selectOptions } from '../../ui/setting-fields.js';
@@ -30,7 +30,7 @@ import { withInputValue } from '../../ui/view.js';
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { Changes } from '../../trace/scenario.js' */
+/** @import { Changes } from '../../scenario/text.js' */
 
 /**
  * The data for rendering the dialog's fields.

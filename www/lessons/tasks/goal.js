@@ -15,7 +15,7 @@ import {
   parseParams,
   splitNamedMoment,
   withParams,
-} from '../../trace/scenario.js';
+} from '../../scenario/text.js';
 import * as icons from '../../ui/icons.js';
 import { withInputValue, withSubmittedValue } from '../../ui/view.js';
 import {

@@ -4,8 +4,8 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { faultyMessageGroups, faultyMessages, flipLie } from '../../store/fault-schedule.js';
-import { parseParams, splitList } from '../../trace/scenario.js';
+import { faultyMessageGroups, faultyMessages, flipLie } from '../../scenario/lies.js';
+import { parseParams, splitList } from '../../scenario/text.js';
 import { disclosure } from '../../ui/buttons.js';
 import { lieToggles, roundHeading, groupSubject } from '../../ui/lies.js';
 import { nodeHeading } from '../../ui/names.js';
@@ -23,7 +23,7 @@ import { changeSettings, goal, goalStatus, judgeMove } from './goal.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { MessageGroup, FaultyMessage } from '../../store/fault-schedule.js' */
+/** @import { MessageGroup, FaultyMessage } from '../../scenario/lies.js' */
 /** @import { LessonController } from '../controller.js' */
 
 /**
@@ -128,7 +128,7 @@ function hasLabelForEachLie(store, task) {
  * name, because an earlier edit may change its id.
  * @param {number} node
  * @param {FaultyMessage} message
- * @returns {import('../../store/fault-schedule.js').Edit}
+ * @returns {import('../../scenario/edit.js').Edit}
  */
 const flipping =
   (node, { target }) =>

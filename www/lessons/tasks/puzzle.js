@@ -4,7 +4,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { movesLeft } from '../../store/move-limit.js';
-import { parseParams } from '../../trace/scenario.js';
+import { parseParams } from '../../scenario/text.js';
 import { button } from '../../ui/buttons.js';
 import { numberAttribute } from '../directives.js';
 import { startTick } from '../settings.js';

@@ -8,7 +8,7 @@ import { formatNumber, t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
 import { truncateForQuote } from '../../markdown/source.js';
 import { requestErrorText } from '../../i18n/core-texts.js';
-import { splitNamedMoment } from '../../trace/scenario.js';
+import { splitNamedMoment } from '../../scenario/text.js';
 import {
   choiceList,
   numberAttribute,

@@ -4,7 +4,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { renderMarkdown } from '../../markdown/render.js';
-import { parseParams } from '../../trace/scenario.js';
+import { parseParams } from '../../scenario/text.js';
 import * as icons from '../../ui/icons.js';
 import { firstViolatedProperty } from '../worlds.js';
 import { playToNextRemark } from '../clicker.js';

@@ -5,7 +5,7 @@
 
 import { language } from '../../i18n/index.js';
 import { pack, unpack } from '../../platform/packed-text.js';
-import { decodeValue, withParams } from '../../trace/scenario.js';
+import { decodeValue, withParams } from '../../scenario/text.js';
 
 /** @import { Assignment } from '../../pkg/types.js' */
 /** @import { OpenAssignment, State } from '../../store/state.js' */

@@ -6,7 +6,7 @@ import { requestErrorText } from '../../i18n/core-texts.js';
 import { t, tFor } from '../../i18n/index.js';
 import { joinSentences } from '../../ui/events.js';
 import { tickOf } from '../../trace/time.js';
-import { withoutParams, withParams } from '../../trace/scenario.js';
+import { withoutParams, withParams } from '../../scenario/text.js';
 import { sideEffectNotice } from '../../store/side-effects.js';
 import { runCheck } from './job.js';
 import { currentAssignment, withAssignment } from '../assignments/address.js';

@@ -10,7 +10,7 @@ import {
   scenarioWith,
   withoutParams,
   withParams,
-} from '../../trace/scenario.js';
+} from '../../scenario/text.js';
 import { currentAssignmentAddress } from '../assignments/address.js';
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
 import { hasUnrunEdit, programSource } from '../../store/state.js';
@@ -72,7 +72,7 @@ export const keepsExperiment = (state) => Boolean(state.ui?.search) && !programS
 /**
  * The settings of the displayed run that the search must not choose.
  * @param {State} state
- * @returns {import('../../trace/scenario.js').Changes}
+ * @returns {import('../../scenario/text.js').Changes}
  */
 function keptSettings(state) {
   const parsed = state.preview?.parsed;

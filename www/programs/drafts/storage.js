@@ -2,7 +2,7 @@
 // program is called a draft.
 
 import { tryOrNull } from '../../platform/browser.js';
-import { isSameRunScenario, parseParams } from '../../trace/scenario.js';
+import { isSameRunScenario, parseParams } from '../../scenario/text.js';
 
 /** @import { Documents } from '../../platform/documents.js' */
 

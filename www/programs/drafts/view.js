@@ -6,7 +6,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { toFileName, download, isFramed } from '../../platform/browser.js';
 import { language, t } from '../../i18n/index.js';
 import { programBody } from '../first-line.js';
-import { parseParams } from '../../trace/scenario.js';
+import { parseParams } from '../../scenario/text.js';
 import { button } from '../../ui/buttons.js';
 
 /** @import { Store } from '../../store/store.js' */

@@ -3,7 +3,7 @@
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
 import { currentStepScenario } from '../../store/history.js';
 import { hasUnrunEdit, isScenarioError, programError, programSource } from '../../store/state.js';
-import { parseParams, withParams } from '../../trace/scenario.js';
+import { parseParams, withParams } from '../../scenario/text.js';
 import { withSettingsLineFirst } from '../../ui/open-file.js';
 import { t } from '../../i18n/index.js';
 import { parseFirstLine, withFirstLine } from '../first-line.js';

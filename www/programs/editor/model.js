@@ -6,7 +6,7 @@ import { html, nothing } from 'lit';
 import { translationKeySuffixes, t } from '../../i18n/index.js';
 import { selectOptions } from '../../ui/setting-fields.js';
 import { editorScenario, faultModel } from '../settings.js';
-import { parseParams } from '../../trace/scenario.js';
+import { parseParams } from '../../scenario/text.js';
 import { withInputValue } from '../../ui/view.js';
 
 /** @import { State } from '../../store/state.js' */

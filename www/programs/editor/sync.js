@@ -5,7 +5,7 @@
 import { scenarioBeforeCheck } from '../../store/counterexample.js';
 import { SOURCES } from '../../store/scenario-sources.js';
 import { programSource } from '../../store/state.js';
-import { parseParams } from '../../trace/scenario.js';
+import { parseParams } from '../../scenario/text.js';
 import { firstLineChanges, programBody, withFirstLine } from '../first-line.js';
 import { LIBRARY, programIn } from '../library.js';
 import { checkedScenario, isFromChecker } from '../settings.js';

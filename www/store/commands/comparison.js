@@ -5,7 +5,7 @@
 
 import { errorText, noticeText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { baseAlgorithm, withoutParams } from '../../trace/scenario.js';
+import { baseAlgorithm, withoutParams } from '../../scenario/text.js';
 
 /** @import { Preview } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */

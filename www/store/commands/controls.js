@@ -3,15 +3,15 @@
 // so (see side-effects.js).
 
 import { range } from 'd3-array';
-import { splitList, parseParams, withParams } from '../../trace/scenario.js';
+import { splitList, parseParams, withParams } from '../../scenario/text.js';
 import { scenarioBeforeCheck } from '../counterexample.js';
-import { changesRemovingLies } from '../fault-schedule.js';
+import { changesRemovingLies } from '../../scenario/lies.js';
 import { currentStepScenario, NO_HISTORY, withoutStaleDigestAndTitle } from '../history.js';
 import { PER_NODE_KEYS, sideEffectNotice } from '../side-effects.js';
 import { historyWithPlayhead, isScenarioError } from '../state.js';
 
 /** @import { Preview, ParsedScenario } from '../../pkg/types.js' */
-/** @import { Changes } from '../../trace/scenario.js' */
+/** @import { Changes } from '../../scenario/text.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { History } from '../history.js' */
 /** @import { Store } from '../store.js' */

@@ -8,7 +8,7 @@ import {
   parseParams,
   withoutParams,
   withoutSizeDependentParams,
-} from '../../trace/scenario.js';
+} from '../../scenario/text.js';
 import { currentStepScenario } from '../history.js';
 import { noticeAction } from '../state.js';
 

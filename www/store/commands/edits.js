@@ -14,7 +14,7 @@ import { movesLeft, withoutReplacedMove } from '../move-limit.js';
 import { sideEffectNotice } from '../side-effects.js';
 import { isScenarioError, noticeAction } from '../state.js';
 
-/** @import { Edit, RunAtPlayhead } from '../fault-schedule.js' */
+/** @import { Edit, RunAtPlayhead } from '../../scenario/edit.js' */
 /** @import { Store } from '../store.js' */
 /** @import { EditQueue } from './edit-queue.js' */
 /** @import { Client } from '../../worker/client.js' */

@@ -22,7 +22,7 @@ import {
   scenarioWith,
   splitNamedMoment,
   withParams,
-} from '../../trace/scenario.js';
+} from '../../scenario/text.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { defaultStartTick, LINK_LENGTH_MAX, splitComparison } from '../address.js';
 import { EXAMPLES } from '../examples.js';

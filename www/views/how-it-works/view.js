@@ -9,7 +9,7 @@ import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
 import { defineView } from '../../ui/view.js';
 import { algorithmTitle, helpKeyPrefix } from '../../i18n/core-texts.js';
-import { baseAlgorithm, withParams } from '../../trace/scenario.js';
+import { baseAlgorithm, withParams } from '../../scenario/text.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */

@@ -7,7 +7,7 @@ import { durationText } from '../../store/controls.js';
 import { relevantParams } from '../../store/relevant-settings.js';
 import { optionLabel, settingLabel } from '../../store/setting-labels.js';
 import { clamp } from '../../trace/clamp.js';
-import { baseAlgorithm, paramType, parseAmount } from '../../trace/scenario.js';
+import { baseAlgorithm, paramType, parseAmount } from '../../scenario/text.js';
 import { formatScenarioTime, parseTime, SECOND } from '../../trace/time.js';
 
 /** @import { Description, Param, ParsedScenario } from '../../pkg/types.js' */

@@ -5,7 +5,7 @@ import { t } from '../../i18n/index.js';
 import { axisKey, variedKeys } from '../../store/chart.js';
 import { RANDOM_GRAPHS } from '../../store/relevant-settings.js';
 import { optionLabel, settingLabel } from '../../store/setting-labels.js';
-import { decodeValue, parseParams, TOLERANCE_KEYS } from '../../trace/scenario.js';
+import { decodeValue, parseParams, TOLERANCE_KEYS } from '../../scenario/text.js';
 import { joinSentences } from '../../ui/events.js';
 import { comparedKeys } from './plan.js';
 

@@ -6,7 +6,7 @@ import { index } from 'd3-array';
 import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html, nothing } from 'lit';
 import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
-import { paramType } from '../../trace/scenario.js';
+import { paramType } from '../../scenario/text.js';
 import { runCount } from '../../trace/run-count.js';
 import { lineSymbol, withLegend } from '../stage/legend.js';
 import { settingsText } from './caption.js';

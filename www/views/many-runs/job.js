@@ -6,7 +6,7 @@ import { html, nothing } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import { usableSettings } from '../../store/state.js';
 import { runCount } from '../../trace/run-count.js';
-import { parseParams } from '../../trace/scenario.js';
+import { parseParams } from '../../scenario/text.js';
 import { button } from '../../ui/buttons.js';
 import { noRunNote } from '../placeholder.js';
 import { chartFigure } from './chart.js';

@@ -12,7 +12,7 @@ import {
   sweptScenario,
   variedKeys,
 } from '../../store/chart.js';
-import { paramKeysWithRole, paramType } from '../../trace/scenario.js';
+import { paramKeysWithRole, paramType } from '../../scenario/text.js';
 import { axisLabel, valueLabel } from './axes.js';
 
 /** @import { ChartGrid, ChartPoint, ParsedScenario } from '../../pkg/types.js' */

@@ -6,7 +6,7 @@ import { extent, range, sum } from 'd3-array';
 import { rectY, ruleY } from '@observablehq/plot';
 import { html, nothing } from 'lit';
 import { formatNumber, formatPercent, t } from '../../i18n/index.js';
-import { parseParams, withParams } from '../../trace/scenario.js';
+import { parseParams, withParams } from '../../scenario/text.js';
 import { selectableChart, radio, discreteScale } from './figure.js';
 import { runCount } from '../../trace/run-count.js';
 import {

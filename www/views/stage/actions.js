@@ -8,12 +8,11 @@ import { currentRunAtPlayhead } from '../../store/commands/edits.js';
 import {
   addFault,
   healPartitions,
-  roleChangesNow,
   splitOff,
   unusedCommandName,
   toggleCrashed,
-  toggleRole,
-} from '../../store/fault-schedule.js';
+} from '../../scenario/faults.js';
+import { roleChangesNow, toggleRole } from '../../scenario/roles.js';
 import { selectAction } from '../../store/state.js';
 import { isClient } from '../../trace/client-commands.js';
 import { sentValue } from '../../trace/votes.js';
@@ -36,7 +35,7 @@ import { messageName, nodesPhrase } from '../../ui/names.js';
 import { letterLabel } from '../../ui/values.js';
 import { defineView } from '../../ui/view.js';
 
-/** @import { EditedRun, RunAtPlayhead } from '../../store/fault-schedule.js' */
+/** @import { EditedRun, RunAtPlayhead } from '../../scenario/edit.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Target } from '../../store/state.js' */
 /** @import { Menu } from '../../ui/fault-menus.js' */

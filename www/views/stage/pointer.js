@@ -9,7 +9,7 @@ import { hitTest, targetAt, targetsOf } from './targets.js';
 
 /** @import { Point } from '../../draw/pen.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { Edit } from '../../store/fault-schedule.js' */
+/** @import { Edit } from '../../scenario/edit.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Host } from '../../ui/view.js' */

@@ -9,7 +9,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { fromLayers } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
-/** @import { Edit } from '../../store/fault-schedule.js' */
+/** @import { Edit } from '../../scenario/edit.js' */
 /** @import { GestureKind } from '../../store/rules.js' */
 /** @import { EditPreview, State } from '../../store/state.js' */
 /** @import { NodeFrame } from './scene.js' */

@@ -1,7 +1,7 @@
 // Plays a goal as a student who presses at random whatever the step offers, at any moment of the run.
 
 import { range } from 'd3-array';
-import { isAtEnd } from '../../../../www/store/fault-schedule.js';
+import { isAtEnd } from '../../../../www/scenario/fault-timing.js';
 import { selectAction } from '../../../../www/store/state.js';
 import { startTick } from '../../../../www/lessons/settings.js';
 import { applyFault, canTimeOut, createMenuContext } from '../../../../www/ui/fault-menus.js';

@@ -2,7 +2,7 @@
 
 import { max, range, sort } from 'd3-array';
 import { t } from '../../../i18n/index.js';
-import { CORE_LIMITS } from '../../../trace/scenario.js';
+import { CORE_LIMITS } from '../../../scenario/text.js';
 import { nodePhrase, timeText } from '../../../ui/names.js';
 import { chainOf } from '../chain.js';
 import { minersOf } from '../miners.js';

@@ -5,7 +5,7 @@ import { range } from 'd3-array';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { healPartitions, splitOff } from '../../../store/fault-schedule.js';
+import { healPartitions, splitOff } from '../../../scenario/faults.js';
 import { partitionGroups } from '../../../views/stage/partition.js';
 import { TARGET_SIZE_MIN } from '../../../views/stage/targets.js';
 import { minersOf } from '../miners.js';

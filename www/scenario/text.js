@@ -1,12 +1,12 @@
 // Reads and edits the text of a scenario: `key=value` pairs joined by `&`, with lists joined by
 // commas. No other module takes this text apart. The entries of the list `schedule` have their own
-// syntax, which store/fault-schedule.js handles.
+// syntax, which entries.js writes.
 //
 // Nothing here validates a text or fills in defaults; the core does that. So read the settings of a
 // run from the core's answers (`preview.parsed` and `trace.header`), never from this module.
 
 import PARAMS from '../pkg/params.json' with { type: 'json' };
-import { parseTime } from './time.js';
+import { parseTime } from '../trace/time.js';
 
 /** @import { ParamRole } from '../pkg/types.js' */
 
