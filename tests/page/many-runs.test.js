@@ -162,6 +162,18 @@ test('every algorithm has names for its measures, and scenarios along each axis'
   }
 });
 
+test('the stale rate can be charted against the block time, and falls as theory says', async () => {
+  const text = 'v=2&alg=lottery&n=20&gossip=direct&delay=20ms&jitter=0&blocks=100';
+  const { axes, sweep, offer } = planOf(text, { show: 'stale_pm', keys: ['block_time'] });
+  assert.ok(offer.measures.includes('stale_pm'));
+  assert.deepEqual(axes[0].values.slice(0, 5), ['100ms', '250ms', '500ms', '1s', '2s']);
+  const cells = await cellsOf(sweep, 5);
+  for (const [i, blockTime] of [100, 250, 500, 1000, 2000].entries()) {
+    const theory = (1000 * 20) / (20 + blockTime);
+    assert.ok(Math.abs(cells[i].mean - theory) < 25, `${cells[i].scenario}: ${cells[i].mean}`);
+  }
+});
+
 test('a cell says why it has no figure', () => {
   const says = (/** @type {string} */ text, fact = 'validity') =>
     cellText('A', sample(text, fact, 4));

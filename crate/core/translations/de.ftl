@@ -582,6 +582,8 @@ core-help =
         Ereignis nennen, etwa „at=last-decision“.
     .title = Der Titel dieses Szenarios.
     .names = Die Namen der Knoten und Clients, nach IDs geordnet.
+    .positions = Wo die Knoten gezeichnet werden: nacheinander die x- und y-Koordinate jedes
+        Knotens, gemessen von links oben. Das Netz darf höchstens 60 Knoten haben.
     .d = Der erwartete Digest (Fingerabdruck) des Laufs.
     .py = Das Python-Programm, das jeder Knoten ausführt.
     .faults = Welche Fehler bei einer Prüfung erlaubt sind: Abstürze, Abstürze mit möglichem
@@ -709,6 +711,8 @@ core-measures =
         Ein Fork ganz an der Spitze der Kette zählt nicht.
     .stale = Die Anzahl der verwaisten Blöcke, also der Blöcke außerhalb der längsten Kette. Es
         zählen nur Blöcke, die niedriger liegen als die Spitze dieser Kette.
+    .stale_pm = Der Anteil der verwaisten Blöcke an allen Blöcken, in Promille. Es zählen nur
+        Blöcke, die niedriger liegen als die Spitze der längsten Kette.
     .heads = Die Anzahl verschiedener Kettenspitzen unter den korrekten Knoten.
     .faulty_blocks = Die Anzahl der Blöcke in der längsten Kette, die von fehlerhaften Knoten
         stammen. Liegt ein eigennütziger Miner am Ende vorn, zählt seine Kette nur bis zur Höhe der

@@ -55,6 +55,36 @@ fn chains_fork_as_often_as_theory_says() {
     }
 }
 
+/// With many equal miners, a fixed delay d and the block time T, about d / (d + T) of the blocks
+/// are stale.
+#[test]
+fn the_stale_rate_is_what_theory_says() {
+    const RUNS: u32 = 10;
+    const HEIGHT: u32 = 300;
+    for block_time in [2, 5, 20] {
+        let network = "alg=lottery&n=100&gossip=direct&delay=1s&jitter=0";
+        let scenario = format!("{network}&block_time={block_time}s&blocks={HEIGHT}");
+        let rate = mean(&cell(&scenario, RUNS), "stale_pm") / 1e3;
+        let theory = 1.0 / f64::from(1 + block_time);
+        // The number of stale blocks of a height has a Poisson distribution with mean y.
+        let y = 1.0 / f64::from(block_time);
+        let error = (y / f64::from(RUNS * HEIGHT)).sqrt() / (1.0 + y).powi(2);
+        assert!((rate - theory).abs() < Z * error, "{scenario}: {rate} stale, theory {theory}");
+    }
+}
+
+#[test]
+fn the_stale_rate_ignores_the_last_height() {
+    let rate = |wins: &str| {
+        let run = finish(&format!("v=2&alg=lottery&n=3&draw=manual&schedule={wins}"));
+        run.report().measures.get("stale_pm").copied()
+    };
+    let fork = "win-0-at-1s,win-1-at-1s";
+    assert_eq!(rate(fork), None);
+    assert_eq!(rate(&format!("{fork},win-0-at-2s")), Some(500));
+    assert_eq!(rate(&format!("{fork},win-0-at-2s,win-0-at-3s")), Some(333));
+}
+
 /// The chance that an attacker with share q overtakes after k confirmations, one block ahead at the
 /// start (Rosenfeld 2014, section 4): 1 - sum over m of C(m+k-1, m) (p^k q^m - p^m q^k).
 fn rosenfeld(q: f64, k: u32) -> f64 {

@@ -88,6 +88,7 @@ export function manyRuns(parsed) {
   const measures = [
     ...(parsed.clients > 0 ? ['settled_blocks'] : []),
     'stale',
+    'stale_pm',
     'forks',
     'messages',
   ];

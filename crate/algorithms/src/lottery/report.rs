@@ -22,6 +22,7 @@ pub(super) const CHAIN_MEASURES: &[Measure] = &[
     measure("height", "blocks"),
     measure("forks", "heights"),
     measure("stale", "blocks"),
+    measure("stale_pm", "per_mille"),
     measure("heads", "blocks"),
     measure("faulty_blocks", "blocks"),
     measure("faulty_pm", "per_mille"),
@@ -103,11 +104,16 @@ fn add_chain_measures(
         blocks_per_height[block.height as usize] += 1;
     }
     let fork_count = blocks_per_height.iter().filter(|&&count| count > 1).count();
-    let settled_block_count: usize = blocks_per_height.iter().sum();
+    let settled_block_count = blocks_per_height.iter().sum::<usize>() as u64;
+    let stale = settled_block_count - u64::from(settled_height);
     measures.insert("blocks".into(), blocks.len() as u64);
     measures.insert("height".into(), u64::from(longest.height()));
     measures.insert("forks".into(), fork_count as u64);
-    measures.insert("stale".into(), (settled_block_count - settled_height as usize) as u64);
+    measures.insert("stale".into(), stale);
+    if settled_block_count > 0 {
+        let share = rounding::scaled_ratio(stale, settled_block_count, 1_000);
+        measures.insert("stale_pm".into(), share);
+    }
     let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
     measures.insert("heads".into(), heads.len() as u64);
     // If a selfish miner's secret chain is ahead at the end, count it as the main chain. Otherwise

@@ -12,8 +12,6 @@ neighbours-help =
         statt Stimmen zu zählen. Knoten ohne Nachbarn sind davon nicht betroffen. Mit Rauschen
         kommen die Werte nie zur Ruhe. Der Lauf geht deshalb bis zur letzten Runde, und die Urteile
         bleiben offen.
-    .positions = Wo die Knoten gezeichnet werden: nacheinander die x- und y-Koordinate jedes
-        Knotens, gemessen von links oben. Das Netz darf höchstens 60 Knoten haben.
     .own_vote = Ob ein Knoten neben den Werten seiner Nachbarn auch den eigenen als Stimme zählt.
         Viele Fachartikel definieren die Mehrheitsregel so.
     .sample = Wie viele Nachbarn ein Knoten in jedem Zug fragt. Sie werden zufällig und mit

@@ -11,8 +11,6 @@ neighbours-help =
     .noise = The probability that a node adopts a random value on its turn instead of counting votes.
         Nodes without neighbours are not affected. With noise, the values never settle, so the run
         continues until the last round and the verdicts stay open.
-    .positions = Where the nodes are drawn: the x and y coordinates of each node in turn, measured
-        from the top left. The network can have at most 60 nodes.
     .own_vote = Whether a node counts its own value as a vote, in addition to its neighbours’
         values. Many papers define the majority rule this way.
     .sample = How many neighbours a node asks in each turn. They are drawn at random, with

@@ -4,7 +4,7 @@
 //! It is the vote of [`super`] in a complete graph, with two differences: all vote at
 //! the same time, and a node's own value counts as a vote.
 
-use super::params::{Stop, Update, VoteRule, VotingConfig};
+use super::params::{POSITIONS, Stop, Update, VoteRule, VotingConfig};
 use super::ties::Tie;
 use bivouac_protocol::Scenario;
 use bivouac_scenario::params::Fallback::Value;
@@ -18,6 +18,7 @@ pub(super) const PARAMS: &[Param] = &[
     param("rule", Role::Algorithm, choice(VoteRule::NAMES), Value("plurality")).prominent(),
     param("tie", Role::Algorithm, choice(Tie::NAMES), Value("lowest"))
         .needs(&[("rule", &["plurality"])]).prominent(),
+    POSITIONS,
 ];
 
 /// Whether a vote ends after round 1, whatever its inputs are: all correct nodes count the same

@@ -164,8 +164,12 @@ pub(super) const PARAMS: &[Param] = &[
         .prominent(),
     param("noise", Fault, SHARE, Value("0")).with_misnomers(&["temperature"]),
     graph_param("grid").prominent(),
-    param("positions", Label, ParamType::Numbers { max: POSITION_MAX }, Nothing),
+    POSITIONS,
 ];
+
+/// Where the page draws the nodes. It does not affect the run.
+pub(super) const POSITIONS: Param =
+    param("positions", Label, ParamType::Numbers { max: POSITION_MAX }, Nothing);
 
 /// The largest coordinate in `positions`, which corresponds to the right or bottom edge of the
 /// picture.
