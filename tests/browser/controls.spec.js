@@ -115,20 +115,19 @@ test('a selfish miner gets its power from a slider, and the keyboard undoes that
   await expect(power).toHaveAttribute('aria-valuetext', /^40\s%$/);
 });
 
-test('the other algorithms begin with a client that spends twice, and include Raft with its examples', async ({
+test('the other algorithms begin with the vote of all, and include Raft with its examples', async ({
   page,
 }) => {
   await open(page, SEVEN);
   await page.getByRole('button', { name: 'More algorithms' }).click();
   await expect(page.locator('#algorithms button')).toContainText([
-    'Gossip: a client spends twice',
     'Majority of all nodes',
     'Ben-Or',
     'Raft',
   ]);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await addressHas(page, 'client=conflicting');
+  await addressHas(page, 'alg=majority');
   await openAlgorithm(page, 'raft');
   await openExample(page, 'raft-leader-crashes');
   await expect(page.locator('#narration')).toContainText('and crashes');

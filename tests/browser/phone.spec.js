@@ -80,7 +80,7 @@ for (const lang of IS_LONG ? ['en', 'de'] : ['de']) {
         expect(await shownControls(page), where).toEqual(controls);
         const hasButtons = screen.width >= 560;
         await expect(page.locator('[data-algorithm]:visible'), where).toHaveCount(
-          hasButtons ? 3 : 0,
+          hasButtons ? 4 : 0,
         );
         if (!hasButtons)
           await expect(page.locator('.brand-name'), where).toBeInViewport({ ratio: 1 });
@@ -88,6 +88,15 @@ for (const lang of IS_LONG ? ['en', 'de'] : ['de']) {
     }
   });
 }
+
+test('the German header fits at each width at which it gains something', async ({ page }) => {
+  await open(page, 'neighbours&n=9', 'de');
+  for (const width of [560, 700, 820, 940, 1180]) {
+    await page.setViewportSize({ width, height: 740 });
+    await expect(page.locator('nav > [data-algorithm=gossip]')).toBeVisible();
+    await expect(page.locator('[data-action=more]'), `${width} px`).toBeInViewport({ ratio: 1 });
+  }
+});
 
 test('the menu has the buttons that the header has no room for', async ({ page }) => {
   await open(page, 'om&n=4');

@@ -1,4 +1,4 @@
-// The text with which each example of the three algorithms begins is true of its run.
+// The text with which each example of the three algorithms and the payment begins is true of its run.
 
 import assert from 'node:assert/strict';
 import { EXAMPLES } from '../../www/store/examples.js';
@@ -125,6 +125,34 @@ const PREDICATES = {
   'neighbours-field': ({ nodes, settings }) =>
     nodes.length === 4096 && settings.graph === 'grid' && settings.tie === 'random',
   'four-miners': (run) => run.nodes.length === 4 && forksOf(run).length === 1,
+  'mesh-fork'(run) {
+    const [one, other, next, ...more] = run.all('mine');
+    const headsAt = (/** @type {number} */ tick) =>
+      run.nodes.map(
+        (id) => run.upTo(tick, 'head', 'reorganise').findLast(({ node }) => node === id)?.subject,
+      );
+    return (
+      run.settings.graph === 'grid' &&
+      forksOf(run)[0] === other &&
+      [one, other].every(({ subject }) => countOf(subject, headsAt(next.tick - 1)) > 1) &&
+      [one.subject, other.subject].includes(next.parent) &&
+      more.length === 0 &&
+      headsAt(run.end).every((head) => head === next.subject)
+    );
+  },
+  'which-payment'(run) {
+    const [client, ...nodes] = [run.nodes.length, ...run.nodes];
+    const sentBy = (/** @type {number} */ id) => run.messages.filter(({ from }) => from === id);
+    const [a, b, ...more] = sentBy(client);
+    const passesOnFirst = (/** @type {number} */ id) => {
+      const { value } = run.all('arrive').find(({ node }) => node === id);
+      const stored = run.all('store').filter(({ node }) => node === id);
+      return [...stored, ...sentBy(id)].every((one) => one.value === value);
+    };
+    return (
+      a.value + b.value === 'ab' && a.to !== b.to && more.length === 0 && nodes.every(passesOnFirst)
+    );
+  },
   'lottery-forks'(run) {
     const heights = run.all('mine').map(({ round }) => round);
     const lost = 1 - Math.max(...heights) / heights.length;
@@ -146,8 +174,9 @@ const PREDICATES = {
 
 slowTest('each example of the three algorithms has a predicate, which is true of its run', () => {
   const examples = EXAMPLES.filter(
-    ({ text }) =>
-      /alg=(om|om-all|sm|neighbours|lottery)&/.test(text) && parse(text).errors.length === 0,
+    ({ name, text }) =>
+      (name === 'which-payment' || /alg=(om|om-all|sm|neighbours|lottery)&/.test(text)) &&
+      parse(text).errors.length === 0,
   );
   assert.deepEqual(examples.map(({ name }) => name).sort(), Object.keys(PREDICATES).sort());
   const untrue = examples.filter(({ name, text }) => !PREDICATES[name](recordOf(text)));

@@ -125,8 +125,8 @@
  * @property {View} [toolbar] stands next to the legend of the stage
  * @property {(run: Run) => View | null} [diagram] for the tab "Diagram"; null if the run has none
  * @property {View} [blocks] the view "Blocks" in that tab
- * @property {(run: Run, state: State, commands: Commands) => unknown} [nextSteps] renders buttons
- *   below the Story; null while there are none
+ * @property {(run: Run, state: State, commands: Commands) => unknown} [nextSteps] renders an
+ *   element with the id `next-steps` below the Story; null while there is nothing to offer
  */
 
 /**

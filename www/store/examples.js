@@ -10,9 +10,8 @@ import { memoizeLast } from '../trace/memoize.js';
 import { runKey, withParams } from '../scenario/text.js';
 
 /**
- * Where the header lists an algorithm. Within a group, lower positions come first. If `example`
- * names an example, the menu has its title and opens it instead of the algorithm's first one.
- * @typedef {{ group: string, position?: number, example?: string }} MenuPlace
+ * Where the header lists an algorithm. Within a group, lower positions come first.
+ * @typedef {{ group: string, position?: number }} MenuPlace
  */
 
 /**

@@ -64,6 +64,9 @@ example-neighbours-field = Gebiete wachsen auf einem großen Gitter
         Münze. Beobachte, wie Gebiete entstehen und wachsen.
 example-four-miners = Vier Miner, eine Gabelung
     .text = Jeder Miner würfelt für sich, und der Gewinner hängt einen Block an die Kette.
+example-mesh-fork = Ein Fork entsteht und verschwindet
+    .text = Zwei Blöcke breiten sich von verschiedenen Stellen aus in einem Gitter aus. Der nächste
+        Block baut auf einem von ihnen auf, und alle Miner wechseln auf diesen Zweig.
 example-lottery-forks = Blockchain: zu viele Blöcke
     .text = Die Knoten schürfen Blöcke fast so schnell, wie das Netz sie verteilen kann. Dadurch
         entstehen viele Forks, und fast die Hälfte der Blöcke verwaist.
@@ -88,6 +91,10 @@ example-benor-b = Ben-Or: zwei fehlerhafte Knoten
 example-benor-cell = Ben-Or: Münzen werfen
     .text = Kein Wert erhält genug Stimmen. Deshalb sendet jeder Knoten einen leeren Vorschlag („?“)
         und wirft eine Münze. Das wiederholt sich, bis genug Münzen denselben Wert zeigen.
+example-which-payment = Welche Zahlung zählt?
+    .text = Ein Client gibt dasselbe Geld doppelt aus. Er sendet Version A einer Zahlung an einen
+        Knoten und Version B an einen anderen. Jeder Knoten behält die Version, die zuerst ankommt,
+        und gibt sie weiter.
 example-push-waves = Gossip: Eine Zahlung verbreitet sich
     .text = Immer wenn ein Knoten die Zahlung erhält, leitet er sie an drei andere weiter. Nach vier
         Hops hat sie alle Knoten erreicht. Insgesamt erhält jeder Knoten etwa fünf Kopien.

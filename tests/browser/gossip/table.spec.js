@@ -129,37 +129,9 @@ test('the miners of a lottery receive different versions, and confirm the same',
   expect(new Set(counted(LOTTERY, Infinity)).size).toBeGreaterThan(1);
 });
 
-test('one click lets an algorithm decide a contested payment, and there is a way back', async ({
+test('the table scrolls in itself alone, and axe finds nothing there or in the answers', async ({
   page,
 }) => {
-  const experiment = 'v=2&alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting';
-  await open(page, experiment, 'story');
-  const offer = page.getByRole('group', { name: /^Decide this payment/ });
-  await expect(offer).toHaveCount(0);
-  await page.locator('.track[aria-disabled=false]').press('End');
-  await expect(offer).toBeInViewport();
-  await expect(offer.getByRole('button')).toHaveCount(6);
-  const { report } = run(experiment);
-  const { subject, decide = {} } = report.payments?.filter((one) => one.decide.om)[2] ?? {};
-  const number = await page.locator(`[name=follow] [value="${subject}"]`).textContent();
-  const digest = page.locator('[data-digest]').first();
-  for (const name of ['om', 'majority', 'neighbours', 'ben-or', 'program']) {
-    await page.locator('[name=follow]').selectOption(String(subject));
-    await expect(offer).toContainText(`(no. ${number})`);
-    await offer.locator(`[data-decide=${name}]`).click();
-    await expect(digest).toHaveAttribute('data-digest', run(decide[name]).report.digest);
-    await expect(page).toHaveURL(new RegExp(`alg=${name}&n=25`));
-    if (name === 'om') await page.goBack();
-    else await page.locator('[data-action=undo]').click();
-    await expect(digest).toHaveAttribute('data-digest', report.digest);
-    if (name === 'program') await page.locator('#tab-story').click();
-    await expect(offer).toBeVisible();
-  }
-  await offer.getByRole('button', { name: 'Lottery' }).click();
-  await expect(page).toHaveURL(/alg=lottery&n=25.*client=conflicting/);
-});
-
-test('the table scrolls in itself alone, and axe finds nothing', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, 'v=2&alg=gossip&n=7&client=conflicting&payments=3', 'diagram');
   await seek(page, 0.9);
@@ -170,13 +142,18 @@ test('the table scrolls in itself alone, and axe finds nothing', async ({ page }
   await expect(page.locator('.held').first()).toBeVisible();
   expect(await wide()).toBe(0);
   await page.evaluate(AXE);
-  const { violations } = await page.evaluate(
-    (tags) => Reflect.get(window, 'axe').run({ runOnly: tags }),
-    TAGS,
-  );
-  expect(
-    violations.flatMap((/** @type {any} */ { id, nodes }) =>
+  async function problems() {
+    const { violations } = await page.evaluate(
+      (tags) => Reflect.get(window, 'axe').run({ runOnly: tags }),
+      TAGS,
+    );
+    return violations.flatMap((/** @type {any} */ { id, nodes }) =>
       nodes.map((/** @type {any} */ { target }) => `${id} ${target}`),
-    ),
-  ).toEqual([]);
+    );
+  }
+  expect(await problems()).toEqual([]);
+  await page.locator('.track').press('End');
+  await page.locator('[data-action=answers]').click();
+  await expect(page.locator('[data-decide=lottery]')).toContainText('after');
+  expect([await wide(), await problems()]).toEqual([0, []]);
 });

@@ -2,14 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { asLottery, decideButtons } from '../../../www/algorithms/gossip/story.js';
 import { hasTranslation, translationKeySuffixes, t } from '../../../www/i18n/index.js';
 import { badges } from '../../../www/views/verdicts.js';
-import { randomScenario } from '../claims/oracles/gossip/scenarios.js';
-import { recordOf } from '../claims/record.js';
-import { parse } from '../support/core.js';
-import { chooser } from '../support/random.js';
-import { endingOf, load } from '../support/store.js';
+import { endingOf } from '../support/store.js';
 import { realIndex } from '../support/network-run.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
@@ -75,34 +70,4 @@ test('every type and every outcome of a message has a sentence', () => {
 test('the steps of the lottery begin with mining, and say when there are pings', () => {
   assert.equal(translationKeySuffixes('about-lottery.step-')[0], 'mine');
   assert.match(t('about-lottery.step-link'), /^In the “Ohio, Ireland, Tokyo” network/);
-});
-
-test('the lottery that decides a payment is valid, and keeps the network, the client and the seed', () => {
-  assert.equal(
-    asLottery(`${CRASHES}&t=2&ttl=9&seed=5`),
-    `${CRASHES}&seed=5`.replace('gossip', 'lottery'),
-  );
-  const pick = chooser(1);
-  for (let i = 0; i < 100; i++) {
-    const { parsed } = parse(randomScenario(pick));
-    if (parsed) assert.deepEqual(parse(asLottery(parsed.scenario)).errors, [], parsed.scenario);
-  }
-});
-
-test('a payment can be decided as soon as correct nodes hold both of its versions', () => {
-  for (const seed of [1, 2]) {
-    const scenario = `${CRASHES}&until=2500ms&seed=${seed}`;
-    const { all, correct, end } = recordOf(scenario);
-    const stores = all('store').filter(
-      ({ node, value }) => correct.includes(node) && value !== 't',
-    );
-    const { tick } = stores.find((one, i) =>
-      stores
-        .slice(0, i)
-        .some(({ subject, value }) => subject === one.subject && value !== one.value),
-    );
-    const run = load(scenario);
-    const isOffered = (now) => decideButtons(run, { stage: {}, now }) !== null;
-    assert.deepEqual([tick - 1, tick, end].map(isOffered), [false, true, true], scenario);
-  }
 });

@@ -132,13 +132,45 @@ stage-complete = jeder Knoten ist mit jedem verbunden
 stage-follow = Zeigen
     .all = alle Zahlungen
 
-narration-decide = Über diese Zahlung (Nr. { $payment }) entscheiden mit:
-    .om = OM
-    .majority = Mehrheit
+answers-table = Die Knoten haben { $counts }. Welche Version von Zahlung { $payment } gewinnt?
+    .show = Welche Version gewinnt?
+    .method = Verfahren
+    .winner = Sieger
+    .when = Wann
+    .none = keiner
+    .waiting = wird berechnet …
+    .too-large = zu groß für diese Tabelle
+    .failed = der Lauf ist fehlgeschlagen
+    .others = Oder probiere:
+answers-method =
+    .majority = Alle stimmen ab
     .neighbours = Nachbarn
-    .ben-or = Ben-Or
     .lottery = Lotterie
+    .om = OM
+    .ben-or = Ben-Or
     .program = Dein Programm
+answers-rule =
+    .majority = Jeder Knoten zählt die Stimmen des ganzen Netzes.
+    .neighbours = Jeder Knoten zählt nur die Stimmen seiner Nachbarn.
+    .lottery = Niemand zählt Stimmen. Der Zufall bestimmt, wer einen Block schürft.
+answers-rounds =
+    nach { $rounds ->
+        [one] 1 Runde
+       *[other] { $rounds } Runden
+    }
+    .stuck = { answers-rounds } festgefahren
+    .open = { answers-rounds } noch offen
+answers-blocks =
+    nach { $blocks ->
+        [one] 1 Block
+       *[other] { $blocks } Blöcken
+    }
+    .open = { answers-blocks } noch offen
+answers-note =
+    .versions = Nicht alle Knoten beginnen mit der Version, die sie jetzt haben.
+    .honest = Die fehlerhaften Knoten sind in diesem Lauf ehrlich.
+    .schedule = Diese Läufe lassen die geplanten Ereignisse weg.
+
 event-version =
     { $letter ->
         [u] keine Version
@@ -165,10 +197,19 @@ reason-gossip = Er hat { $version } zum Zeitpunkt { $time } von { $node } erhalt
     .missing = Er hat Zahlung { $payment } noch nicht erhalten.
     .none = Er hat noch keine Zahlung erhalten.
 story-gossip = Jeder Knoten behält von einer Zahlung die zuerst angenommene Version.
-    .status = Die korrekten Knoten haben { $share } der Zahlungen.
+    .status =
+        { $count ->
+            [one] Die Zahlung hat { $share } der korrekten Knoten erreicht.
+           *[other] Die korrekten Knoten haben { $share } der Zahlungen.
+        }
     .none = Es gab keine Zahlungen.
-    .end = Die korrekten Knoten haben { $share } der Zahlungen erhalten. Bei { $agreed } von
-        { event-payments } hatte am Ende jeder von ihnen ein Exemplar in derselben Version.
+    .end =
+        { $count ->
+            [one] Die Zahlung erreichte { $share } der korrekten Knoten.
+           *[other] Die korrekten Knoten haben { $share } der Zahlungen erhalten. Bei { $agreed }
+                von { event-payments } hatte am Ende jeder von ihnen ein Exemplar in derselben
+                Version.
+        }
 gossip-story-wrong =
     .convergence = Die korrekten Knoten haben verschiedene Versionen von Zahlung { $item }.
 story-undelivered = Zahlung { $payment } erreichte keinen Knoten.

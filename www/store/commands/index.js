@@ -8,7 +8,7 @@ import { createEditQueue } from './edit-queue.js';
 import { createEditCommands } from './edits.js';
 import { createRunCommands } from './open-run.js';
 import { createQueries } from './queries.js';
-import { createComputeRuns } from './worlds.js';
+import { createSideRuns } from './side-runs.js';
 import { parseAssignmentAddress, parseLessonAddress, readLook } from '../address.js';
 import { readLink } from '../../platform/link.js';
 import { withRetry } from '../../platform/loading.js';
@@ -35,7 +35,7 @@ import { createSweep } from '../../worker/sweep.js';
  * @param {object} dependencies
  * @param {Store} dependencies.store
  * @param {Client} dependencies.client runs the displayed scenario and answers queries about it
- * @param {Client} dependencies.sideBySideClient computes the runs that lessons show side by side
+ * @param {Client} dependencies.sideBySideClient computes other runs than the displayed one
  * @param {Pool} dependencies.pool runs many scenarios
  * @param {(text: string) => unknown} dependencies.openLesson
  * @param {(address: import('../address.js').LessonAddress) => unknown} dependencies.openLessonStep
@@ -95,7 +95,7 @@ export function createCommands(dependencies) {
     changeControl: createChangeControl(store, client, queue, loadUi),
     ...createEditCommands(store, client, queue),
     ...createQueries(store, client),
-    computeRuns: createComputeRuns(sideBySideClient, loadUi),
+    ...createSideRuns(store, sideBySideClient, loadUi),
     createSweep: createSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),
     /**

@@ -39,7 +39,12 @@ const sentences = [
     ({ run, tick }, share) => Math.abs(share - shareAt(run, tick)) < 0.00051,
   ),
   sentence(
-    'For {number} of {number} payment[s|], every one of them ended with a copy of the same version.',
+    'The payment [has |]reached {percent} of the correct nodes.',
+    ({ run, tick }, share) =>
+      paymentsAt(run, run.end).length === 1 && Math.abs(share - shareAt(run, tick)) < 0.00051,
+  ),
+  sentence(
+    'For {number} of {number} payments, every one of them ended with a copy of the same version.',
     ({ run, tick }, count, all) => {
       const versions = versionsAt(run, tick, run.correct);
       const agreed = versions.filter(
@@ -79,7 +84,10 @@ const facts = [
     },
   ),
   fact('the Story ends with what the nodes have received', ({ story }, run, expect) => {
-    expect(/nodes received/.test(story[story.length - 1].text), shareAt(run, run.end) >= 0);
+    expect(
+      /nodes received|payment reached/.test(story[story.length - 1].text),
+      shareAt(run, run.end) >= 0,
+    );
   }),
 ];
 
