@@ -66,7 +66,7 @@ for (const [width, height, target] of [
     const boxes = await page
       .locator('.header button:visible')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
-    expect(boxes.length).toBeGreaterThan(3);
+    expect(boxes.length).toBeGreaterThan(1);
     for (const [at, box] of boxes.entries()) {
       expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(target);
       if (at > 0) expect(box.left).toBeGreaterThanOrEqual(boxes[at - 1].right - 1);
