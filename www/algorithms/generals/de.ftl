@@ -338,6 +338,7 @@ stage-mixed =
         [true] verschiedene Befehle
        *[false] beide Befehle
     }
+stage-tie = Patt
 stage-queued = ungesendet
 stage-returning = reitet zurück
 
@@ -413,10 +414,10 @@ worlds-no-rule = Ein Verräter kann alles tun.
 worlds-same = derselbe Posteingang
     .why = { CAPITALIZE($node) } kann Welt { $one } und Welt { $other } nicht unterscheiden.
     .must =
-        In Welt { $one } muss er { $order ->
+        In Welt { $one } müsste er { $order ->
             [a] angreifen
            *[r] sich zurückziehen
-        }, also auch in Welt { $other }.
+        }, täte es dann aber auch in Welt { $other }.
     .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
 inbox-of = Posteingang { INFLECT($node, "von") }
 inbox-so = also
@@ -512,9 +513,7 @@ story-generals = Werden die loyalen Generäle dieselbe Entscheidung treffen?
     .agreed =
         { $commander ->
             [obeyed] Die loyalen Leutnants entschieden sich wie befohlen für { $value }.
-            [disobeyed] Die loyalen Leutnants entschieden sich für { $value }. Übereinstimmung
-                verlangt nur, dass sie sich untereinander einig sind, nicht aber mit dem
-                Befehlshaber.
+            [disobeyed] Die loyalen Leutnants entschieden sich für { $value }.
             [traitor] Die loyalen Leutnants entschieden sich für { $value }. Der Befehlshaber war
                 ein Verräter.
             [turned] Die loyalen Leutnants entschieden sich für { $value }. Der Befehlshaber wurde

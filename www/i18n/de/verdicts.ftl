@@ -20,6 +20,7 @@ verdict-violated = { CAPITALIZE($property) } ist verletzt
     .no_double_spend = Eine Münze wurde zweimal ausgegeben
     .error = Das Programm enthält einen Fehler
     .property_error = Eine Eigenschaft enthält einen Fehler
+verdict-why = Warum?
 verdict-unseen =
     .no_double_spend = Der Händler hat keinen Double Spend gesehen
 verdict-many =

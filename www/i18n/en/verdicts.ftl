@@ -23,6 +23,7 @@ verdict-violated = { CAPITALIZE($property) } is violated
     .no_double_spend = A coin was spent twice
     .error = The program has an error
     .property_error = A property has an error
+verdict-why = Why?
 verdict-unseen =
     .no_double_spend = The merchant has seen no double spend
 verdict-many =

@@ -77,17 +77,18 @@ export const VOTES = {
         gridOf(then, now.tick).changesAtBorder.every(Boolean)
       );
     },
-    'This run is stuck in stripes, because at a straight border each node hears mostly its own value.':
-      ({ now }) => {
-        const { side, links, values, opponents } = gridOf(now);
-        const hasRows = values.every((value, node) => value === values[node - (node % side)]);
-        const hasColumns = values.every((value, node) => value === values[node % side]);
-        return (
-          new Set(values).size === 2 &&
-          (hasRows || hasColumns) &&
-          links.every((around, node) => 2 * opponents(node) < around.length)
-        );
-      },
+    'This run is stuck, because at a straight border each node hears mostly its own value.': ({
+      now,
+    }) => {
+      const { side, links, values, opponents } = gridOf(now);
+      const hasRows = values.every((value, node) => value === values[node - (node % side)]);
+      const hasColumns = values.every((value, node) => value === values[node % side]);
+      return (
+        new Set(values).size === 2 &&
+        (hasRows || hasColumns) &&
+        links.every((around, node) => 2 * opponents(node) < around.length)
+      );
+    },
   },
   'ben-or': {
     'Nodes 3 and 4 have crashed. The other three send their values to everyone.': ({ now }) =>

@@ -326,8 +326,8 @@ export const PAYMENTS = [
   },
   {
     says: [
-      'The deeper a block lies, the more work it takes to replace it',
-      'The deeper a block lies, the harder it is to replace',
+      'The deeper a block is in the chain, the more work it takes to replace it',
+      'The deeper a block is in the chain, the harder it is to replace',
       'Anyone who changes a block must mine it again, and also every block after it',
     ],
     source: `${NAKAMOTO}, section 4`,

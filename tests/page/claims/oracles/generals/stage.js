@@ -193,7 +193,7 @@ export const oracles = [
       expect(decisionOf(run, tick, node) !== undefined, true, `the early tally of general ${node}`);
       expect(
         own.toSorted((one, other) => one.x - other.x).map((mark) => mark.text ?? colourOf(mark)),
-        ['a', `${a} ${'<=>'[Math.sign(a - r) + 1]} ${r}`, 'r'],
+        a === r ? ['a tie', `${a} = ${r}`] : ['a', `${a} ${a < r ? '<' : '>'} ${r}`, 'r'],
         `general ${node}`,
       );
     }

@@ -359,13 +359,6 @@ const end = [
       value === orderOf(context.run) &&
       context.run.correct.includes(COMMANDER),
   ),
-  sentence(
-    'The loyal lieutenants decided {decision}. Agreement only requires them to agree with each other, not with the commander.',
-    (context, value) =>
-      allDecide(context, value) &&
-      value !== orderOf(context.run) &&
-      context.run.correct.includes(COMMANDER),
-  ),
   sentence('The loyal [generals|lieutenants] decided {decision}.', allDecide),
   sentence('The commander was a traitor.', ({ run }) => run.faultyAtStart.includes(COMMANDER)),
   sentence(
