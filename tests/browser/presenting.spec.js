@@ -175,8 +175,11 @@ for (const viewport of [
       if (heading === 'How many are enough?') await lesson.locator('[data-step=n-more]').click();
       if (heading === 'Be the traitor') {
         await lesson.locator('summary').click();
-        for (const lie of await lesson.locator('[data-lie]', { hasText: 'General 1' }).all())
-          await lie.click();
+        for (const lie of await lesson.locator('[data-lie]', { hasText: 'General 1' }).all()) {
+          await lie.click({ trial: true });
+          // The verdict on the first lie scrolls the page, which could move a button during a click.
+          await lie.press('Enter');
+        }
       }
       if (answers.length === 0) await toEnd();
       await expect(page.locator('body')).toHaveAttribute('data-lesson', 'done');

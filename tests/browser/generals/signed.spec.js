@@ -7,6 +7,7 @@ test('signing the messages keeps the army, and Compare shows that three generals
   page,
 }) => {
   await page.goto('./#v=2&alg=om&n=3&t=1&messengers=lockstep&at=9s');
+  await page.locator('.more-controls').click();
   await page.locator('#control-alg').selectOption('signed');
   const { digest } = run('v=2&alg=sm&n=3&t=1').report;
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', digest);

@@ -193,12 +193,14 @@ test('on a phone, the feedback repeats the question and the answer below the pla
   await expect(page.locator('.lesson-guess')).toBeFocused();
 });
 
-test('on a phone, a lesson opens at its picture, and the header can be scrolled back', async ({
+test('on a phone, a lesson opens with the header, which the next step scrolls away', async ({
   page,
 }) => {
   await page.setViewportSize(PHONES[0]);
   await page.goto('./#lesson=paxos');
   await page.locator('[data-digest]').waitFor({ state: 'attached' });
+  await expect(page.locator('#header')).toBeInViewport({ ratio: 1 });
+  await page.locator('.lesson-mark', { hasText: '2' }).click();
   await expect(page.locator('#header')).not.toBeInViewport({ ratio: 0.1 });
   await page.mouse.wheel(0, -100);
   await expect(page.locator('#header')).toBeInViewport({ ratio: 1 });
@@ -248,4 +250,20 @@ test('in forced colours, the steps that are done differ from the others', async 
   const marks = page.locator('.lesson-mark span');
   const later = await marks.last().evaluate((el) => getComputedStyle(el).backgroundColor);
   await expect(marks.first()).not.toHaveCSS('background-color', later);
+});
+
+test('the first screen of a phone has the site’s name, the generals, the question and its answers', async ({
+  page,
+}) => {
+  for (const language of ['en', 'de']) {
+    await page.goto(`./?lang=${language}`);
+    await page.locator('[data-digest]').waitFor({ state: 'attached' });
+    for (const phone of [PHONES[0], { width: 360, height: 600 }]) {
+      await page.setViewportSize(phone);
+      const parts = page.locator('.brand-name, .stage-canvas, .lesson-question, .answer');
+      await expect(parts).toHaveCount(5);
+      for (const part of await parts.all())
+        await expect(part, `${language} at ${phone.width} px`).toBeInViewport({ ratio: 0.99 });
+    }
+  }
 });

@@ -15,6 +15,7 @@ test('a forked tree is built from no block at all, and its link keeps it', async
   }
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#v=2&alg=lottery&n=3&power=50,30,20&until=9s');
+  await page.locator('.more-controls').click();
   await page.getByLabel('Mining').selectOption({ label: 'only I choose the winners' });
   await addressHas(page, 'n=3&draw=manual');
   await expect(headline).toContainText('choose the first winner');

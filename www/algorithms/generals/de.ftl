@@ -417,7 +417,7 @@ worlds-same = derselbe Posteingang
         In Welt { $one } müsste er { $order ->
             [a] angreifen
            *[r] sich zurückziehen
-        }, täte es dann aber auch in Welt { $other }.
+        }, also auch in Welt { $other }.
     .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
 inbox-of = Posteingang { INFLECT($node, "von") }
 inbox-so = also

@@ -111,16 +111,17 @@ function treeSection(scene, node, tree, height) {
  * @param {number} node
  */
 function messageList(scene, node) {
-  const { trace, now } = scene;
+  const { trace, index, now } = scene;
   const { header, events, messages } = trace;
   const rows = inboxAt(trace, now, node).map((event) => {
     const id = events.message[event];
     const fate = finalOutcome(trace, id);
     const text = isSigned(scene) ? chainText(scene, id) : valueText(header, messages.value[id]);
+    const lie = !isSigned(scene) && index.lies.includes(id) ? t('stage-lie.short') : nothing;
     return fact(
       capitalize(nodePhrase(header, messages.from[id])),
       html`<button class="plain" data-message=${id}><span>${coloredText(text)}
-        <span class="lie">${fate === 'delivered' ? nothing : t(`stage-${fate}`)}</span></span></button>`,
+        <span class="lie">${fate === 'delivered' ? lie : t(`stage-${fate}`)}</span></span></button>`,
     );
   });
   return rows.length > 0 ? section(t('inbox-title'), facts(rows)) : nothing;

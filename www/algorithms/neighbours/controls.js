@@ -220,10 +220,8 @@ function controlsAmongNeighbours(parsed) {
     { ...valuesControl(parsed), isAdvanced: values.values === '2' },
     sampling,
     values.rule === 'plurality' &&
-      sampling.value !== 'voter' && {
-        ...choiceControl(parsed, 'tie', ['first', 'own', 'random', 'lowest']),
-        isAdvanced: true,
-      },
+      sampling.value !== 'voter' &&
+      choiceControl(parsed, 'tie', ['first', 'own', 'random', 'lowest']),
     choiceControl(parsed, 'update', ['in_place', 'sync', 'random']),
     noiseControl(parsed),
     {

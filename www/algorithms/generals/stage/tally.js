@@ -1,7 +1,7 @@
 // Draws the indicators next to a camp: the votes that its general has counted, and scrolls for the
 // messages that wait for its messenger.
 
-import { drawValueSymbol } from '../../../draw/glyphs.js';
+import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { CAMP_DIMENSIONS, tallyOffset } from './layout.js';
@@ -30,7 +30,7 @@ const QUEUE_AT_GENERAL = { x: -10, y: -44, numberY: -86 };
 const QUEUE_BOX = { x: -9, y: -32, width: 18, height: 34 };
 
 /**
- * Writes the votes by which a general has decided, such as "2 > 1", below the symbols of their orders
+ * Writes the votes by which a general has decided, such as "2 > 1", below the letters of their orders
  * or the words "a tie".
  * @param {Pen} pen
  * @param {Scene} scene
@@ -48,11 +48,11 @@ export function drawTally(pen, scene, { scale, gap }, { id, tally: { x, y } }) {
   const fits = (max < 10 || scale >= LONG_NUMBERS_SCALE_MIN) && size <= fittingSize;
   if (!fits && !highlightStyle(scene, 'node', id)) return;
   const [r, a] = tally(scene.now, id);
-  if (a === r) pen.text(t('stage-tie'), x, y + 3 - size, 'count-strong', { size: FONT_SIZE_MIN });
-  else {
-    drawValueSymbol(pen, 'a', x - 0.9 * size, y - size, size / 4);
-    drawValueSymbol(pen, 'r', x + 0.9 * size, y - size, size / 4);
-  }
+  const above = y + 3 - size;
+  if (a === r) pen.text(t('stage-tie'), x, above, 'count-strong', { size: FONT_SIZE_MIN });
+  else
+    for (const [value, side] of Object.entries({ a: -1, r: 1 }))
+      pen.text(valueStyle(value).letter, x + side * 0.9 * size, above, `order-text.${value}`);
   pen.text(`${a} ${a > r ? '>' : a < r ? '<' : '='} ${r}`, x, y + 5, 'count-strong', { size });
 }
 

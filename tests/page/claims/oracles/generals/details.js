@@ -205,8 +205,14 @@ export function isNextInInbox(context, from, remark, fits) {
 
 const inbox = [
   ...labels('Inbox'),
-  sentence('{node}: {value}{ rejected| too late|}', (context, from, value, remark) =>
-    isNextInInbox(context, from, remark, (message) => message.value === value),
+  sentence('{node}: {value}{ a lie|}{ rejected| too late|}', (context, from, value, lie, remark) =>
+    isNextInInbox(
+      context,
+      from,
+      remark,
+      (message) =>
+        message.value === value && Boolean(lie) === (!remark && falsehoodOf(message) === ', a lie'),
+    ),
   ),
   ...labels(
     'Each leaf is a message. Each inner circle shows the majority of the circles to its right.',

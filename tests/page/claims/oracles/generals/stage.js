@@ -192,10 +192,12 @@ export const oracles = [
       const [a, r] = reportsOf(run, tick, node).tally;
       expect(decisionOf(run, tick, node) !== undefined, true, `the early tally of general ${node}`);
       expect(
-        own.toSorted((one, other) => one.x - other.x).map((mark) => mark.text ?? colourOf(mark)),
-        a === r ? ['a tie', `${a} = ${r}`] : ['a', `${a} ${a < r ? '<' : '>'} ${r}`, 'r'],
+        own.toSorted((one, other) => one.x - other.x).map(({ text }) => text),
+        a === r ? ['a tie', `${a} = ${r}`] : ['A', `${a} ${a < r ? '<' : '>'} ${r}`, 'R'],
         `general ${node}`,
       );
+      for (const mark of own.filter(({ text }) => text === 'A' || text === 'R'))
+        expect(colourOf(mark), mark.text?.toLowerCase());
     }
   }),
   fact('scrolls are the messages that wait for a messenger', ({ pictures, tick }, run, expect) => {

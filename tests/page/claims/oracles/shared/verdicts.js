@@ -146,6 +146,10 @@ export const oracles = [
     'It is not yet known whether this holds in the current run.',
     ({ verdict }) => verdict === 'open',
   ),
+  sentence(
+    '[Required|In this run]:',
+    ({ verdict }) => verdict === 'violated' || verdict === 'vacuous',
+  ),
   ...labels('This requirement does not apply to the current run.'),
 
   fact('the Story reports every violation at its moment', ({ story }, run, expect) => {
