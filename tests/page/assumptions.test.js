@@ -57,3 +57,15 @@ for (const [keys, ...ownInterventions] of [
     assert.ok(withoutNewViolation.length > 0);
     for (const text of withoutNewViolation) assert.equal(outcome(text).listed, before.listed, text);
   });
+
+test('the ending of a failure names the bound on the faulty nodes, but no other assumption', () => {
+  for (const [keys, bound] of [
+    ['om&n=4&m=1&t=2', /Tolerating 2 traitors requires at least 7 generals\.$/],
+    ['lottery&n=4&t=1&strategy=private&power=0.6&delay=250ms', /more than half of the hash power/],
+  ]) {
+    const run = load(`v=2&alg=${keys}`);
+    assert.match(endingOf(run), bound);
+    assert.doesNotMatch(endingOf(run), /assumption|tolerates|Forks/);
+    assert.match(violationHelpOf(run), /breaks several/);
+  }
+});

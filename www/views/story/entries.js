@@ -49,6 +49,11 @@ import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
  * `at=first-wrong-decision`.
  */
 const VIOLATION_MOMENT = 'first-wrong-decision';
+/**
+ * The assumptions that bound the faulty nodes. They are the usual lesson of a failure, so the last
+ * entry names one that is broken. The badge of the violation lists all broken assumptions.
+ */
+const BOUNDS = ['generals_for_traitors', 'honest_majority'];
 /** A story reports at most this many faults of one kind. */
 const REPORTED_FAULTS_MAX = 6;
 
@@ -197,9 +202,11 @@ function lastEntry(run, { endText, notes, isEndTextMain }, violations) {
   // If a limit, such as the maximum time, cut the run off, say so, unless the explanation of the
   // first violation already names that limit.
   const isLimitReported = report.violations[0]?.end?.code === report.limit?.code;
+  const bound = header.broken_assumptions.find(({ name }) => BOUNDS.includes(name));
   const text = joinSentences(
     endText,
     finalViolation?.text,
+    violations.length > 0 && bound && tFor(header, `story-assumption.${bound.name}`, bound),
     report.limit && !isLimitReported && limitText(report.limit),
     report.output?.timeouts &&
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
