@@ -58,6 +58,12 @@ for (const [name, text] of sampleOf(scenarios(), { quick: 6 })) {
   });
 }
 
+test('no fault moves a miner of a network, although it changes the tree and the merchant', () => {
+  const plain = 'v=2&alg=lottery&n=16&graph=grid&client=conflicting&blocks=4&confirmations=1';
+  for (const schedule of ['isolate-0-1-4-at-1s,heal-at-9s', 'corrupt-3-at-1s', 'request-16-at-1s'])
+    assert.deepEqual(positionsIn(load(`${plain}&schedule=${schedule}`)), positionsIn(load(plain)));
+});
+
 test('no strategy moves a node', () => {
   for (const [algorithm, ...strategies] of [
     ['om', 'split', 'silent', 'flip'],

@@ -33,7 +33,34 @@ import { settingLabel } from './setting-labels.js';
 
 const NODES_MIN = 3;
 const LOSS_CHOICES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
-const DELAY_CHOICES = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '500ms'];
+const DELAY_CHOICES = [
+  '1ms',
+  '2ms',
+  '5ms',
+  '10ms',
+  '20ms',
+  '50ms',
+  '100ms',
+  '250ms',
+  '500ms',
+  '1s',
+  '2s',
+];
+/**
+ * The most nodes that the controls give each graph. With more, the dense ones would be so slow that
+ * the page asks before it runs them.
+ * @type {Record<string, number>}
+ */
+export const NODES_MAX_BY_GRAPH = {
+  ring: Infinity,
+  grid: Infinity,
+  torus: Infinity,
+  star: 1024,
+  random: 256,
+  small_world: 1024,
+  scale_free: 1024,
+  complete: 144,
+};
 /**
  * The value that the delay control shows when there is no single delay, because delays depend on
  * the nodes' geographic regions.
@@ -164,6 +191,40 @@ export function sizeControls(parsed, { nodesMax, faultyMax = nodesMax - 1, keeps
     }),
   ];
 }
+
+/**
+ * Returns the changes that give a scenario a number of nodes which suits another graph.
+ * @param {ParsedScenario} parsed
+ * @param {string} graph
+ */
+function sizeChangesFor(parsed, graph) {
+  const { n, faulty } = parsed;
+  const max = NODES_MAX_BY_GRAPH[graph];
+  if (n > max) return { n: max, t: Math.round((faulty.length * max) / n) || null, faulty: null };
+  const size = graph === 'torus' ? nearestTorusSize(n) : n;
+  if (size === n) return {};
+  return { n: size, ...changesForFaultyCount(parsed, size, Math.min(faulty.length, size - 1)) };
+}
+
+/**
+ * The control for the graph. Changing it clears `p`, which has another meaning in each graph.
+ * @param {ParsedScenario} parsed
+ * @returns {Control}
+ */
+export const graphControl = (parsed) =>
+  settingControl(parsed, 'graph', {
+    widget: 'select',
+    value: parsed.values.edges ? 'edges' : parsed.values.graph,
+    choices: Object.keys(NODES_MAX_BY_GRAPH),
+    formatValue: (graph) => t(`control-graph.${graph}`),
+    changesFor: (graph) => ({
+      graph,
+      p: null,
+      edges: null,
+      positions: null,
+      ...sizeChangesFor(parsed, graph),
+    }),
+  });
 
 /**
  * The slider for the probability that a message is lost.

@@ -46,8 +46,9 @@ test('a click in the diagram goes to a round and to a node', async ({ page }) =>
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   await openView(page, 'diagram');
   const diagram = page.locator('svg.diagram');
-  const row = await diagram.getByText('round 1', { exact: true }).boundingBox();
-  const column = await diagram.getByText('24', { exact: true }).boundingBox();
+  // The table of 25 nodes stands upright, so its rounds are columns. Node 1 has the same label.
+  const column = await diagram.getByText('1', { exact: true }).first().boundingBox();
+  const row = await diagram.getByText('24', { exact: true }).boundingBox();
   if (!row || !column) throw new Error('the diagram has no labels');
   await page.mouse.click(column.x + column.width / 2, row.y + row.height / 2);
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);

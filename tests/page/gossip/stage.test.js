@@ -14,7 +14,7 @@ import { draw, sceneAt } from '../support/stage.js';
 const GOSSIP = 'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2';
 
 slowTest('every message of any type is drawn once while it is in transit', () => {
-  const run = realIndex(GOSSIP);
+  const run = realIndex(GOSSIP.replace('n=25', 'n=12'));
   const { departed, arrived } = run.trace.messages;
   for (const item of [null, run.net.list[4].id]) {
     for (let i = 1; i <= 30; i++) {
@@ -34,6 +34,37 @@ slowTest('every message of any type is drawn once while it is in transit', () =>
         `${item} at ${tick}`,
       );
       assert.doesNotMatch(text, /NaN|undefined|Infinity/);
+    }
+  }
+});
+
+test('a large network draws the copies that nodes store, and the selected node’s messages', () => {
+  for (const gossip of ['flood', 'push&ttl=6', 'pull', 'push_pull&ttl=1']) {
+    const run = realIndex(
+      `v=2&alg=gossip&n=25&graph=random&client=conflicting&payments=2&gossip=${gossip}`,
+    );
+    const { events, messages, header } = run.trace;
+    const stores = [...events.kind.keys()].filter(
+      (row) => header.kinds[events.kind[row]] === 'store',
+    );
+    const isStored = (id) =>
+      stores.some(
+        (row) =>
+          events.node[row] === messages.to[id] &&
+          events.peer[row] === messages.from[id] &&
+          events.time[row] === messages.arrived[id],
+      );
+    for (const row of stores.filter((_, i) => i % 8 === 0)) {
+      const now = events.time[row] - 1;
+      const flying = run.index.inFlight(now);
+      const { drawn, text } = draw(sceneAt(run, { now }));
+      assert.deepEqual(drawn, flying.filter(isStored), `${gossip} at ${now}`);
+      assert.equal(text.match(/data-message=/g).length, drawn.length);
+      const node = events.node[row];
+      assert.deepEqual(
+        draw(sceneAt(run, { now, selection: { kind: 'node', id: node } })).drawn,
+        flying.filter((id) => isStored(id) || [messages.from[id], messages.to[id]].includes(node)),
+      );
     }
   }
 });

@@ -124,9 +124,11 @@ test('the last headline is about a selfish miner’s share, also after a confirm
   assert.ok(text.startsWith(`Attackers mined ${run.report.measures.faulty_blocks} of 100`), text);
 });
 
-test('beyond eight miners they are dots, with one colour for each branch', () => {
+test('beyond eight miners they are tiles, with one colour for each branch', () => {
   const split = 'v=2&alg=lottery&n=10&schedule=isolate-0-1-2-3-4-at-0ms';
-  const fills = drawnAt(split, 15_000, /data-node="\d"><path d="[^"]*" fill="(#\w+)"/g);
+  const fills = marksAt(sceneAt(load(split), { now: 15_000_000 }))
+    .filter(({ style, data }) => 'node' in data && style.includes('.'))
+    .map(({ style }) => style.split('.')[1]);
   assert.deepEqual(fills, [...Array(5).fill(fills[0]), ...Array(5).fill(fills[5])]);
   assert.notEqual(fills[0], fills[5]);
 });

@@ -52,7 +52,7 @@ const CASES = {
     /shipped after 2 confirmations\. Miner 7 published/,
   ],
   'the merchant does not ship for version B': [
-    'n=4&client=conflicting&payments=1&confirmations=2&blocks=4&seed=3',
+    'n=4&client=conflicting&payments=1&confirmations=2&blocks=4&t=1&strategy=honest&seed=3',
     /settled on version B .* no goods for 1 payment, because it saw that the money went to somebody else/,
   ],
   'a count of miners leaves out the client': [
@@ -85,6 +85,18 @@ test('the delay has a control with every strategy', () => {
     const { parsed } = parse(`v=2&alg=lottery&n=4&t=1&strategy=${strategy}`);
     assert.ok(parsed && controls(parsed).some(({ name }) => name === 'delay'), strategy);
   }
+});
+
+test('the graph has a control, which is folded away while the graph is complete', () => {
+  const controlOf = (keys, wanted) =>
+    controls(parse(`v=2&alg=lottery&${keys}`).parsed).find(({ name }) => name === wanted);
+  assert.deepEqual(
+    ['n=9', 'n=9&graph=grid'].map((keys) => controlOf(keys, 'graph').isAdvanced),
+    [true, false],
+  );
+  assert.equal(controlOf('n=10', 'graph').changesFor('torus').n, 9);
+  assert.deepEqual(controlOf('n=9&graph=torus', 'n').choices.slice(0, 3), ['9', '12', '16']);
+  assert.ok(controlOf('n=9', 'delay').choices.includes('2s'));
 });
 
 test('the summary of the badges and the last headline name the double spend first', () => {

@@ -129,7 +129,7 @@ test('no link or message crosses a torus from border to border', async () => {
     for (const ends of trace.header.edges.filter((edge) => Math.max(...edge) < n)) {
       for (const { from, to } of linkPaths(layout, ends))
         assert.ok(distanceBetween(from, to) < step, `${keys}: the link ${ends}`);
-      for (const at of [0.3, 0.7].map(layout.route(...ends).at))
+      for (const at of [0.25, 0.75].map(layout.route(...ends).at))
         assert.ok(
           ends.some((id) => distanceBetween(at, layout.nodes[id]) < step / 2),
           `${keys}: the route ${ends}`,
@@ -140,9 +140,9 @@ test('no link or message crosses a torus from border to border', async () => {
 
 for (const [keys, isCrowded] of [
   ['ben-or&n=10&rounds=1', false],
-  ['ben-or&n=40&rounds=1', true],
-  ['gossip&n=80&graph=ring&gossip=flood&payments=1', false],
-  ['gossip&n=40&graph=complete&gossip=flood&payments=1', true],
+  ['ben-or&n=64&rounds=1', true],
+  ['gossip&n=12&graph=ring&gossip=flood&payments=1', false],
+  ['lottery&n=40&blocks=1', true],
 ])
   test(`${isCrowded ? 'only the selected node’s' : 'all'} messages are drawn: ${keys}`, async () => {
     const page = await pageWith(`v=2&alg=${keys}`);
@@ -165,3 +165,21 @@ for (const [keys, isCrowded] of [
       expected,
     );
   });
+
+test('while all of 25 nodes vote, only the votes for one node are drawn', async () => {
+  for (const keys of ['majority', 'ben-or&rounds=1', 'neighbours&graph=random']) {
+    const page = await pageWith(`v=2&alg=${keys}&n=25`);
+    const { to } = page.store.run().trace.messages;
+    const receivers = () => [
+      ...new Set(
+        stageOf(page)
+          .currentFrame()
+          .messages.map(({ id }) => to[id]),
+      ),
+    ];
+    page.store.dispatch({ type: 'seek', now: 1000 });
+    assert.deepEqual(receivers(), [0], keys);
+    page.store.dispatch(selectAction('node', 7));
+    assert.deepEqual(receivers(), [7], keys);
+  }
+});

@@ -7,11 +7,13 @@ import { decode } from '../../../www/trace/decode.js';
 import { NO_PROPOSAL, valueName } from '../../../www/trace/votes.js';
 import { plainText } from '../../../www/ui/values.js';
 import { badges } from '../../../www/views/verdicts.js';
-import { layOutDiagram } from '../../../www/algorithms/neighbours/diagram.js';
+import { layOutDiagram, picture } from '../../../www/algorithms/neighbours/diagram.js';
 import { nodeInTable, roundInTable } from '../../../www/algorithms/neighbours/table.js';
+import { marksOf } from '../claims/observe.js';
 import { run as compute } from '../support/core.js';
+import { troublesOf } from '../support/placed.js';
 import { draw, sceneAt } from '../support/stage.js';
-import { endingOf, load, sentenceAt, runOf } from '../support/store.js';
+import { endingOf, load, sentenceAt, runOf, storeAt } from '../support/store.js';
 
 /** @import { VoteQueries } from '../../../www/trace/votes.js' */
 
@@ -107,7 +109,10 @@ test('a cell of the diagram names its node and its round, also among many nodes'
     const { left, top, cell, nodes } = table;
     assert.ok(left + nodes.length * cell.width <= 480 && cell.width >= 3);
     assert.equal(nodeInTable(table, left + 2.5 * cell.width, top), nodes[2]);
-    const [first, last] = [0, table.rows - 1].map((row) => top + (row + 0.5) * cell.height);
+    const [first, last] = [0, table.rows - 1].map((row) => ({
+      x: left,
+      y: top + (row + 0.5) * cell.height,
+    }));
     assert.equal(roundInTable(sceneAt(run, { now: 0 }), table, first), 0);
     const end = sceneAt(run, { now: run.trace.header.ticks });
     assert.equal(roundInTable(end, table, last), run.index.votes.roundCount);
@@ -135,4 +140,13 @@ test('the badges follow the first line of an algorithm of the library', () => {
     validity.help,
     /^If node 0 is correct and never crashes, .* This holds in the current run\.$/,
   );
+});
+
+test('the diagram of a short vote fills its panel, and has room for each letter', () => {
+  for (const keys of ['neighbours&n=25&rounds=3', 'majority&n=25', 'neighbours&n=60&rounds=2']) {
+    const { size, draw } = picture(storeAt(`v=2&alg=${keys}`, 1), { width: 390, height: 600 });
+    const letters = marksOf(draw).filter(({ style }) => style === 'cell-text');
+    assert.ok(size.height >= 400 && letters.length >= 50, keys);
+    assert.deepEqual(troublesOf({ size, draw }), [], keys);
+  }
 });

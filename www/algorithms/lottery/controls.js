@@ -1,11 +1,12 @@
 // Defines the lottery's controls above the stage. They set the miners, the attacker, who picks the
-// winners, and the timing.
+// winners, the timing and the graph.
 
 import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import {
   delayControl,
   durationText,
+  graphControl,
   settingControl,
   percentText,
   sizeControls,
@@ -162,9 +163,10 @@ export function controls(parsed) {
     choices: BLOCK_TIMES,
     formatValue: durationText,
   });
+  const graph = graphControl(parsed);
   const timing = draw === 'manual' ? [] : [blockTime];
   return [
-    { ...miners, choices: MINER_COUNT_CHOICES },
+    graph.value === 'torus' ? miners : { ...miners, choices: MINER_COUNT_CHOICES },
     attackerControl(parsed),
     drawControl(parsed),
     ...(hasAttacker && ['exponential', 'slots'].includes(draw) ? [power] : []),
@@ -172,5 +174,6 @@ export function controls(parsed) {
     // only its ratio to the delay matters, and the delay has a control.
     ...(hasAttacker && strategy === 'private' ? doubleSpendControls(parsed) : timing),
     delayControl(parsed),
+    { ...graph, isAdvanced: graph.value === 'complete' },
   ];
 }

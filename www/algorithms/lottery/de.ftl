@@ -112,14 +112,14 @@ blocks-hint =
 blocks-legend = Die längste Kette gewinnt.
     .win = letzter Gewinner
     .split = Netz teilen
-    .dot = Miner, nach Zweig gefärbt
+    .tile = schürft auf diesem Block
+    .behind = ohne den neuesten Block
     .version = Version des Miners
     .secret = geheim
     .merchant = zahlt an Händler
     .attacker = zahlt an Angreifer
     .confirmation = Bestätigung
     .stale = verwaist
-    .hidden = Nachrichten sind ausgeblendet.
 blocks-power = { $percent } Rechenleistung
 blocks-miner =
     hat { $share } der Rechenleistung{ $isMining ->
@@ -428,9 +428,12 @@ story-payment =
     .back = Der Händler bekam { story-payment } zurück.
     .settled =
         Nach { $count ->
-            [one] 1 geschürften Block
-           *[other] { $count } geschürften Blöcken
-        } blieben alle { story-honest }en Miner für { story-payment } bei Version { $version }.
+            [one] 1 Block
+           *[other] { $count } Blöcken
+        } blieben alle { story-honest }en Miner{ $payment ->
+            [only] { "" }
+           *[other] { " " }für Zahlung { $payment }
+        } bei Version { $version }.
 story-dispute =
     .spent = In der längsten Kette der korrekten Miner geht { story-payment } an jemand anderen als
         den Händler. In seiner eigenen Kette hat der Händler diesen Double Spend nicht gesehen.

@@ -7,7 +7,7 @@ import { switchArguments } from './story.js';
 import { paymentName, versionText } from '../gossip/names.js';
 import { minersOf } from './miners.js';
 import { VERSION } from '../gossip/payments.js';
-import { selectedPayment } from '../gossip/queries.js';
+import { gossipQueries, selectedPayment } from '../gossip/queries.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
 
@@ -50,13 +50,14 @@ function paymentText(run, chain, tick, node, followed) {
     followed ? payment.id === followed.id : isReversed,
   );
   const entry = preferredEntry ?? entries[0];
-  if (!ledger || !entry) return '';
-  const { payment, shipment, isReversed } = entry;
+  const payment = entry?.payment ?? gossipQueries(run).payments.list[0];
+  if (!payment || payment.tick > tick) return '';
   const inChain = chain.depthIn(payment.id, chain.head(tick, node));
   const placement = inChain
     ? t('reason-payment', { version: versionText(payment, inChain.value), depth: inChain.depth })
     : t('reason-payment.missing', { payment: paymentName(payment) });
-  if (node !== ledger.merchant) return placement;
+  if (node !== ledger?.merchant) return placement;
+  const { shipment, isReversed } = entry;
   if (!shipment) {
     const isUp = !run.index.faults.isOffline(tick, node);
     return joinSentences(

@@ -9,7 +9,7 @@ import { drawBlockTree, treeLegend } from './stage/renderer.js';
 import { assignLanes } from './stage/tree.js';
 
 /** @import { Scene } from '../../views/stage/scene.js' */
-/** @import { LotteryFrame } from './stage/layout.js' */
+/** @import { TreeFrame } from './stage/layout.js' */
 
 /** The height for each lane of the tree, in px. */
 const LANE_HEIGHT = 110;
@@ -19,7 +19,7 @@ function treeFrame(scene) {
   const { publicLanes, secret } = assignLanes(scene.run);
   const height = LANE_HEIGHT * (publicLanes + secret) + (hasBars(scene) ? BARS_HEIGHT.max : 0);
   const size = { ...FIGURE_SIZE, height };
-  return /** @type {LotteryFrame} */ ({
+  return /** @type {TreeFrame} */ ({
     ...scene,
     layout: { size, grid: layOutGrid(scene, size, Infinity) },
   });

@@ -3,9 +3,9 @@
 
 import { t } from '../../i18n/index.js';
 import {
-  changesForFaultyCount,
+  graphControl,
   integerStrings,
-  nearestTorusSize,
+  NODES_MAX_BY_GRAPH,
   percentText,
   settingControl,
   sizeControls,
@@ -21,21 +21,6 @@ const NODES_MAX = 36;
  * 49, 64, 100 and so on.
  */
 const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
-/**
- * The most nodes that the controls give each graph. With more, the dense ones would be so slow that
- * the page asks before it runs them.
- * @type {Record<string, number>}
- */
-const NODES_MAX_BY_GRAPH = {
-  ring: Infinity,
-  grid: Infinity,
-  torus: Infinity,
-  star: 1024,
-  random: 256,
-  small_world: 1024,
-  scale_free: 1024,
-  complete: 144,
-};
 /**
  * In a vote where every node hears all others, changing a control also limits the run to this many
  * rounds, because a thousand rounds would be slow to compute.
@@ -74,40 +59,6 @@ const valuesControl = (parsed) =>
       values,
       shares: null,
       ...(parsed.algorithm !== 'neighbours' && { inputs: null }),
-    }),
-  });
-
-/**
- * Returns the changes that give a vote a number of nodes which suits another graph.
- * @param {ParsedScenario} parsed
- * @param {string} graph
- */
-function sizeChangesFor(parsed, graph) {
-  const { n, faulty } = parsed;
-  const max = NODES_MAX_BY_GRAPH[graph];
-  if (n > max) return { n: max, t: Math.round((faulty.length * max) / n) || null, faulty: null };
-  const size = graph === 'torus' ? nearestTorusSize(n) : n;
-  if (size === n) return {};
-  return { n: size, ...changesForFaultyCount(parsed, size, Math.min(faulty.length, size - 1)) };
-}
-
-/**
- * The control for the graph. Changing it clears `p`, which has another meaning in each graph.
- * @param {ParsedScenario} parsed
- * @returns {Control}
- */
-const graphControl = (parsed) =>
-  settingControl(parsed, 'graph', {
-    widget: 'select',
-    value: parsed.values.edges ? 'edges' : parsed.values.graph,
-    choices: Object.keys(NODES_MAX_BY_GRAPH),
-    formatValue: (graph) => t(`control-graph.${graph}`),
-    changesFor: (graph) => ({
-      graph,
-      p: null,
-      edges: null,
-      positions: null,
-      ...sizeChangesFor(parsed, graph),
     }),
   });
 

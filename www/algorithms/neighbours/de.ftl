@@ -96,17 +96,6 @@ control-asked = Wen fragen
             [on] {" "}und sich selbst
            *[off] {""}
         }
-control-graph =
-    .ring = Ring
-    .star = Stern
-    .grid = Gitter
-    .torus = Torus
-    .scale_free = skalenfrei
-    .small_world = kleine Welt
-    .random = zufällig
-    .regular = zufällig, regulär
-    .complete = vollständig verbunden
-    .edges = Kantenliste
 
 ## The messages of phase 2.
 
@@ -199,6 +188,7 @@ neighbours-resting =
         [on] erhaltene/eigene Stimme
        *[off] erhaltene Stimme
     }
+neighbours-sole-receiver = nur die Stimmen für { $node } sind zu sehen
 neighbours-travelling = unterwegs
 neighbours-border = Werte ungleich
 neighbours-turn = Runde { $round }, Zug { $turn }

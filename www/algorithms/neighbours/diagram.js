@@ -10,7 +10,7 @@ import { defineView, paint, pointerPosition, measurePictureArea } from '../../ui
 import { withLegend } from '../../views/stage/legend.js';
 import { buildScene } from '../../views/stage/scene.js';
 import { stageFigure } from '../../views/stage/view.js';
-import { isSmallVote } from './stage-choice.js';
+import { hasLocalRounds, isSmallVote } from './stage-choice.js';
 import {
   COUNTS_WIDTH,
   currentRound,
@@ -20,6 +20,7 @@ import {
   nodeInTable,
   NOTE_LINE_HEIGHT,
   roundInTable,
+  UPRIGHT,
 } from './table.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
 
@@ -32,6 +33,8 @@ import { FIGURE_SIZE } from '../../ui/picture.js';
 
 const ROWS_MAX = 20;
 const ROW_HEIGHT = 24;
+/** The height of a node in an upright table, in px. */
+const NODE_HEIGHT = 17;
 const TOP_MARGIN = 34;
 /** The number of rows that fill an A4 page. */
 export const FIGURE_ROWS_MAX = 42;
@@ -67,6 +70,23 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
 }
 
 /**
+ * Lays out the table for the tab. With many nodes and few rounds, it would be a thin strip, so then
+ * it stands upright.
+ * @param {Run} run
+ * @param {number} width
+ * @returns {Table}
+ */
+function layOutPanel(run, width) {
+  const table = layOutDiagram(run, width);
+  const { n } = run.trace.header;
+  const roundWidth = Math.min(COLUMN_WIDTH_MAX, (width - UPRIGHT.name - 14) / table.rows);
+  const canStand = isSmallVote(run) && !hasLocalRounds(run) && roundWidth >= UPRIGHT.round;
+  if (!canStand || n <= ROWS_MAX) return table;
+  const cell = { width: NODE_HEIGHT, height: roundWidth };
+  return { ...table, nodes: range(n), cell, left: UPRIGHT.name, isUpright: true };
+}
+
+/**
  * The table of the current run as a picture; null if there is no run.
  * @param {Store} store
  * @param {Size} size only the width is used
@@ -74,7 +94,7 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
  */
 export function picture(store, { width }) {
   const run = store.run();
-  return run && tablePicture(buildScene(run, store.state()), layOutDiagram(run, width));
+  return run && tablePicture(buildScene(run, store.state()), layOutPanel(run, width));
 }
 
 /**
@@ -82,13 +102,14 @@ export function picture(store, { width }) {
  * @param {Table} table
  * @returns {Picture}
  */
-const tablePicture = (scene, table) => ({
-  size: {
-    width: table.width,
-    height: TOP_MARGIN + table.rows * ROW_HEIGHT + 2 * NOTE_LINE_HEIGHT + 4,
-  },
-  draw: (pen) => drawTable(pen, scene, table),
-});
+function tablePicture(scene, table) {
+  const { nodes, rows, cell, width, isUpright } = table;
+  const height = isUpright ? nodes.length * cell.width + 2 * NOTE_LINE_HEIGHT : rows * cell.height;
+  return {
+    size: { width, height: TOP_MARGIN + height + 2 * NOTE_LINE_HEIGHT + 4 },
+    draw: (pen) => drawTable(pen, scene, table),
+  };
+}
 
 /**
  * The note under the table that explains how to read it.
@@ -97,7 +118,7 @@ const tablePicture = (scene, table) => ({
  */
 export function noteText(run, width) {
   if (!run) return '';
-  const { nodes, hasCounts } = layOutDiagram(run, width);
+  const { nodes, hasCounts } = layOutPanel(run, width);
   const { n } = run.trace.header;
   return joinSentences(
     t(hasCounts ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
@@ -131,9 +152,9 @@ export const mount = defineView(({ el, store, query }) => {
     if (!run) return;
     const { width, scale } = measurePictureArea(el);
     const { x, y } = pointerPosition(query('svg'), event, scale);
-    const table = layOutDiagram(run, width);
+    const table = layOutPanel(run, width);
     const id = nodeInTable(table, x, y);
-    const round = roundInTable(buildScene(run, store.state()), table, y);
+    const round = roundInTable(buildScene(run, store.state()), table, { x, y });
     if (round !== undefined)
       store.dispatch({ type: 'seek', now: run.index.votes.roundEndTick(round) });
     if (id !== null) store.dispatch(selectAction('node', id));

@@ -93,17 +93,6 @@ control-asked = Whom to ask
             [on] , plus itself
            *[off] {""}
         }
-control-graph =
-    .ring = ring
-    .star = star
-    .grid = grid
-    .torus = torus
-    .scale_free = scale-free
-    .small_world = small world
-    .random = random
-    .regular = random, regular
-    .complete = fully connected
-    .edges = edge list
 
 ## The messages of phase 2.
 
@@ -198,6 +187,7 @@ neighbours-resting =
         [on] received or own vote
        *[off] received vote
     }
+neighbours-sole-receiver = only the votes for { $node } are shown
 neighbours-travelling = on its way
 neighbours-border = values differ
 neighbours-turn = round { $round }, turn { $turn }

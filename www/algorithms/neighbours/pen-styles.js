@@ -10,7 +10,6 @@ addStyles({
   // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
-  'share-text': { fill: 'value', weight: 700 },
   // Styles for the field of squares.
   'field-liar': { fill: 'ink' },
   'network-edge': { stroke: 'ink-2', width: 0.5 },

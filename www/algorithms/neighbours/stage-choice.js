@@ -1,6 +1,8 @@
 // Chooses how to draw a vote, depending on its size: as discs with their votes (stage/), as plain
 // discs, or as a field of squares or dots (field/).
 
+import { isLattice } from '../../views/stage/dots/arrangements.js';
+
 /** @import { Run } from '../../trace/run.js' */
 
 /** With more nodes than this, individual votes and edges are too small to read or to click. */
@@ -28,12 +30,6 @@ export const hasLocalRounds = ({ trace }) => trace.header.algorithm === 'ben-or'
  * @param {Pick<Run, 'trace'>} run
  */
 export const isSmallVote = ({ trace: { header } }) => header.n <= SMALL_VOTE_MAX;
-
-/**
- * Whether the graph is a grid, with or without joined borders.
- * @param {Run['trace']['header']} header
- */
-export const isLattice = ({ settings }) => ['grid', 'torus'].includes(settings.graph);
 
 /**
  * Whether nodes sometimes take a random value instead of voting.

@@ -62,7 +62,7 @@ const UPRIGHT_STAGE_MIN = { width: 560, aspect: 1.45 };
  * The measures of an upright table, in px: the width of a round and of the nodes' names, the least and
  * the greatest height of a node, and the room above and below the cells.
  */
-const UPRIGHT = { round: 34, name: 52, nodeMin: 15, nodeMax: 30, above: 34, below: 28 };
+export const UPRIGHT = { round: 34, name: 52, nodeMin: 15, nodeMax: 30, above: 34, below: 28 };
 /** The minimum stage height, in px, for rows of full height. */
 const HIGH_ROWS_HEIGHT_MIN = 480;
 /** Cells up to this width, in px, get a smaller gap. */
@@ -208,14 +208,16 @@ export function nodeInTable({ nodes, rows, cell, left, top, isUpright }, x, y) {
 }
 
 /**
- * Returns the round whose row contains the given y coordinate.
+ * Returns the round whose row contains the given point.
  * @param {Scene} scene
  * @param {Table} table
- * @param {number} y
+ * @param {Point} point
  * @returns {number | undefined}
  */
-export const roundInTable = (scene, table, y) =>
-  visibleRounds(scene, table).rounds[Math.floor((y - table.top) / table.cell.height)];
+export function roundInTable(scene, table, { x, y }) {
+  const down = table.isUpright ? x - table.left : y - table.top;
+  return visibleRounds(scene, table).rounds[Math.floor(down / table.cell.height)];
+}
 
 /**
  * Draws the table of the nodes' values in each round.
@@ -260,7 +262,7 @@ export function drawTable(pen, scene, table, highlightedNode) {
     // Show the counts only once all nodes have finished the round. Partial counts could suggest a
     // false lead.
     if (table.hasCounts && ofRound.every(({ isOver }) => isOver))
-      drawCounts(pen, scene, honestCells, left + cell.width * nodes.length + 16, at.y + 4);
+      drawCounts(pen, scene, table, honestCells, row);
   });
   if (table.isUpright && rounds.length > 1)
     pen.text(t('neighbours-rounds'), left + cell.height * 1.5, top - 21, 'axis-text');
@@ -339,16 +341,23 @@ function drawCells(pen, scene, cells) {
  * Draws the counts of the two most common values in a row.
  * @param {Pen} pen
  * @param {Scene} scene
+ * @param {Table} table
  * @param {Cell[]} cells
- * @param {number} x
- * @param {number} y
+ * @param {number} row
  */
-function drawCounts(pen, scene, cells, x, y) {
+function drawCounts(pen, scene, table, cells, row) {
+  const { nodes, cell, isUpright } = table;
+  const pitch = isUpright ? NOTE_LINE_HEIGHT : (COUNTS_WIDTH - 12) / 2;
   const values = cells.map(({ value }) => value);
   const counts = sort(countValues(scene.trace.header, values), ({ count }) => -count);
   counts.slice(0, 2).forEach(({ letter, count }, i) => {
     const text = `${count}×${valueStyle(letter).letter}`;
-    pen.text(text, x + (i * (COUNTS_WIDTH - 12)) / 2, y, `share-text.${letter}`);
+    const { x, y } = pointAt(
+      table,
+      cell.width * nodes.length + 12 + pitch * (i + 0.5),
+      cell.height * (row + 0.5),
+    );
+    pen.text(text, x, y + 4, `value-text.${letter}`);
   });
 }
 
@@ -420,7 +429,7 @@ function drawEnding(pen, scene, table, rounds) {
   const ending = classifyEnding(scene);
   if (!ending) return;
   const { id, since } = ending;
-  const { nodes, cell, isUpright } = table;
+  const { nodes, cell, isUpright, hasCounts } = table;
   const side = cell.width * nodes.length + 4;
   const from = cell.height * clamp(since - rounds[0], 0, rounds.length - 1) + 2;
   const to = cell.height * rounds.length - 2;
@@ -433,7 +442,9 @@ function drawEnding(pen, scene, table, rounds) {
   corners.forEach(({ x, y }, i) => (i === 0 ? pen.move(x, y) : pen.line(x, y)));
   pen.paint('route-strong');
   const text = t(`neighbours-${id}`);
-  const { x, y } = isUpright ? pointAt(table, side + 22, 0) : pointAt(table, 0, to + 17);
+  const { x, y } = isUpright
+    ? pointAt(table, side + 22 + (hasCounts ? 2 * NOTE_LINE_HEIGHT : 0), 0)
+    : pointAt(table, 0, to + 17);
   const xMax = table.width - estimateTextWidth(text, 14, 650);
   pen.group({ x: Math.min(x, xMax), y, data: { ending: id } }, () =>
     pen.text(text, 0, 0, 'remark-strong'),

@@ -43,6 +43,7 @@ stage-cut = Verbindung getrennt
 stage-target = zum Ändern drücken
 stage-group = Partition: Nachrichten bleiben in ihrer Gruppe
     .short = Partition
+stage-first-copy = erste eintreffende Kopie
 stage-forged = gefälscht
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
@@ -95,3 +96,17 @@ stage-tally =
            *[false] { stage-honest-nodes }
         }
     .none = keine { $count }
+
+## The control for the graph
+
+control-graph =
+    .ring = Ring
+    .star = Stern
+    .grid = Gitter
+    .torus = Torus
+    .scale_free = skalenfrei
+    .small_world = kleine Welt
+    .random = zufällig
+    .regular = zufällig, regulär
+    .complete = vollständig verbunden
+    .edges = Kantenliste

@@ -43,6 +43,7 @@ stage-target = press one to change it
 stage-group = partition: messages stay within each group
     .short = partition
 stage-forged = forged
+stage-first-copy = first copy to arrive
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 
@@ -94,3 +95,17 @@ stage-tally =
            *[false] { "" }
         }
     .none = none { $count }
+
+## The control for the graph
+
+control-graph =
+    .ring = ring
+    .star = star
+    .grid = grid
+    .torus = torus
+    .scale_free = scale-free
+    .small_world = small world
+    .random = random
+    .regular = random, regular
+    .complete = fully connected
+    .edges = edge list

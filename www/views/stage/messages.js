@@ -2,12 +2,11 @@
 // renderer draws each in full, for example as a flag. Larger numbers are drawn as dots. If there
 // are too many even for that, the stage shows only a count.
 
-import { group, range, sort } from 'd3-array';
+import { group, sort } from 'd3-array';
 import { addShape } from '../../draw/glyphs.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { recordedOutcome } from '../../trace/decode.js';
-import { memoizeWeak } from '../../trace/memoize.js';
 import { sentValue } from '../../trace/votes.js';
 import { showsOnlyFollowedNode } from '../../store/followed-node.js';
 import { highlightStyle, isMessageShown } from './scene.js';
@@ -55,7 +54,7 @@ import { highlightStyle, isMessageShown } from './scene.js';
  * @property {boolean} [mayOverlap] true to draw all pictures, whatever they cover
  * @property {(scene: Scene) => ((id: number) => boolean) | null} [filter] decides which messages are
  *   drawn; null leaves that to `isMessageShown`
- * @property {(run: Scene['run']) => boolean} [isCrowded] true to draw only the selected node's
+ * @property {boolean} [isCrowded] true to draw only the selected node's
  *   messages, unless `filter` decides
  * @property {(scene: Scene, layout: L, id: number) => number} [routeFraction] how far along its
  *   route a message is (0 to 1), if that is not proportional to time
@@ -100,8 +99,8 @@ export function chooseMessageForm(count, { nodesOnly, figuresMax = Infinity }) {
  */
 export function messageLocator(placement) {
   return (scene, layout, all = scene.index.inFlight(scene.now)) => {
-    const ownFilter = placement.filter?.(scene);
-    const needsSelection = !ownFilter && !layout.nodesOnly && placement.isCrowded?.(scene.run);
+    const ownFilter = layout.nodesOnly ? null : placement.filter?.(scene);
+    const needsSelection = !ownFilter && !layout.nodesOnly && placement.isCrowded;
     const filter = needsSelection
       ? (/** @type {number} */ id) => isOfSelection(scene, id)
       : ownFilter;
@@ -142,23 +141,10 @@ export function messageLocator(placement) {
  * @param {Scene} scene
  * @param {number} id
  */
-function isOfSelection({ selection, trace: { messages } }, id) {
+export function isOfSelection({ selection, trace: { messages } }, id) {
   if (selection?.kind !== 'node') return selection?.kind === 'message' && selection.id === id;
   return messages.from[id] === selection.id || messages.to[id] === selection.id;
 }
-
-/**
- * Whether a run has moments with so many messages in flight that their dots cannot be told apart.
- * The answer holds for the whole run, so that the messages do not come and go during playback.
- */
-export const hasTooManyDots = memoizeWeak((/** @type {Scene['run']} */ { trace, index }) =>
-  // It is enough to look at the departures of a few evenly spaced messages.
-  range(
-    0,
-    trace.messages.length,
-    Math.max(UNCROWDED_MESSAGES_MAX, Math.ceil(trace.messages.length / 50)),
-  ).some((id) => index.inFlight(trace.messages.departed[id]).length > UNCROWDED_MESSAGES_MAX),
-);
 
 /**
  * Returns the fraction of a message's transit time that has elapsed at the playhead.

@@ -7,7 +7,6 @@ import { drawCenteredText } from '../../../draw/glyphs.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { baseSpeed } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { drawDisc } from '../../../views/stage/dots/nodes.js';
 import { countValues, toSegments } from '../../../views/stage/dots/tally.js';
@@ -18,17 +17,11 @@ import { STORABLE_VERSIONS } from '../payments.js';
 import { followedPayment, gossipQueries } from '../queries.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
-/** @import { DotFrame } from '../../../views/stage/dots/layout.js' */
 /** @import { NodeLook } from '../../../views/stage/dots/nodes.js' */
 /** @import { Segment } from '../../../views/stage/dots/tally.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { Spread } from '../payments.js' */
 
-/**
- * When a node receives the payment that the stage shows, a ring spreads around it for this long, in
- * real milliseconds at speed 1x.
- */
-const RIPPLE_MS = 900;
 /** How many straight lines approximate a circle. */
 const CIRCLE_SEGMENTS = 40;
 
@@ -89,8 +82,6 @@ export const nodeLook = {
 
   marks(pen, frame, id) {
     const { r } = frame.layout;
-    const followed = followedPayment(frame);
-    if (followed) drawRipple(pen, frame, followed.receiptByNode[id]);
     const waiting = currentInboxes(frame).get(id);
     if (waiting && (r >= LABEL_RADIUS_MIN || highlightStyle(frame, 'node', id)))
       drawInbox(pen, r, waiting.length);
@@ -105,22 +96,6 @@ export const nodeLook = {
     return hasAll ? 'square-all' : 'square-some';
   },
 };
-
-/**
- * @param {Pen} pen
- * @param {DotFrame} frame
- * @param {Spread['receiptByNode'][number]} receipt
- */
-function drawRipple(pen, { trace, layout, now }, receipt) {
-  if (!receipt || receipt.tick > now || now >= trace.header.ticks) return;
-  const age = (now - receipt.tick) / (RIPPLE_MS * baseSpeed(trace));
-  if (age > 1) return;
-  pen.group({ opacity: 1 - 0.8 * age }, () =>
-    pen
-      .ellipse(0, 0, layout.r * (1.15 + 0.75 * age))
-      .paint(`ripple.${versionLetter(receipt.value)}`),
-  );
-}
 
 /**
  * Draws a pie chart of a node's payments, with a slice for each version and the number of payments

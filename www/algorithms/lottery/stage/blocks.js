@@ -12,6 +12,7 @@ import {
 } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN, pointBetween } from '../../../draw/points.js';
+import { RED } from '../../../draw/styles.js';
 import {
   boxAround,
   boxCenter,
@@ -25,6 +26,8 @@ import { clamp } from '../../../trace/clamp.js';
 import { nodePhrase } from '../../../ui/names.js';
 import { bentRoute } from '../../../views/stage/route.js';
 import { GENESIS_POSITION } from '../chain.js';
+import { contestedPayment } from '../ledger.js';
+import { isDrawnAsNetwork } from '../miners.js';
 import { versionLetter } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
 import { drawChain, linkBox } from './glyphs.js';
@@ -57,18 +60,32 @@ export const minerHue = ({ scene }, miner) =>
   scene.trace.header.byzantine.length > 0 ? MINER_HUES[0] : MINER_HUES[miner % MINER_HUES.length];
 
 /**
- * Returns the colour of a block's branch as a letter, such as `a` for the colour of value A.
+ * Returns the colour of a block. In a row, an honest block has its miner's colour. In a network, it has
+ * that of the contested payment's version in its chain, or else that of its branch.
  * @param {PlacedTree} tree
  * @param {number} position
  */
-export const branchHue = ({ lanes }, position) =>
-  position === GENESIS_POSITION
-    ? 'u'
-    : (MINER_HUES.at(lanes.of(position) % MINER_HUES.length) ?? 'u');
+export function blockHue(tree, position) {
+  const { scene, chain, lanes } = tree;
+  if (position === GENESIS_POSITION) return 'u';
+  if (chain.blocks[position].isByAttacker) return RED;
+  if (!isDrawnAsNetwork(scene)) return minerHue(tree, chain.blocks[position].miner);
+  if (contestedPayment(scene)) return chainVersion(tree, position) ?? 'u';
+  return MINER_HUES.at(lanes.of(position) % MINER_HUES.length) ?? 'u';
+}
 
 /**
- * Returns the styles for a block. An honest block has its miner's colour, or its branch's colour
- * when miners are drawn as dots.
+ * The letter of the contested payment's version in the chain that ends in a block; null without one.
+ * @param {PlacedTree} tree
+ * @param {number} position
+ */
+export function chainVersion({ scene, chain }, position) {
+  const payment = contestedPayment(scene);
+  return payment && versionLetter(chain.depthIn(payment.id, position)?.value);
+}
+
+/**
+ * Returns the styles for a block.
  * @param {PlacedTree} tree
  * @param {number} position
  * @returns {{ plate: string, ink: string }} the styles of the block and of its texts
@@ -76,11 +93,7 @@ export const branchHue = ({ lanes }, position) =>
 export function blockStyles(tree, position) {
   const kind = classifyBlock(tree, position);
   if (kind !== 'honest') return { plate: `block-${kind}`, ink: `title-${kind}` };
-  const hue =
-    position === GENESIS_POSITION || tree.scene.layout.form === 'dots'
-      ? branchHue(tree, position)
-      : minerHue(tree, tree.chain.blocks[position].miner);
-  return { plate: `plate.${hue}`, ink: 'cell-text' };
+  return { plate: `plate.${blockHue(tree, position)}`, ink: 'cell-text' };
 }
 
 /**
@@ -208,7 +221,9 @@ export function drawTree(pen, tree) {
     pen.group({ data: { link: chain.nameOf(position) } }, () => {
       const isGap = earlier === null || count > 0;
       drawLink(pen, grid, route, `${isGap ? 'block-gap' : 'link'}-${weight}`);
-      if (earlier !== null && count > 0) boxes.push(drawHiddenCount(pen, tree, route, count));
+      // In the lowest lanes, the counts would cover each other.
+      if (earlier !== null && count > 0 && grid.block.height > LINE_HEIGHT / 2)
+        boxes.push(drawHiddenCount(pen, tree, route, count));
     });
     // If the rest of a branch is hidden, draw a dashed stub, so that the branch does not seem to
     // end here.
@@ -287,7 +302,10 @@ function drawBlock(pen, tree, position) {
   const remarks = isStale ? [t('blocks-legend.stale')].filter(fits) : [];
   const remark = faceHeight >= TWO_LINES_HEIGHT_MIN && remarks.pop();
   const nameHeight = faceHeight - (remark ? LINE_HEIGHT : 0);
-  const name = chain.nameOf(position);
+  // Without a footer that names its version, block 1a could be mistaken for version A.
+  const version = !hasFooter && block?.payments.length && chainVersion(tree, position);
+  const longName = version && `${chain.nameOf(position)}: ${valueStyle(version).letter}`;
+  const name = longName && fits(longName) ? longName : chain.nameOf(position);
   const size = clamp(
     Math.min((remark ? 0.82 : 0.72) * nameHeight, (1.3 * width) / name.length),
     FONT_SIZE_MIN,

@@ -19,12 +19,11 @@ import { drawScissors, drawWall } from './glyphs.js';
 const WALL = { width: 20, margin: 3 };
 
 /**
- * Returns the miners that have a wall to their left. Walls are shown only if the miners stand in a
- * row and each group of the partition is contiguous.
+ * Returns the miners that have a wall to their left. Walls are shown only if each group
+ * of the partition is contiguous.
  * @param {LotteryFrame} frame
  */
 export function minersBehindWalls(frame) {
-  if (frame.layout.form !== 'row') return [];
   const groups = partitionGroups(frame);
   const groupOf = (/** @type {number} */ id) => groups.find((group) => group.includes(id));
   const firstMiners = minersOf(frame.run).ids.filter(
@@ -77,7 +76,7 @@ export function gapTargets(frame) {
   const walls = minersBehindWalls(frame);
   // If tints show the partition, a further split would not appear as a wall.
   const isTinted = walls.length === 0 && partitionGroups(frame).length > 0;
-  if (layout.form !== 'row' || isTinted) return [];
+  if (isTinted) return [];
   const { ids } = minersOf(frame.run);
   const besideSelected = selection?.kind === 'node' ? [selection.id, selection.id + 1] : [];
   const gaps = [...walls, Math.floor(ids.length / 2), ...besideSelected];

@@ -13,7 +13,7 @@ import { nodePhrase } from '../../../ui/names.js';
 import { drawMaskedDisc } from '../../../views/stage/dots/nodes.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawVote } from '../stage/glyphs.js';
-import { isLattice } from '../stage-choice.js';
+import { isLattice } from '../../../views/stage/dots/arrangements.js';
 import { lastTurn, countDraws } from '../turns.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */

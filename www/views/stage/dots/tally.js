@@ -105,8 +105,9 @@ function drawTally(pen, { x, y, width: barWidth, height }, { title, segments }) 
 
 /**
  * Creates the layer that draws the bar, if the layout has room for it.
- * @param {(frame: DotFrame) => { title: string, segments: Segment[] }} contentOf
- * @returns {Layer<DotFrame>}
+ * @template {DotFrame} [F=DotFrame]
+ * @param {(frame: F) => { title: string, segments: Segment[] }} contentOf
+ * @returns {Layer<F>}
  */
 export const tallyLayer = (contentOf) => ({
   draw(pen, frame) {

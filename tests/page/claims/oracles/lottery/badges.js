@@ -2,7 +2,15 @@
 
 import { fact, labels } from '../oracle.js';
 import { UNSEEN_DOUBLE_SPEND, verdictAt } from '../shared/verdicts.js';
-import { claim, isIn, isValid, longestVersions, lotteryOf, placeOf } from './lottery.js';
+import {
+  claim,
+  hasMerchant,
+  isIn,
+  isValid,
+  longestVersions,
+  lotteryOf,
+  placeOf,
+} from './lottery.js';
 
 /** @import { RunRecord } from '../../record.js' */
 /** @import { Block, Lottery } from './lottery.js' */
@@ -144,9 +152,9 @@ export const oracles = [
     'The merchant [had already shipped|was cheated, because the same coin was spent twice].',
     ({ run, tick }) => isSpentTwice(run, tick),
   ),
-  fact('only a run with a payment has a badge about double spending', (moment, run, expect) => {
+  fact('only a run with a merchant has a badge about double spending', (moment, run, expect) => {
     const badges = moment.passages.filter(({ view }) => view === 'badge');
     const isShown = badges.some(({ text }) => /double spend|spent twice/.test(text));
-    expect(isShown, run.all('produce').length > 0);
+    expect(isShown, hasMerchant(run));
   }),
 ];

@@ -1,7 +1,17 @@
 // Details of a miner and of a message, and the description of a miner for screen readers.
 
 import { isTime, labels } from '../oracle.js';
-import { claim, isShare, isValid, lotteryOf, placeOf, isSwitch, SWITCH } from './lottery.js';
+import {
+  claim,
+  heldVersion,
+  hasMerchant,
+  isShare,
+  isValid,
+  lotteryOf,
+  placeOf,
+  isSwitch,
+  SWITCH,
+} from './lottery.js';
 
 /** @import { Context } from '../oracle.js' */
 /** @import { Lottery } from './lottery.js' */
@@ -145,7 +155,12 @@ const payment = [
 const node = [
   ofNode(
     '[· |]merchant[,|]',
-    ({ run, lottery, node: id }) => id === lottery.merchant && run.clients > 0,
+    ({ run, lottery, node: id }) => id === lottery.merchant && hasMerchant(run),
+  ),
+  ofNode(
+    'holds {value}[,|]',
+    ({ run, lottery: { payments }, tick, node: id }, version) =>
+      payments.length === 1 && heldVersion(run, tick, id, payments[0]) === version,
   ),
   ofNode('· offline', ({ run, tick, node: id }) => run.isDown(tick, id)),
   ofNode('It is controlled by an attacker.', ({ run, tick, node: id }) =>

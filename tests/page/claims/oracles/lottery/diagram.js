@@ -20,7 +20,14 @@ function versionsOf(run, tick, node) {
   });
 }
 
+/** The table of payments shows so many miners at a time. */
+const PAGE_ROWS = 120;
+
 export const oracles = [
+  claim(
+    `Previous Nodes 1 to ${PAGE_ROWS} of {number}Next`,
+    ({ run }, count) => count === run.nodes.length,
+  ),
   fact('space-time: a block is named on the lifeline of its miner', (moment, run, expect) => {
     const marks = moment.pictures.spacetime ?? [];
     for (const mark of take(marks, /^count-strong$/, ({ data }) => !('node' in data))) {
@@ -62,10 +69,12 @@ export const oracles = [
         ...payments.map((_, i) => `${i + 1}`),
       ],
       ['Client', ...cellsOf(rows[0].map(() => ({ value: kept })))],
-      ...rows.map((row, node) => [
-        `${node}${run.followsStrategy(tick, node) ? ' attacker' : ''}`,
-        ...cellsOf(row),
-      ]),
+      ...rows
+        .slice(0, PAGE_ROWS)
+        .map((row, node) => [
+          `${node}${run.followsStrategy(tick, node) ? ' attacker' : ''}`,
+          ...cellsOf(row),
+        ]),
       [
         'Miners without it',
         ...rows[0].map((_, i) => {

@@ -6,6 +6,7 @@ import * as details from './details.js';
 import * as diagram from './diagram.js';
 import * as events from './events.js';
 import * as miners from './miners.js';
+import * as network from './network.js';
 import * as story from './story.js';
 import * as summaries from './summaries.js';
 import * as tables from './tables.js';
@@ -23,5 +24,6 @@ export const oracles = [
   tree,
   summaries,
   miners,
+  network,
   diagram,
 ].flatMap((one) => one.oracles);

@@ -326,6 +326,42 @@ export function longestVersions(run, tick, payment) {
     .map((head) => placeOf(head, payment)?.version);
 }
 
+/**
+ * Whether the page should show the merchant. It does not if the run is only about the two versions of
+ * one payment: nobody attacks, and no goods are shipped for a payment that is missing later.
+ * @param {RunRecord} run
+ */
+export const hasMerchant = (run) =>
+  run.once('has merchant', () => {
+    const { payments, switches, isUnpaid } = lotteryOf(run);
+    if (payments.length !== 1 || run.settings.client !== 'conflicting') return payments.length > 0;
+    const [id] = payments;
+    const isMissing = longestVersions(run, run.end, id).some((version) => version !== 'a');
+    return (
+      run.everChosen.length > 0 ||
+      switches.some(({ tick }) => isUnpaid(tick, id)) ||
+      (run.all('ship').length > 0 && isMissing)
+    );
+  });
+
+/**
+ * The version of a payment in a miner's chain, or else the one that it has heard first.
+ * @type {(run: RunRecord, tick: number, node: number, payment: string) => string | undefined}
+ */
+export const heldVersion = (run, tick, node, payment) =>
+  placeOf(lotteryOf(run).head(tick, node), payment)?.version ??
+  run.upTo(tick, 'store').find((one) => one.node === node && one.subject === payment)?.value;
+
+/**
+ * The miners that have won last. A slot can have several winners.
+ * @type {(run: RunRecord, tick: number) => number[]}
+ */
+export function newestWinners(run, tick) {
+  const { mined, isWon, choiceOf } = lotteryOf(run);
+  const wins = mined(tick).filter((block) => choiceOf(block) || (block.tick > 0 && isWon(block)));
+  return wins.filter((one) => one.tick === wins.at(-1)?.tick).map(({ miner }) => miner);
+}
+
 /** @param {Block[]} heads */
 export const hasFork = (heads) =>
   heads.some((one) => heads.some((other) => !isIn(one, other) && !isIn(other, one)));

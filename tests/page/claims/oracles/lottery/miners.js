@@ -1,14 +1,22 @@
-// The miners on the stage, the messages between them, and the legend.
+// The row of miners, the messages between them, and the legend. network.js checks larger lotteries.
 
 import { range } from 'd3-array';
 import { colourOf, fact, labels, take } from '../oracle.js';
-import { claim, hasBranches, isManual, isShare, lotteryOf, placeOf } from './lottery.js';
+import {
+  claim,
+  hasBranches,
+  heldVersion,
+  isManual,
+  isShare,
+  lotteryOf,
+  newestWinners,
+} from './lottery.js';
 import { drawnBlocks, kindOf, kindsOf, purchasesIn } from './tree.js';
 
 /** @import { Mark, Moment } from '../../observe.js' */
 
-/** More miners are dots, which have no panels. */
-const PANELS_MAX = 8;
+/** More miners are drawn as a network. */
+export const PANELS_MAX = 8;
 /** The coat of an honest miner. */
 const COAT = /^coat\.\w$/;
 
@@ -26,11 +34,15 @@ function marksOf({ pictures: { stage } }, node) {
   };
 }
 
+/** @type {typeof fact} */
+const inRow = (name, check) =>
+  fact(name, (moment, run, expect) => run.nodes.length <= PANELS_MAX && check(moment, run, expect));
+
 /** @type {(marks: Mark[], style: string) => boolean} */
 const has = (marks, style) => marks.some((mark) => mark.style === style);
 
 const miners = [
-  fact('a miner has its number, and a mask if it attacks', (moment, run, expect) => {
+  inRow('a miner has its number, and a mask if it attacks', (moment, run, expect) => {
     const { tick } = moment;
     for (const node of run.nodes) {
       const { disc } = marksOf(moment, node);
@@ -46,8 +58,7 @@ const miners = [
     }
   }),
 
-  fact('a panel has dice for its power, and a share that is not common', (moment, run, expect) => {
-    if (run.nodes.length > PANELS_MAX) return;
+  inRow('a panel has dice for its power, and a share that is not common', (moment, run, expect) => {
     const { share, pool, mining } = lotteryOf(run);
     const { tick } = moment;
     const honest = run.nodes.filter((node) => !run.followsStrategy(tick, node));
@@ -79,34 +90,29 @@ const miners = [
     }
   }),
 
-  fact(
-    'a miner builds on the block in its panel, or on one of its colour',
-    (moment, run, expect) => {
-      const lottery = lotteryOf(run);
-      const { tick } = moment;
-      const drawn = drawnBlocks(moment, run);
-      for (const node of run.nodes) {
-        const { disc, panel } = marksOf(moment, node);
-        const tip = lottery.tip(tick, node);
-        const plate = [...disc, ...panel].find(({ style }) => /^(plate\.|block-)/.test(style));
-        const inTree = drawn.find(({ block }) => block === tip)?.marks[0];
-        if (plate && inTree) expect(plate.style, inTree.style, `the colour at ${node}`);
-        if (plate)
-          expect(
-            kindsOf(lottery, tick, tip).includes(kindOf(plate)),
-            true,
-            `${plate.style} at ${node}`,
-          );
-        if (run.nodes.length > PANELS_MAX) continue;
-        const name = panel.findLast(({ data }) => data.builds)?.text;
-        const isShown = hasBranches(lottery, tick) && lottery.mining(tick).includes(node);
-        expect(name, isShown ? tip.name : undefined, `miner ${node}`);
-      }
-    },
-  ),
+  inRow('a miner builds on the block in its panel', (moment, run, expect) => {
+    const lottery = lotteryOf(run);
+    const { tick } = moment;
+    const drawn = drawnBlocks(moment, run);
+    for (const node of run.nodes) {
+      const { disc, panel } = marksOf(moment, node);
+      const tip = lottery.tip(tick, node);
+      const plate = [...disc, ...panel].find(({ style }) => /^(plate\.|block-)/.test(style));
+      const inTree = drawn.find(({ block }) => block === tip)?.marks[0];
+      if (plate && inTree) expect(plate.style, inTree.style, `the colour at ${node}`);
+      if (plate)
+        expect(
+          kindsOf(lottery, tick, tip).includes(kindOf(plate)),
+          true,
+          `${plate.style} at ${node}`,
+        );
+      const name = panel.findLast(({ data }) => data.builds)?.text;
+      const isShown = hasBranches(lottery, tick) && lottery.mining(tick).includes(node);
+      expect(name, isShown ? tip.name : undefined, `miner ${node}`);
+    }
+  }),
 
-  fact('an honest block has the colour of its miner', (moment, run, expect) => {
-    if (run.nodes.length > PANELS_MAX) return;
+  inRow('an honest block has the colour of its miner', (moment, run, expect) => {
     for (const { block, marks } of drawnBlocks(moment, run).filter((one) => one.block.height > 0)) {
       const disc = marksOf(moment, block.miner).disc.find(
         ({ style }) => /^node-held\.[a-h]$/.test(style) || COAT.test(style),
@@ -116,10 +122,10 @@ const miners = [
     }
   }),
 
-  fact(
+  inRow(
     'a miner shows the version in its chain, or else the one that it heard first',
     (moment, run, expect) => {
-      if (run.settings.client !== 'conflicting' || run.nodes.length > PANELS_MAX) return;
+      if (run.settings.client !== 'conflicting') return;
       const { tick, pictures } = moment;
       const shown = run.nodes.map((node) => {
         const [disc, letter] = take(pictures.stage, /^flag/, ({ data }) => data.holder === node);
@@ -130,9 +136,7 @@ const miners = [
       const versionOf = (payment, node) =>
         run.followsStrategy(tick, node) || run.isCrashed(tick, node)
           ? undefined
-          : (placeOf(lotteryOf(run).head(tick, node), payment)?.version ??
-            run.upTo(tick, 'store').find((one) => one.node === node && one.subject === payment)
-              ?.value);
+          : heldVersion(run, tick, node, payment);
       const candidates = purchasesIn(moment, run).map((payment) =>
         run.nodes.map((node) => versionOf(payment, node) ?? '-').join(''),
       );
@@ -142,7 +146,7 @@ const miners = [
   ),
 
   ...labels('Fork'),
-  fact('only a miner that has not won the latest block can fork it', (moment, run, expect) => {
+  inRow('only a miner that has not won the latest block can fork it', (moment, run, expect) => {
     const { mined, mining } = lotteryOf(run);
     const blocks = mined(moment.tick).slice(1);
     const latest = blocks.filter(({ tick }) => tick === blocks.at(-1)?.tick);
@@ -154,17 +158,15 @@ const miners = [
     }
   }),
 
-  fact('only the newest winner has a star', (moment, run, expect) => {
-    const { mined, isWon, choiceOf, mining } = lotteryOf(run);
+  inRow('only the newest winner has a star', (moment, run, expect) => {
+    const { mining } = lotteryOf(run);
     const { tick } = moment;
-    const wins = mined(tick).filter((block) => choiceOf(block) || (block.tick > 0 && isWon(block)));
-    // A slot can have several winners, and any of them is the newest.
-    const newest = wins.filter((one) => one.tick === wins.at(-1)?.tick).map(({ miner }) => miner);
+    const newest = newestWinners(run, tick);
     const starred = run.nodes.filter((node) =>
       has(Object.values(marksOf(moment, node)).flat(), 'die-won.u'),
     );
     // A miner that has stopped has no dice in its panel.
-    const candidates = run.nodes.length > PANELS_MAX ? run.nodes : mining(tick);
+    const candidates = mining(tick);
     expect(starred, starred.filter((node) => newest.includes(node)).slice(0, 1));
     if (newest.every((node) => candidates.includes(node)))
       expect(starred.length > 0, newest.length > 0, 'a star');
@@ -172,7 +174,7 @@ const miners = [
 ];
 
 const messages = [
-  fact('a travelling block is that of a message in flight', ({ pictures, tick }, run, expect) => {
+  inRow('a travelling block is that of a message in flight', ({ pictures, tick }, run, expect) => {
     const { block } = lotteryOf(run);
     const flying = run.inFlight(tick);
     const blocks = flying.filter(({ kind }) => kind === 'block');
@@ -217,28 +219,14 @@ const linksAmongMiners = ({ edges, nodes }) =>
   (edges ?? []).filter((ends) => ends.every((end) => nodes.includes(end)));
 
 const legend = [
-  claim(
-    'not drawn: {number} connection[s|]',
-    ({ run }, count) => count === linksAmongMiners(run).length,
-  ),
-  fact('the links of an incomplete graph are either drawn or mentioned', (moment, run, expect) => {
+  inRow('the links of an incomplete graph are drawn', (moment, run, expect) => {
     const links = linksAmongMiners(run);
     const n = run.nodes.length;
     const areAllCut = links.every(([one, other]) => run.areSeparated(moment.tick, one, other));
     if (areAllCut || links.length === (n * (n - 1)) / 2) return;
-    expect(
-      moment.passages.some(({ text }) => text.startsWith('not drawn')),
-      !moment.pictures.stage.some(({ style }) => style === 'link'),
-    );
+    expect(has(moment.pictures.stage, 'link'), true);
   }),
-  ...labels(
-    'latest winner',
-    'the miner’s version',
-    'split the network',
-    'miner, coloured by branch',
-    '[stale|confirmation]',
-    'Messages are not shown.',
-  ),
+  ...labels('latest winner', 'the miner’s version', 'split the network', '[stale|confirmation]'),
   claim('pays the [merchant|attacker]', ({ run }) => run.settings.strategy === 'private'),
 ];
 

@@ -6,6 +6,17 @@ import { strategiesOf } from '../../strategies.js';
 /** @import { Pick } from '../../../support/random.js' */
 
 const STRATEGIES = [...strategiesOf('lottery'), 'private', 'private'];
+const GRAPHS = [
+  'complete',
+  'ring',
+  'star',
+  'grid',
+  'torus',
+  'random',
+  'regular',
+  'small_world',
+  'scale_free',
+];
 const SERVICES = ['push&ttl=1', 'pull', 'ranged', 'push_pull&ttl=1', 'direct', 'uniform_push'];
 
 /**
@@ -26,7 +37,13 @@ function randomDraw(pick, n, t) {
  * @param {number} n
  */
 function randomNetwork(pick, n) {
-  if (n > 12) return `&graph=regular&delay=${pick(10, 60)}ms`;
+  if (n > 25) return `&graph=regular&delay=${pick(10, 60)}ms`;
+  if (n > 8)
+    return pick(
+      ...GRAPHS.map((graph) => `&graph=${graph}&delay=${pick(10, 30, 80)}ms`),
+      `&graph=grid&delay=10ms&gossip=${pick(...SERVICES)}`,
+      '&network=p2psimpy',
+    );
   const delay = `&delay=${pick(5, 10, 30, 80, 200)}ms`;
   if (n > 5) return delay + pick('', '&graph=ring', '&graph=regular');
   const service = `&gossip=${pick(...SERVICES)}`;
@@ -98,7 +115,7 @@ function randomManualScenario(pick) {
 
 /** @param {Pick} pick */
 function randomDrawnScenario(pick) {
-  const n = pick(2, 3, 3, 4, 4, 4, 5, 5, 8, 10, pick(1, 1, 6, 42));
+  const n = pick(2, 3, 3, 4, 4, 4, 5, 5, 8, 9, 12, pick(10, 16, 25), pick(1, 1, 6, 42));
   const t = Math.min(n, pick(0, 1, 1, 1, 2, pick(1, 2, n)));
   const strategy = pick(...STRATEGIES);
   const blocks = n > 12 ? 3 : pick(2, 4, 6, 10, n > 5 ? 12 : 25);
@@ -138,6 +155,18 @@ function randomDrawnScenario(pick) {
   return withMoves(pick, scenario, randomMoves(pick, n, ms, pick(0, 0, 0, 1, 3, 8)));
 }
 
+/**
+ * A short run with too many miners for tiles, or too many links to draw.
+ * @param {Pick} pick
+ */
+function randomHugeScenario(pick) {
+  const network = pick('n=306&graph=grid', 'n=301&graph=regular', 'n=70&graph=random&p=0.7');
+  const client = pick('none', 'conflicting', 'conflicting');
+  return `v=2&alg=lottery&${network}&blocks=1&delay=20ms&t=${pick(0, 1)}&client=${client}`;
+}
+
 /** @param {Pick} pick */
-export const randomScenario = (pick) =>
-  pick(randomManualScenario, ...Array(4).fill(randomDrawnScenario))(pick);
+export function randomScenario(pick) {
+  const usual = pick(randomManualScenario, ...Array(4).fill(randomDrawnScenario))(pick);
+  return pick(true, ...Array(119).fill(false)) ? randomHugeScenario(pick) : usual;
+}

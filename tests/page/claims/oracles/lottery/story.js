@@ -6,6 +6,7 @@ import {
   claim,
   forkOf,
   hasFork,
+  hasMerchant,
   isIn,
   isManual,
   isShare,
@@ -64,6 +65,19 @@ function finalChains(run, word) {
   return word === 'honest' && isOff
     ? null
     : run.correct.map((node) => lotteryOf(run).head(run.end, node));
+}
+
+/**
+ * The tick since which the chains of all correct miners have had a version of a payment, if they have
+ * it in the end.
+ * @type {(run: RunRecord, id: string, version: string) => number | undefined}
+ */
+function settledSince(run, id, version) {
+  const { head } = lotteryOf(run);
+  const ticks = [...new Set(run.all('head', 'reorganise').map(({ tick }) => tick))];
+  const isOpen = (/** @type {number} */ tick) =>
+    run.correct.some((node) => placeOf(head(tick, node), id)?.version !== version);
+  return ticks[ticks.findLastIndex(isOpen) + 1];
 }
 
 /** @param {Block[]} heads */
@@ -330,7 +344,7 @@ const merchant = [
       if (run.correct.length === 0) return;
       expect(
         story[story.length - 1].text.includes('went to somebody else'),
-        payments.some((id) => isDiverted(run.end, id)),
+        hasMerchant(run) && payments.some((id) => isDiverted(run.end, id)),
       );
     },
   ),
@@ -346,21 +360,34 @@ const merchant = [
     },
   ),
   claim(
-    `All {honest|correct} miners settled on version {value} of ${PAYMENT} after {number} block[ was|s were] mined.`,
+    'All {honest|correct} miners settled on version {value}[ of payment {number}|] after {number} block[s|].',
     ({ run, lottery, tick }, word, version, number, count) => {
       const id = paymentOf(lottery, number);
       const made = run.all('produce').find(({ subject }) => subject === id)?.tick ?? NaN;
-      const isKept = (/** @type {number} */ when) =>
-        run.correct.every((node) => placeOf(lottery.head(when, node), id)?.version === version);
-      const later = lottery.switches.map((one) => one.tick).filter((when) => when > tick);
+      const since = settledSince(run, id, version);
       return (
         finalChains(run, word) &&
-        !isKept(tick - 1) &&
-        [tick, ...later].every(isKept) &&
-        lottery.mined(tick).filter((block) => block.tick > made).length === count
+        [since, run.end].includes(tick) &&
+        lottery.mined(Number(since)).filter((block) => block.tick > made).length === count
       );
     },
   ),
+  fact('a lottery without a merchant ends with the version that has won', (moment, run, expect) => {
+    const [id] = lotteryOf(run).payments;
+    if (!id || hasMerchant(run) || run.correct.length === 0) return;
+    const story = moment.story.map(({ text }) => text);
+    expect(
+      story.filter((text) => /merchant/.test(text)),
+      [],
+    );
+    // A version has won once all correct miners have confirmed it.
+    const { head, needed } = lotteryOf(run);
+    const places = run.correct.map((node) => placeOf(head(run.end, node), id));
+    const isSettled = places.every(
+      (one) => one?.depth >= needed && one.version === places[0].version,
+    );
+    expect(/miners settled on/.test(String(story.at(-1))), isSettled, story.at(-1));
+  }),
 ];
 
 const end = [

@@ -1,7 +1,17 @@
 // The block tree on the stage: its blocks, their links and their labels.
 
 import { colourOf, cornersOf, fact, labels, take } from '../oracle.js';
-import { claim, forkOf, idOf, isIn, isManual, lotteryOf, placeOf, publicEnds } from './lottery.js';
+import {
+  claim,
+  forkOf,
+  idOf,
+  hasMerchant,
+  isIn,
+  isManual,
+  lotteryOf,
+  placeOf,
+  publicEnds,
+} from './lottery.js';
 
 /** @import { Point } from '../../../../../www/draw/pen.js' */
 /** @import { Mark, Moment } from '../../observe.js' */
@@ -98,7 +108,8 @@ const blocks = [
       const texts = marks.flatMap(({ text }) => text ?? []);
       const [name = block.name, second] = texts.filter((text) => text !== 'stale');
       expect(block.tick <= moment.tick, true, block.name);
-      expect(name, block.name, 'the name');
+      const withVersion = `${block.name}: ${block.payments[0]?.[1].toUpperCase()}`;
+      expect(name, name.includes(':') ? withVersion : block.name, 'the name');
       if (second && block.payments.length === 0)
         expect(
           second.replace(/^(miner|by) /, ''),
@@ -156,7 +167,7 @@ const blocks = [
     (moment, run, expect) => {
       const drawn = drawnBlocks(moment, run);
       const links = take(moment.pictures.stage, LINK);
-      for (const { block } of drawn.filter((one) => one.block.height > 0)) {
+      for (const { block, halfHeight } of drawn.filter((one) => one.block.height > 0)) {
         const own = links.filter((link) => endOf(drawn, link) === block);
         const earlier = block.chain
           .slice(0, -1)
@@ -171,7 +182,9 @@ const blocks = [
         const lines = take(moment.pictures.stage, /^count/, ({ data }) => data.link === block.name);
         const said = lines.map(({ text }) => text).join(' ');
         const long = `${gap} more ${gap === 1 ? 'block' : 'blocks'}`;
-        expect(said === `+${gap}` ? long : said, earlier && gap > 0 ? long : '', block.name);
+        // A block that is half as high as a line of text has only the dashes.
+        const isCounted = earlier && gap > 0 && halfHeight > 3.5;
+        expect(said === `+${gap}` ? long : said, isCounted ? long : '', block.name);
       }
     },
   ),
@@ -336,7 +349,11 @@ const payments = [
   fact('the merchant holds its head if it was cheated', ({ pictures, tick }, run, expect) => {
     const { payments: ids, isUnpaid, merchant } = lotteryOf(run);
     const stall = take(pictures.stage, /./, ({ data }) => 'stall' in data);
-    expect(stall.length > 0, run.upTo(tick, 'produce').length > 0, 'whether there is a stall');
+    expect(
+      stall.length > 0,
+      hasMerchant(run) && run.upTo(tick, 'produce').length > 0,
+      'whether there is a stall',
+    );
     const person = stall.filter(({ data }) => data.person);
     if (person.length === 0) return;
     expect(

@@ -92,7 +92,9 @@ const reasons = [
     const explained = isWithoutMessages(run) ? lastChange : lastTurn;
     for (const { view, node, text } of hasNoise(run) ? moment.passages : []) {
       const turn = view === 'details' && node !== undefined && explained(run, moment.tick, node);
-      if (turn) expect(/ noise[,.]/.test(text), turn.isNoise, text);
+      // The Details of a liar explain no turn.
+      if (turn && !run.isByzantine(moment.tick, node))
+        expect(/ noise[,.]/.test(text), turn.isNoise, text);
     }
   }),
   aboutTurn(

@@ -202,11 +202,32 @@ const completeGraph = fact(
   },
 );
 
+const soleReceiver = fact(
+  'a small vote shows all votes in flight, or says whose it shows',
+  ({ passages, travelling = [], tick, selection }, run, expect) => {
+    if (run.nodes.length > TABLE_NODES_MAX || run.settings.sample) return;
+    const said = passages.find(({ text }) => text.startsWith('only the votes for'))?.text;
+    const node = Number(said?.match(/\d+/));
+    const wanted = run.inFlight(tick).filter(({ to }) => !said || to === node);
+    expect(
+      travelling.toSorted((a, b) => a - b),
+      wanted.map(({ id }) => id),
+      said,
+    );
+    if (said && selection?.kind === 'node') expect(node, selection.id, 'the selected node');
+    // Nodes send their first votes all at once.
+    if (tick === 0 && run.end > 0 && run.nodes.length >= 25)
+      expect(Boolean(said), true, 'no cloud');
+  },
+);
+
 export const oracles = [
   completeGraph,
   sentence('all nodes are neighbours', ({ run }) =>
     run.nodes.every((node) => neighboursOf(run, node).length === run.nodes.length - 1),
   ),
+  soleReceiver,
+  sentence('only the votes for {node} are shown', ({ run }, node) => run.nodes.includes(node)),
   discs,
   edges,
   lies,

@@ -59,7 +59,7 @@ function rowsIn(marks) {
     const round = Number(label.text?.match(/\d+/) ?? 0);
     // A cell of an upright table is as wide as a round.
     const width = isUpright && step < Infinity ? rounds[1]?.x - rounds[0].x || Infinity : step;
-    return { round, label, cells, width, counts: take(marks, /^share-text/, isInRow) };
+    return { round, label, cells, width, counts: take(marks, /^value-text/, isInRow) };
   });
 }
 
