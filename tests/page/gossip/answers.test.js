@@ -209,7 +209,7 @@ async function checkTable(scenario) {
     assert.equal(said, [rule, ...notes].filter(Boolean).join(' '), where);
     assert.equal(Boolean(limit), winner === 'none' && run.report.limit !== null, where);
 
-    if (gossip.edges === null || n < 9 || isLottery) continue;
+    if (gossip.edges === null || n < 9) continue;
     const shifts = arrangementOf(page, n).map((place, i) => Math.abs(place - arrangement[i]));
     assert.ok(Math.max(...shifts) < 0.01, `${where}: the nodes have moved`);
   }
