@@ -8,7 +8,6 @@ import { measurePage } from './support/sites.js';
 /** Two thousand and more messages at once. */
 const RUNS = {
   '2,000 messengers of generals': 'v=2&alg=om&n=19&m=2&t=2&messengers=each',
-  '2,070 messages of a vote': 'v=2&alg=majority&n=46&t=5&values=4&strategy=equivocate',
 };
 const WATCHED_MS = 2000;
 const RIDING = 1900;

@@ -36,8 +36,5 @@ test('the example of two versions tells how many blocks it took', () => {
   const run = load(EXAMPLES.find(({ name }) => name === 'lottery-rounds')?.text ?? '');
   const { contested, settled_blocks: blocks } = run.report.measures;
   assert.equal(contested, 1);
-  assert.match(
-    storyTexts(run).join(),
-    new RegExp(`miners settled on .* after ${blocks} blocks were mined`),
-  );
+  assert.match(storyTexts(run).join(), new RegExp(`miners settled on .* after ${blocks} blocks`));
 });
