@@ -39,6 +39,7 @@ runs-fact-height = Länge der längsten Kette
 runs-fact-heads = verschiedene Kettenenden
 runs-fact-shipped = Zahlungen, für die geliefert wurde
 runs-fact-stale = verwaiste Blöcke
+runs-fact-stale_pm = Anteil verwaister Blöcke, in Promille
 runs-fact-forks = Forks
 runs-fact-shipped_lost = ohne Zahlung gelieferte Ware
     .is-0 = der Händler verliert nichts

@@ -103,7 +103,6 @@ runs-fact-duration_ms = Dauer des Laufs (ms)
 runs-fact-missed_entries = geplante Fehler ohne Wirkung
 runs-fact-rounds = Runden
     .is-open = kein Ende
-runs-fact-stale_pm = Anteil verwaister Blöcke, in Promille
 runs-fact-messages = Nachrichten
 
 ## The runs of a cell, or of a question of a lesson.

@@ -100,7 +100,6 @@ runs-fact-duration_ms = duration of the run (ms)
 runs-fact-missed_entries = scheduled faults without an effect
 runs-fact-rounds = rounds
     .is-open = no end
-runs-fact-stale_pm = stale rate (per 1,000 blocks)
 runs-fact-messages = messages
 
 ## The runs of a cell, or of a question of a lesson.
