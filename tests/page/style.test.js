@@ -36,3 +36,17 @@ test('the size queries use exactly the breakpoints that layout.css explains', ()
   const used = queries.flatMap((query) => query.match(/[\d.]+(?=px|rem)/g) ?? []);
   assert.deepEqual(new Set(used), new Set(explained));
 });
+
+test('an algorithm’s style sheet does not restyle a class of the whole page', () => {
+  /** The classes that have a rule of their own, such as `.answers { … }`. */
+  const ownClasses = (/** @type {RegExp} */ folders) =>
+    sheets
+      .filter((name) => folders.test(name))
+      .flatMap((name) => read(name).match(/^\.[\w-]+(?=,$| \{$)/gm) ?? []);
+  const shared = new Set(ownClasses(/^(style|lessons)/));
+  assert.ok(shared.has('.answers'));
+  assert.deepEqual(
+    ownClasses(/^(algorithms|programs)/).filter((name) => shared.has(name)),
+    [],
+  );
+});

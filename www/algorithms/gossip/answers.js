@@ -137,7 +137,7 @@ const answersTable = memoizeLast(
     const headings = ['method', 'winner', 'when'].map(
       (name) => html`<th scope="col" class="small quiet">${t(`answers-table.${name}`)}</th>`,
     );
-    return html`<div id="next-steps" class="answers" tabindex="-1">
+    return html`<div id="next-steps" class="methods" tabindex="-1">
       <table><caption>${coloredText(question)}</caption><thead><tr>${headings}</tr></thead>${rows}</table>
       <p class="small quiet">${run.report.schedule?.length ? t('answers-note.schedule') : nothing}</p>
       <p class="buttons">${t('answers-table.others')}${buttons}</p></div>`;
