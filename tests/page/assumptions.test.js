@@ -65,7 +65,7 @@ test('the ending of a failure names the bound on the faulty nodes, but no other 
   ]) {
     const run = load(`v=2&alg=${keys}`);
     assert.match(endingOf(run), bound);
-    assert.doesNotMatch(endingOf(run), /assumption|tolerates|Forks/);
+    assert.doesNotMatch(endingOf(run), /tolerates|Forks/);
     assert.match(violationHelpOf(run), /breaks several/);
   }
 });

@@ -206,7 +206,9 @@ function lastEntry(run, { endText, notes, isEndTextMain }, violations) {
   const text = joinSentences(
     endText,
     finalViolation?.text,
-    violations.length > 0 && bound && tFor(header, `story-assumption.${bound.name}`, bound),
+    violations.length > 0 &&
+      bound &&
+      `${t('story-assumption', { count: 1 })} ${tFor(header, `story-assumption.${bound.name}`, bound)}`,
     report.limit && !isLimitReported && limitText(report.limit),
     report.output?.timeouts &&
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
