@@ -252,9 +252,9 @@ for (const { title, file, slides } of DECKS) {
     test.use(PROJECTOR);
     slides.forEach(({ fragment }, i) => {
       if (!fragment || !isVisited(fragment)) return;
-      // The tests above show each lesson in full screen.
+      // The tests above show each lesson in full screen. Only the view of the first link fills it.
       if (!fragment.startsWith('lesson='))
-        test(`link ${i + 1} in full screen`, ({ page }) => visit(page, fragment));
+        testInNewPage(`link ${i + 1} in full screen`, ({ page }) => visit(page, fragment));
       testInNewPage(`slide ${i + 1}`, async ({ page }) => {
         await page.goto(`./${file}#/${i + 1}`);
         const iframe = page.locator('section.present iframe[src]');
