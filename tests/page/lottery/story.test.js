@@ -149,3 +149,8 @@ test('the Story does not repeat a chosen win when its block is secret or forks t
     assert.match(texts.join(' '), news);
   }
 });
+
+test('the Story of the fork in a mesh has the block that decides it', () => {
+  const run = load('v=2&alg=lottery&n=16&blocks=2&confirmations=2&graph=grid&delay=300ms&seed=8');
+  assert.match(storyTexts(run).join(' '), /forked the chain\. Miner 11 won block 2\. .* switched/);
+});

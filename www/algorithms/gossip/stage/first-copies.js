@@ -20,6 +20,9 @@ import { carriedVersions } from '../messages.js';
 /** @import { Message } from '../../../views/stage/messages.js' */
 /** @import { Frame, Layer, Scene } from '../../../views/stage/scene.js' */
 
+/** An arrow covers at least this much of its link, because without a length it has no direction. */
+const FRACTION_MIN = 0.15;
+
 /**
  * Returns the ids of the messages that bring a block or a payment to a node that does not have it
  * yet, including such messages that get lost. They are in the order of arrival.
@@ -66,10 +69,8 @@ export const firstCopyArrows = (hueOf) => ({
     const width = Math.min(3, frame.layout.outline.rx / 4);
     for (const message of frame.messages.filter(isArrow)) {
       const { id, route } = message;
-      const path = pathPrefix(
-        route,
-        Math.min(transitProgress(frame, id), reachedFraction(frame, id)),
-      );
+      const fraction = Math.min(transitProgress(frame, id), reachedFraction(frame, id));
+      const path = pathPrefix(route, Math.max(fraction, FRACTION_MIN));
       pen.group({ data: { message: id } }, () =>
         drawArrow(pen, path, `ripple.${hueOf(frame, message)}`, { width }),
       );

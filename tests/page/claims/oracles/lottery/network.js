@@ -284,6 +284,8 @@ const messages = [
         );
         if (run.settings.graph !== 'torus')
           expect(fromSender < fromReceiver, true, `the start of ${id}`);
+        const [start, end] = [arrow.points[0], arrow.points[arrow.points.length - 1]];
+        expect(start.x !== end.x || start.y !== end.y, true, `the direction of ${id}`);
       }
       // A block and a request have no version.
       const colours = travelling.map((id) => run.messages[id].value ?? 'u');
