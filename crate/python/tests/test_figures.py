@@ -122,9 +122,17 @@ class Figures(InAFolder):
         for name in ("graph", "reports", "vote"):
             self.assertEqual(len({exam[name].decisions[1] for exam in exams}), 2, name)
         for seed in seeds:
-            for name, answer in [("forks", 'data-kind="stale"'), ("vote", "Agreement")]:
-                paths = [self.folder / it / f"{seed}-{name}.svg" for it in ("sheets", "solutions")]
-                self.assertEqual([answer in it.read_text("utf-8") for it in paths], [False, True])
+            forks, votes = (
+                [
+                    (self.folder / it / f"{seed}-{name}.svg").read_text("utf-8")
+                    for it in ("sheets", "solutions")
+                ]
+                for name in ("forks", "vote")
+            )
+            self.assertEqual(['data-kind="stale"' in it for it in forks], [False, True])
+            # The solution fills in at least two rounds of nine nodes.
+            asked, solved = (len(re.findall(">[AB]<", it)) for it in votes)
+            self.assertGreaterEqual(solved - asked, 18)
         self.assertEqual(len(list(self.folder.glob("*/*.svg"))), 8 * len(seeds))
 
     def test_wrong_arguments_get_an_error_that_says_what_is_allowed(self):

@@ -153,7 +153,10 @@ test('Details lists the received messages, unless the stage has them in its tabl
     const scene = sceneAt(run, { now: run.trace.header.ticks, stage });
     return wordsOf(inboxContent(scene, 1, null, 0)).trim();
   };
-  assert.match(inbox('n=4'), /^Inbox The commander attack( General (2 attack|3 retreat)){2}$/);
+  assert.match(
+    inbox('n=4'),
+    /^Inbox The commander attack( General (2 attack|3 retreat a lie)){2}$/,
+  );
   assert.equal(inbox('n=7'), '');
   assert.equal(inbox('n=7', { layout: 'ring' }).match(/attack|retreat/g)?.length, 6);
 });

@@ -217,7 +217,8 @@ async function checkTable(scenario) {
 }
 
 // A row puts the focus on the headline when it opens its run.
-globalThis.document ??= { getElementById: () => null };
+test.before(() => (globalThis.document = { getElementById: () => null }));
+test.after(() => delete globalThis.document);
 
 test('the three methods give three answers for the example, and start from its versions', async () => {
   const text = await checkTable(EXAMPLE);

@@ -235,9 +235,9 @@ export const PREDICATES = {
           const attacks = count(record.report.nodes[to].vector.join(''), 'a');
           return attacks === (said === 'a' ? 3 : 2) && values('decide')[to] === said;
         }),
-    'This violates agreement, which requires all loyal generals to have the same vector.': ({
-      record,
-    }) => new Set(record.correct.map((id) => String(record.report.nodes[id].vector))).size > 1,
+    'Their plans differ because their vectors differ. This violates agreement, which requires all loyal generals to have the same vector.':
+      ({ record }) =>
+        new Set(record.correct.map((id) => String(record.report.nodes[id].vector))).size > 1,
     'Nobody notices the lie, because nobody learns what you told the others.': ({ sent }) =>
       sent({}).every(({ path }) => path.length === 1),
   },
