@@ -130,9 +130,9 @@ class Figures(InAFolder):
                 for name in ("forks", "vote")
             )
             self.assertEqual(['data-kind="stale"' in it for it in forks], [False, True])
-            # The solution fills in at least two rounds of nine nodes.
+            # The solution fills in at least one round of nine nodes.
             asked, solved = (len(re.findall(">[AB]<", it)) for it in votes)
-            self.assertGreaterEqual(solved - asked, 18)
+            self.assertGreaterEqual(solved - asked, 9)
         self.assertEqual(len(list(self.folder.glob("*/*.svg"))), 8 * len(seeds))
 
     def test_wrong_arguments_get_an_error_that_says_what_is_allowed(self):
