@@ -3,14 +3,12 @@
 
 import { loadWithTranslations } from '../i18n/index.js';
 import { isFramed } from '../platform/browser.js';
+import { FIRST_LESSON } from '../store/lesson-state.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { LessonAddress } from '../store/address.js' */
 
 /** @typedef {ReturnType<typeof createLessons>} Lessons */
-
-/** A first visit begins with this lesson. */
-const FIRST_LESSON = 'three-generals';
 
 /**
  * Chooses the lesson to open when the URL names no scenario.

@@ -1,6 +1,7 @@
 // Moves the scroll position and the focus in the lesson panel to what the user should read next.
 
 import { byId } from '../platform/browser.js';
+import { FIRST_LESSON } from '../store/lesson-state.js';
 
 /** @import { State } from '../store/state.js' */
 
@@ -43,6 +44,12 @@ function showSolution(el, solution) {
  */
 export function createReaderGuide({ el, query }) {
   let shownStep = '';
+  /** The first screen of a first visit has room for the header, which names the site. */
+  let isFirstScreen = true;
+  // While Bivouac starts, the header may be rendered after the lesson.
+  new ResizeObserver(() => shownStep && !isFirstScreen && scrollToPicture()).observe(
+    byId('header'),
+  );
   // Some browsers shrink the window for their on-screen keyboard, which must not hide the question.
   addEventListener('resize', () =>
     query('.lesson-task:has(.typed-answer input:focus)')?.scrollIntoView({ block: 'nearest' }),
@@ -54,10 +61,10 @@ export function createReaderGuide({ el, query }) {
     if (!lesson) return;
     if (step !== previousStep) {
       el.scrollTo(0, 0);
-      // When a lesson first opens, the header stays in view, and the focus stays where it is.
-      if (!previousStep) return scrollTo(0, 0);
-      scrollToPicture();
-      query('h2')?.focus({ preventScroll: true });
+      isFirstScreen &&= lesson.name === FIRST_LESSON && lesson.step === 0;
+      if (!isFirstScreen) scrollToPicture();
+      // When a lesson first opens, the focus stays where it is.
+      if (previousStep) query('h2')?.focus({ preventScroll: true });
       return;
     }
     if (playing && !before?.playing) scrollToPicture();

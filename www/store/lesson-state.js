@@ -51,4 +51,5 @@
  * @property {any} taskState what the step's task must remember. Only its kind reads or changes it
  */
 
-export {};
+/** The lesson with which a first visit begins. */
+export const FIRST_LESSON = 'three-generals';

@@ -193,14 +193,12 @@ test('on a phone, the feedback repeats the question and the answer below the pla
   await expect(page.locator('.lesson-guess')).toBeFocused();
 });
 
-test('on a phone, a lesson opens with the header, which the next step scrolls away', async ({
+test('on a phone, a lesson opens at its picture, and the header can be scrolled back', async ({
   page,
 }) => {
   await page.setViewportSize(PHONES[0]);
   await page.goto('./#lesson=paxos');
   await page.locator('[data-digest]').waitFor({ state: 'attached' });
-  await expect(page.locator('#header')).toBeInViewport({ ratio: 1 });
-  await page.locator('.lesson-mark', { hasText: '2' }).click();
   await expect(page.locator('#header')).not.toBeInViewport({ ratio: 0.1 });
   await page.mouse.wheel(0, -100);
   await expect(page.locator('#header')).toBeInViewport({ ratio: 1 });
