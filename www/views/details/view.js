@@ -293,7 +293,10 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
   const underWay = isDropped ? 'dropped' : 'in-transit';
   /** @type {string} */
   let status = finalOutcome(run.trace, id);
-  if (ARRIVED_OUTCOMES.includes(outcome) && now < handled[id]) status = 'unread';
+  // A message that the end of the run cuts off may have been waiting in its receiver's queue.
+  const isUnread =
+    outcome === 'cut' ? now < ticks : ARRIVED_OUTCOMES.includes(outcome) && now < handled[id];
+  if (isUnread) status = 'unread';
   if (now < Math.min(arrived[id], ticks)) status = now < departed[id] ? 'unsent' : underWay;
   const to = nodePhrase(header, messages.to[id]);
   const text = tFor(header, `details-outcome.${status}`, { to });
