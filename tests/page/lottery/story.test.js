@@ -65,7 +65,7 @@ const CASES = {
   ],
   'delayed blocks break an assumption, although none is lost': [
     'n=2&confirmations=1&blocks=8&schedule=delay-0-to-1-by-5s',
-    /one of the algorithm’s assumptions: Every published block must reach/,
+    /an assumption of the algorithm: Every published block must reach/,
   ],
 };
 

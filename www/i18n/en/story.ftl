@@ -63,7 +63,7 @@ story-more =
     .offline = In the whole run, nodes go offline { $count } times.
 story-assumption =
     { $count ->
-        [one] This run breaks one of the algorithm’s assumptions:
+        [one] This run breaks an assumption of the algorithm:
        *[other] This run breaks several of the algorithm’s assumptions:
     }
     .recursive_rule = The generals must decide by the rule of OM instead of counting every message.

@@ -222,7 +222,9 @@ export const oracles = [
     ({ run }, count) => run.all('send').length === count,
   ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
-  ...labels('This run breaks [one|several] of the algorithm’s assumptions:'),
+  ...labels(
+    'This run breaks [an assumption of the algorithm|several of the algorithm’s assumptions]:',
+  ),
   ...assumptionOracles(['om', 'om-all', 'sm', 'ben-or', 'manual'], NETWORK_ASSUMPTIONS),
 
   fact('a headline is one sentence of at most 100 characters', ({ passages }, _, expect) => {
