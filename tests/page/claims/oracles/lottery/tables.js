@@ -8,7 +8,9 @@ export const oracles = [
     const { blocks, tip, head, pool } = lotteryOf(run);
     const isUnchanged = (/** @type {{ tick: number, miner: number, row: number }} */ block) =>
       !run.events.some(
-        (one) => one.tick === block.tick && one.row < block.row && one.node === block.miner,
+        ({ tick, row, kind, node, peer }) =>
+          // If a member of a pool is chosen to win, the event's peer mines the block.
+          tick === block.tick && row < block.row && (kind === 'win' ? peer : node) === block.miner,
       );
     if (tick === run.end)
       for (const block of blocks.filter((one) => one.tick > 0 && isUnchanged(one)))
