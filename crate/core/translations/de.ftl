@@ -993,8 +993,7 @@ core-limit =
     .changes = Der Lauf erreicht das Limit von { $max } Wertänderungen.
     .churn = Der Lauf endet, weil die Knoten die Höchstzahl an Offline-Phasen erreicht haben.
     .blocks = Der Lauf erreicht die maximale Anzahl von Blöcken.
-    .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Der Angreifer hat noch Blöcke, die
-        mindestens ein korrekter Knoten nicht übernommen hat.
+    .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Der Angriff ist noch nicht entschieden.
     .draws = Der Lauf endet, weil ein Miner an der maximalen Anzahl von Ziehungen teilgenommen hat.
 
 core-hint =

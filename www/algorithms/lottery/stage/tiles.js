@@ -116,7 +116,7 @@ function drawTiles(pen, frame) {
   });
   if (tree.winner === undefined) return;
   const { x, y } = nodes[tree.winner];
-  pen.group({ x: x - r, y: y + r, scale: 0.8, data: { winner: tree.winner } }, () =>
+  pen.group({ x: x - 0.85 * r, y: y + 0.85 * r, scale: 0.8, data: { winner: tree.winner } }, () =>
     drawDie(pen, 'winning'),
   );
 }

@@ -190,7 +190,11 @@ const blocks = [
         .find(({ node, peer }) => node === (peer === node ? miner : member));
       Object.assign(context, { event });
       const own = lottery.mined(tick).filter((block) => block.miner === event?.peer);
-      return own.some((block) => lottery.isSecret(tick - 1, block));
+      // A block that was sent while all others were offline is still unknown to them.
+      const arrived = run.upTo(tick - 1, 'arrive').filter((one) => one.messageKind === 'block');
+      const isUnknown = (/** @type {Block} */ block) =>
+        arrived.every(({ subject }) => !isIn(block, lottery.block(subject)));
+      return own.some((block) => lottery.isSecret(tick - 1, block) || isUnknown(block));
     },
   ),
   claim('{node} won block {block}.', hasJustWon),
@@ -469,19 +473,18 @@ const end = [
     ({ lottery, tick }, count) =>
       lottery.blocks.filter((block) => lottery.isSecret(tick, block)).length === count,
   ),
-  claim(
-    'The attacker still has blocks that at least one correct node has not adopted.',
-    ({ run, lottery }) => {
-      const [attacker] = lottery.pool(run.end);
-      const own = [lottery.tip, lottery.head]
-        .flatMap((endOf) => endOf(run.end, attacker).chain)
-        .filter(({ miner }) => miner === attacker);
-      return (
-        run.report.limit?.code === 'race' &&
-        own.some((block) => run.correct.some((node) => !isIn(block, lottery.head(run.end, node))))
-      );
-    },
-  ),
+  claim('The attack is still undecided.', ({ run, lottery }) => {
+    const [attacker] = lottery.pool(run.end);
+    const own = [lottery.tip, lottery.head]
+      .flatMap((endOf) => endOf(run.end, attacker).chain)
+      .filter(({ miner }) => miner === attacker);
+    const isContested = own.some((block) =>
+      run.correct.some((node) => !isIn(block, lottery.head(run.end, node))),
+    );
+    // A double spender may work on a branch of its own that has no block yet.
+    const hasOwnBranch = lottery.tip(run.end, attacker) !== lottery.head(run.end, attacker);
+    return run.report.limit?.code === 'race' && (isContested || hasOwnBranch);
+  }),
   claim(
     'The run ends at {number} ms.',
     ({ run, tick }, ms) =>
