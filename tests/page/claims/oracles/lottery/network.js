@@ -213,7 +213,7 @@ const subjectsOf = ({ kind, events: [{ subject, fields }] }) =>
  * undefined if another copy is just as early.
  * @type {(run: RunRecord, message: Message) => boolean | undefined}
  */
-function isFirstCopy(run, message) {
+export function isFirstCopy(run, message) {
   const ofReceiver = run.once(`messages of ${message.to}`, () =>
     run.messages.filter(
       ({ from, to, outcome }) =>

@@ -202,7 +202,7 @@ const completeGraph = fact(
   },
 );
 
-const soleReceiver = fact(
+export const soleReceiver = fact(
   'a small vote shows all votes in flight, or says whose it shows',
   ({ passages, travelling = [], tick, selection }, run, expect) => {
     if (run.nodes.length > TABLE_NODES_MAX || run.settings.sample) return;
