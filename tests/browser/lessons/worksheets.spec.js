@@ -267,7 +267,7 @@ test('an exercise that waits for the core says so, and can be closed', async ({
 }) => {
   await context.route('**/bivouac_wasm_bg*.wasm', () => {});
   await page.goto(linkTo(1));
-  await expect(page.locator('#lesson .working')).toBeVisible();
+  await expect(page.locator('#lesson .working')).toContainText('Preparing the exercise');
   await page.locator('[data-action=close-lesson]').click();
   await page.locator('body:not([data-lesson]) [data-digest]').waitFor();
 });
