@@ -20,8 +20,7 @@ test.beforeEach(({ context }) =>
 
 const slideNumber = (page) => page.evaluate('Reveal.getIndices().h');
 const isFullScreen = (page) => page.evaluate(() => document.fullscreenElement?.tagName === 'HTML');
-const hasStarted = (frame) =>
-  frame.locator('[data-in-deck] [data-digest]').waitFor({ state: 'attached' });
+const hasStarted = (frame) => expect(frame.owner()).toHaveAttribute('data-started');
 
 /** Presses S, and returns the speaker view and its copy of the current slide's frame. */
 async function openSpeakerView(page) {
@@ -71,7 +70,8 @@ test('S opens the speaker view from a run, and the view follows a run and a less
   await expect(copy.locator('.track')).toHaveAttribute('aria-valuenow', '25000');
 
   await page.evaluate('Reveal.slide(2)');
-  await frame.locator('[data-in-deck] [data-lesson=asking]').waitFor();
+  await hasStarted(frame);
+  await frame.locator('[data-lesson=asking]').waitFor();
   const text = (one) => one.locator('#lesson').textContent();
   for (const key of ['PageDown', 'PageDown', 'PageUp']) {
     const before = await text(frame);
@@ -82,6 +82,53 @@ test('S opens the speaker view from a run, and the view follows a run and a less
     });
   }
 });
+
+test('→ does not pass a frame that is still loading, and ← goes back', async ({ page }) => {
+  const { promise: released, resolve: release } = Promise.withResolvers();
+  await page.route('**/embed.html*', (route) => released.then(() => route.continue()));
+  await page.goto('./decks/sample.html#/2', { waitUntil: 'domcontentloaded' });
+  await page.locator('.reveal.ready').waitFor();
+  for (const key of ['ArrowRight', 'PageDown', 'ArrowRight']) await page.keyboard.press(key);
+  await expect(page.locator('.slide-notice')).toBeVisible();
+  expect(await slideNumber(page)).toBe(2);
+  await page.keyboard.press('ArrowLeft');
+  expect(await slideNumber(page)).toBe(1);
+
+  await page.keyboard.press('ArrowRight');
+  release();
+  await hasStarted(page.frameLocator(FRAME));
+  await expect(page.locator('.slide-notice')).toBeHidden();
+  await expect(page.frameLocator(FRAME).locator('.track')).toHaveAttribute('aria-valuenow', '0');
+});
+
+/** How a frame can fail: it is not there, or its worker never answers. */
+const FAILURES = {
+  'are missing': (page) => page.route('**/embed.html*', (route) => route.abort()),
+  'never compute': (page) => page.addInitScript(() => (Worker.prototype.postMessage = () => {})),
+};
+
+for (const [name, fail] of Object.entries(FAILURES))
+  test(`→ leads past frames that ${name}, but only after a notice`, async ({ page }) => {
+    await page.addInitScript(() => {
+      const { setTimeout } = window;
+      if (parent === window) window.setTimeout = (task, ms) => setTimeout(task, ms / 100);
+    });
+    await fail(page);
+    await page.goto('./decks/sample.html#/1');
+    await page.locator('.reveal.ready').waitFor();
+    for (const slide of [1, 2]) {
+      if (name === 'never compute')
+        await page
+          .frameLocator(FRAME)
+          .locator('[data-in-deck] .tool-play')
+          .waitFor({ state: 'attached' });
+      await page.keyboard.press('ArrowRight');
+      await expect(page.locator('.slide-notice')).toContainText('go on without it');
+      expect(await slideNumber(page)).toBe(slide);
+      await page.keyboard.press('ArrowRight');
+      await expect.poll(() => slideNumber(page)).toBe(slide + 1);
+    }
+  });
 
 /**
  * Makes each frame tell the deck when it has handled a key, and the deck count these reports.

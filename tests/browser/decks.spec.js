@@ -72,10 +72,10 @@ for (const { title, file, slides } of DECKS)
   });
 
 /** Opens a deck that a user has written. */
-async function openOwnDeck(page, markdown) {
-  const body = deckPage(markdown);
-  await page.route('**/own.html', (route) => route.fulfill({ body, contentType: 'text/html' }));
-  await page.goto('./decks/own.html');
+async function openOwnDeck(page, markdown, { save = (html) => html, query = '' } = {}) {
+  const body = save(deckPage(markdown));
+  await page.route('**/own.html*', (route) => route.fulfill({ body, contentType: 'text/html' }));
+  await page.goto(`./decks/own.html${query}`);
   await page.locator('.reveal.ready').waitFor();
 }
 
@@ -117,6 +117,41 @@ test('an edited deck keeps its slides and notes apart, and aligns its text', asy
     const { x, width } = await slide.locator('ul, ol, table, pre').boundingBox();
     expect(width, block).toBeLessThan(300);
     expect(x + width / 2, block).toBeCloseTo(560, -1);
+  }
+});
+
+test('a block of code keeps the lines that would divide a deck', async ({ page }) => {
+  const code = 'a\n---\nNote: b';
+  const slides = ['```', '~~~', '````'].map((fence) => `${fence}\n${code}\n${fence}\n\nNote: c`);
+  await openOwnDeck(page, slides.join('\n---\n'));
+  await expect(page.locator('section pre')).toHaveText(slides.map(() => code));
+  await expect(page.locator('section .notes')).toHaveText(slides.map(() => 'c'));
+});
+
+test('a German deck opens as editors save it, or says how to save it', async ({ page }) => {
+  const markdown = deckOfRuns(['v=2&alg=om']).replace('A deck', 'Generäle');
+  const saveAs = (encoding, mark) => (html) =>
+    Buffer.from(mark + html.replace('lang="en"', 'lang="de"').replaceAll('\n', '\r\n'), encoding);
+  for (const save of [saveAs('utf8', '\ufeff'), saveAs('utf16le', '\ufeff')]) {
+    await openOwnDeck(page, markdown, { save });
+    await expect(page.locator('section.present h2')).toHaveText('Generäle');
+    await expect(page.locator('.reveal')).toHaveCSS('overflow', 'hidden');
+    await expect(page.locator('.slide-notice')).toBeHidden();
+    await expect(page.locator('iframe')).toHaveAttribute('data-address', /lang=de/);
+  }
+  await openOwnDeck(page, markdown, { save: saveAs('latin1', '') });
+  await expect(page.locator('.slide-notice')).toContainText('Kodierung UTF-8');
+});
+
+test('a deck prints its first slide, and finishes even if it has no run to draw', async ({
+  page,
+}) => {
+  for (const fragments of [[], ['v=2&alg=om&n=22&t=7', 'lesson-text=broken']]) {
+    const markdown = deckOfRuns(fragments).replace('[Print', 'An author\n\n[Print');
+    await openOwnDeck(page, markdown, { query: '?print-pdf' });
+    await expect(page.locator('.pdf-page').getByText('An author')).toBeVisible();
+    await expect(page.locator('a', { hasText: 'Print the slides' })).toBeHidden();
+    await page.locator('.print-notice[hidden]').waitFor({ state: 'attached' });
   }
 });
 

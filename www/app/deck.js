@@ -3,6 +3,7 @@
 // printing and for the speaker view.
 
 import { sleep } from '../platform/browser.js';
+import { isLoading } from '../store/state.js';
 import { runShortcut } from './keyboard.js';
 
 /** @import { Lessons } from './lessons.js' */
@@ -41,8 +42,11 @@ const PRINT_POLL_MS = 200;
 async function drawForPrint(store, lessons) {
   for (;;) {
     await sleep(PRINT_POLL_MS);
+    if (isLoading(store.state()) || !document.querySelector('[data-fonts]')) continue;
+    // Without a run, the frame prints the reason.
+    if (!store.run()) break;
     // The document is asked, because it can be behind the store.
-    const hasRun = document.querySelector('[data-fonts] [data-digest]');
+    const hasRun = document.querySelector('[data-digest]');
     if (!hasRun || document.querySelector('[data-sweep=running]')) continue;
     const { lesson, now, ticks } = store.state();
     const phase = lesson?.phase ?? 'done';
@@ -124,10 +128,16 @@ export function connectToSlideDeck(store, commands, lessons, waitsForClicker) {
     store.dispatch({ type: 'play', on: true });
   });
 
+  const reportReady = () => window.parent.postMessage('slide:ready', '*');
+  store.subscribe((state, before) => {
+    if (dataset.inDeck && isLoading(before) && !isLoading(state)) reportReady();
+  });
+
   /** @param {'shown' | 'stopped' | 'copy'} status */
   function setStatus(status) {
     if (dataset.inDeck === 'copy') return;
     dataset.inDeck = status;
+    if (!isLoading(store.state())) reportReady();
     const isShown = status === 'shown';
     isPlayPending = isShown && !waitsForClicker && store.state().phase !== 'ready';
     if (isShown && waitsForClicker) window.focus();

@@ -2,7 +2,7 @@
 // use.
 
 import { html } from 'lit';
-import { SPEEDS } from '../store/state.js';
+import { isLoading, SPEEDS } from '../store/state.js';
 import { firstView, TABS } from '../views/index.js';
 import { nextStop, stepAction, stopAction } from '../views/story/step.js';
 import { t } from '../i18n/index.js';
@@ -91,6 +91,9 @@ function handleClickerKey(store, commands, lessons, direction) {
     window.parent.focus();
     callDeck(direction === 1 ? 'next' : 'prev');
   }
+  // A key that waited for the run would reveal or skip what the audience has not seen yet.
+  if (isInDeck() && isLoading(store.state()))
+    return direction === 1 ? window.parent.postMessage('slide:loading', '*') : turnSlide();
   // A chart of many runs has no playhead.
   if (document.documentElement.dataset.view === 'many-runs' && !store.state().rules.isLesson)
     return turnSlide();

@@ -1,7 +1,7 @@
 // Makes a web page of each slide deck in docs/decks. The page contains the deck's Markdown, which
 // reveal.js turns into slides in the browser, so a lecturer can edit a copy without building it.
 
-import { cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 
 const ROOT = new URL('../../', import.meta.url);
 const SOURCES = new URL('docs/decks/', ROOT);
@@ -49,6 +49,10 @@ export function writeDecks(site) {
   mkdirSync(new URL('decks/', site), { recursive: true });
   for (const { file, markdown } of readDecks())
     writeFileSync(new URL(file, site), deckPage(markdown));
-  for (const [name, path] of Object.entries(ASSETS))
-    cpSync(new URL(path, ROOT), new URL(`decks/${name}`, site));
+  for (const [name, path] of Object.entries(ASSETS)) {
+    // Without a byte order mark, a script or a style sheet would be read in the deck's encoding.
+    const mark = Buffer.from(name.endsWith('.woff2') ? '' : '\ufeff');
+    const content = Buffer.concat([mark, readFileSync(new URL(path, ROOT))]);
+    writeFileSync(new URL(`decks/${name}`, site), content);
+  }
 }
