@@ -111,6 +111,15 @@ test('a printed guide has no sidebar, and nothing is cut off', async ({ page }) 
           .map((el) => el.textContent),
       );
     expect(cutOff, guide).toEqual([]);
+    await expect(page.locator('main h1'), guide).toBeInViewport({ ratio: 1 });
+    const splitKeys = await page
+      .locator('td:first-child code')
+      .evaluateAll((all) =>
+        all
+          .filter((el) => /^\w+$/.test(el.textContent) && el.getClientRects().length > 1)
+          .map((el) => el.textContent),
+      );
+    expect(splitKeys, guide).toEqual([]);
   }
 });
 
