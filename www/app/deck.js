@@ -3,8 +3,7 @@
 // printing and for the speaker view.
 
 import { sleep } from '../platform/browser.js';
-import { isLoading } from '../store/state.js';
-import { runShortcut } from './keyboard.js';
+import { isLoading, runShortcut } from './keyboard.js';
 
 /** @import { Lessons } from './lessons.js' */
 /** @import { LessonPosition } from '../lessons/clicker.js' */

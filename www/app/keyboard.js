@@ -2,12 +2,12 @@
 // use.
 
 import { html } from 'lit';
-import { isLoading, SPEEDS } from '../store/state.js';
+import { SPEEDS } from '../store/state.js';
 import { firstView, TABS } from '../views/index.js';
 import { nextStop, stepAction, stopAction } from '../views/story/step.js';
 import { t } from '../i18n/index.js';
 
-/** @import { Action } from '../store/state.js' */
+/** @import { Action, State } from '../store/state.js' */
 /** @import { Lessons } from './lessons.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -54,6 +54,15 @@ const SLIDE_ARROWS = { ArrowRight: 'forward', ArrowLeft: 'back' };
 
 /** Whether a reveal.js deck has announced itself (see deck.js). */
 const isInDeck = () => 'inDeck' in document.documentElement.dataset;
+
+/**
+ * Whether the page is still working on what it should show: a run, a step, or the reason why it
+ * has neither.
+ * @param {State} state
+ */
+export const isLoading = ({ phase, lesson }) =>
+  !lesson?.problems.length &&
+  (phase === 'starting' || phase === 'running' || lesson?.phase === 'checking');
 
 /**
  * Calls a method of the deck.

@@ -377,12 +377,3 @@ export const programError = (preview) => preview?.errors.find(({ key }) => key =
  * @returns {Action}
  */
 export const selectAction = (kind, id) => ({ type: 'select', target: { kind, id } });
-
-/**
- * Whether the page is still working on what it should show: a run, a step, or the reason why it
- * has neither.
- * @param {State} state
- */
-export const isLoading = ({ phase, lesson }) =>
-  !lesson?.problems.length &&
-  (phase === 'starting' || phase === 'running' || lesson?.phase === 'checking');
