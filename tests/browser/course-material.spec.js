@@ -1,5 +1,7 @@
 // Frames of the site in notes and slides that have another origin, and on paper.
 
+import { readFileSync } from 'node:fs';
+import { pack } from '../../www/platform/packed-text.js';
 import { expect, test } from './support/test.js';
 import { eightFrames, FOUR, FOUR_DIGEST, sandbox } from './support/embeds.js';
 import { openShare } from './support/header.js';
@@ -51,6 +53,75 @@ test('a frame and its link are named after the lesson that they show', async ({ 
     );
   }
 });
+
+test('a frame opens at the end, unless the author has chosen another moment', async ({ page }) => {
+  const code = page.locator('#embed-code');
+  await page.goto(`./#${FOUR}&at=5ms`);
+  await page.locator('[data-digest]').first().waitFor();
+  await openShare(page, 'embed');
+  await expect(code).toHaveValue(/^[^\n]*at=5ms/);
+  await expect(page.locator('[name=opens]')).toHaveCount(0);
+
+  await page.keyboard.press('Escape');
+  await page.locator('.track').press('Home');
+  await openShare(page, 'embed');
+  await page.locator('[name=caption]').fill('Figure 2: <b> & "c"');
+  await expect(code).toHaveValue(/Figure 2/);
+  const snippet = await code.inputValue();
+  await page.locator('[name=autoplay]').selectOption('on');
+  await expect(code).not.toHaveValue(/\bat=/);
+
+  const track = (await openNotes(page, snippet)).locator('body:has([data-digest]) .track');
+  await expect(track).toHaveAttribute('aria-valuenow', await track.getAttribute('aria-valuemax'));
+  await expect(page.locator('a')).toHaveText('Figure 2: <b> & "c"');
+  await expect(page.locator('a')).not.toHaveAttribute('href', /\bat=/);
+});
+
+test('the link to an own lesson gives each student a fresh start, unless the author objects', async ({
+  page,
+}) => {
+  const practice = new URL('../../www/lessons/content/en/practice.md', import.meta.url);
+  const own = `lesson-text=${pack(readFileSync(practice, 'utf8'))}`;
+  const link = page.locator('#share-link');
+  await page.goto(`./#${own}.3&seed=7`);
+  await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
+  await openShare(page, 'embed');
+  await expect(link).toHaveValue(`${SITE}#${own}.1`);
+  await expect(page.locator('#embed-code')).not.toHaveValue(/seed=/);
+  await expect(page.locator('dialog[open]')).not.toContainText('as a file');
+  await page.locator('[name=lesson-start]').selectOption('here');
+  await expect(link).toHaveValue(`${SITE}#${own}.3&seed=7`);
+});
+
+for (const [chart, caption] of [
+  ['v=2&alg=om&n=4&t=1&runs=2', /generals/],
+  [
+    'v=2&alg=lottery&n=3&blocks=5&show=stale_pm&against=delay%3D10ms,100ms&and=block_time%3D1s,2s&runs=2',
+    /^Stale rate.*network delay and block time$/,
+  ],
+])
+  test(`a chart fits its frame with both axes and its legend: ${chart}`, async ({ page }) => {
+    await page.goto(`./#view=many-runs&${chart}`);
+    await page.locator('[data-sweep=done]').waitFor({ state: 'attached' });
+    await openShare(page, 'embed');
+    const frame = await openNotes(page, await page.locator('#embed-code').inputValue());
+    await expect(page.locator('a')).toHaveText(caption);
+    await frame.locator('[data-sweep=done]').waitFor({ state: 'attached' });
+    await expect(frame.getByRole('link', { name: 'Open full page' })).toBeVisible();
+    for (const [width, media] of [
+      [720, 'screen'],
+      [360, 'screen'],
+      [720, 'print'],
+    ]) {
+      await page.locator('iframe').evaluate((el, px) => (el.width = px), width);
+      await page.emulateMedia({ media });
+      for (const part of ['.runs-figure svg', '.runs-legend'])
+        await expect(frame.locator(part), `${width} ${media}`).toBeInViewport({ ratio: 0.99 });
+      await expect(frame.locator('select:visible, summary:visible')).toHaveCount(0);
+      const overflow = (el) => el.scrollHeight - el.clientHeight;
+      await expect.poll(() => frame.locator('#panel-body').evaluate(overflow)).toBe(0);
+    }
+  });
 
 test('the page that a strict frame opens can keep drafts', async ({ page }) => {
   await page.goto(`./embed.html#${FOUR}`);

@@ -71,6 +71,7 @@ test('Share at the start of a run keeps that moment in its link and in the frame
   await page.getByRole('tab', { name: 'Diagram' }).click();
   await openShare(page, 'embed');
   const link = await page.locator('#share-link').inputValue();
+  await page.locator('[name=opens]').selectOption('start');
   const code = await page.locator('#embed-code').inputValue();
   await page.goto(link);
   await expectPlayhead(page, 'start');

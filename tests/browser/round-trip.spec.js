@@ -72,6 +72,8 @@ const expectSame = (original, copy, route, part = (screen) => screen) =>
 async function takeLinks(page) {
   await page.locator('[data-action=share]').click();
   const shared = await page.locator('#share-link').inputValue();
+  for (const opens of await page.locator('[name=opens]').all())
+    await opens.selectOption('start', { force: true });
   const html = await page.locator('#embed-code').inputValue();
   const button = page.locator('[data-take=bivouac]');
   if (!(await button.isVisible())) await page.locator('[data-action=export]').click();

@@ -11,6 +11,7 @@ import { svgElement, serializeSvg, patchElement, SVG_NAMESPACE, svgPen } from '.
  * @typedef {object} Picture
  * @property {Size} size
  * @property {(pen: Pen) => void} draw
+ * @property {string} [title] what a chart shows
  * @property {Tree} [chart] SVG elements to add to the figure, for content that is not drawn with a
  *   `Pen`, such as the chart of a sweep
  */

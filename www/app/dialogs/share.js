@@ -11,6 +11,7 @@ import { isLocalLink, LINK_LENGTH_MAX, linkTo } from '../../store/address.js';
 import { shareFragment } from '../../store/share-link.js';
 import { hasUnrunEdit } from '../../store/state.js';
 import { linkButton } from '../../ui/buttons.js';
+import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import { createSaveStatus } from '../../ui/save-status.js';
 import { createEmbedSection } from './embed.js';
 import { createExportSection } from './export.js';
@@ -56,9 +57,11 @@ const section = (
 export function createShareDialog(store, { href, commands }, redraw) {
   /** The text that this dialog last copied to the clipboard. */
   let copiedText = '';
+  /** Whether the link to a lesson keeps the current step and its random numbers. */
+  let lessonStart = /** @type {'fresh' | 'here'} */ ('here');
   const saveStatus = createSaveStatus(redraw);
   const exportSection = createExportSection(store, commands, saveStatus, redraw);
-  const embedSection = createEmbedSection(store, redraw, copyField);
+  const embedSection = createEmbedSection(store, sharedState, redraw, copyField);
   /** @type {typeof import('../../lessons/homework/section.js').homeworkSection | undefined} */
   let homeworkSection;
 
@@ -70,8 +73,37 @@ export function createShareDialog(store, { href, commands }, redraw) {
     redraw();
   }
 
+  /** The state that the link opens. */
+  function sharedState() {
+    const state = store.state();
+    if (!state.lesson || lessonStart === 'here') return state;
+    return { ...state, lesson: { ...state.lesson, step: 0, seed: null } };
+  }
+
   const currentLink = () =>
-    hasAddress() ? linkTo(href(), store.state(), shareFragment(store)) : null;
+    hasAddress() ? linkTo(href(), store.state(), shareFragment(store, sharedState())) : null;
+
+  function lessonStartChoice() {
+    const { lesson } = store.state();
+    if (!lesson || (lesson.step === 0 && !lesson.seed)) return nothing;
+    const args = { step: lesson.step + 1, hasSeed: Boolean(lesson.seed) };
+    const items = selectOptions(['fresh', 'here'], lessonStart, (start) =>
+      t(`share-start.${start}`, args),
+    );
+    /** @param {string} start */
+    function choose(start) {
+      lessonStart = start === 'fresh' ? 'fresh' : 'here';
+      return copy(currentLink());
+    }
+    return dropDown('lesson-start', t('share-start'), items, choose, 'copy-row');
+  }
+
+  /**
+   * Says what is wrong with the link, and points to the files if the dialog offers them.
+   * @param {string} problem
+   */
+  const withFileAdvice = (problem) =>
+    store.state().rules.isLesson ? problem : `${problem} ${t('share-as-file')}`;
 
   /** @param {string | null} text */
   async function copy(text) {
@@ -103,16 +135,19 @@ export function createShareDialog(store, { href, commands }, redraw) {
 
   /** @param {string} link */
   const linkSection = (link) => html`<p role="status"
-      >${t(copiedText === link ? 'share-copied' : 'share-not-copied')}</p>
-    ${copyField(link, t('share-link'), 'share-link')}
-    ${isLocalLink(link) ? html`<p>${t('share-local')}</p>` : nothing}
-    ${link.length > MAIL_LINK_LENGTH_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : nothing}
+      >${t(copiedText === link ? 'share-copied' : 'share-not-copied')}
+      ${store.state().lesson ? nothing : t('share-opens-here')}</p>
+    ${copyField(link, t('share-link'), 'share-link')}${lessonStartChoice()}
+    ${isLocalLink(link) ? html`<p>${withFileAdvice(t('share-local'))}</p>` : nothing}
+    ${link.length > MAIL_LINK_LENGTH_MAX ? html`<p data-share-long>${withFileAdvice(t('share-long', { count: link.length }))}</p>` : nothing}
     ${section('qr', qrCode(link))}`;
 
   return {
     onOpen() {
       saveStatus.clear();
-      embedSection.selectOpenView();
+      // An author who has just tried their own lesson is at its last step.
+      lessonStart = store.state().lesson?.packed ? 'fresh' : 'here';
+      embedSection.onOpen();
       return copy(currentLink());
     },
     body() {
@@ -121,7 +156,7 @@ export function createShareDialog(store, { href, commands }, redraw) {
       const digest = store.run()?.report.digest;
       const isLong = link ? link.length > MAIL_LINK_LENGTH_MAX : hasAddress();
       const tooLongNotice = hasAddress()
-        ? html`<p>${t('share-too-long', { max: LINK_LENGTH_MAX })}</p>`
+        ? html`<p>${withFileAdvice(t('share-too-long', { max: LINK_LENGTH_MAX }))}</p>`
         : nothing;
       return html`${
         !rules.isLesson && hasUnrunEdit(store.state())

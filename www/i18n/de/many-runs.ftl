@@ -51,6 +51,7 @@ runs-strategy = In diesen Läufen steht „{ $who }“ auf „{ $does }“. Ande
 runs-placement =
     .random = Die fehlerhaften Knoten werden in jedem Lauf zufällig gewählt.
     .last = Fehlerhaft sind die Knoten mit den höchsten Nummern.
+runs-title = { $quantity }, abhängig von { $settings }
 runs-chart = Ergebnisse. Wähle eines, um seine Läufe zu sehen.
 runs-logarithmic = { $label } (logarithmische Skala)
 runs-legend =

@@ -9,21 +9,33 @@ share-part =
 share-digest = Läufe mit demselben Digest bestehen aus denselben Ereignissen.
 share-copy = Kopieren
     .done = Kopiert
-share-copied = Der Link wurde kopiert. Er öffnet Bivouac genau an dieser Stelle.
-share-not-copied = Kopiere diesen Link. Er öffnet Bivouac genau an dieser Stelle.
+share-copied = Der Link wurde kopiert.
+share-not-copied = Kopiere diesen Link.
+share-opens-here = Er öffnet Bivouac genau an dieser Stelle.
+share-start = Beginnt
+    .fresh =
+        beim ersten Schritt{ $hasSeed ->
+            [true] , mit eigenen Zahlen für jede Person
+           *[false] {""}
+        }
+    .here =
+        bei Schritt { $step }{ $hasSeed ->
+            [true] , mit deinen Zahlen für alle
+           *[false] {""}
+        }
 share-not-run = Deine Änderungen im Editor wurden noch nicht ausgeführt und fehlen deshalb im Link
     und in den Dateien.
     .run = Ausführen
 share-link = Link
-share-local = Dieser Link funktioniert nur auf diesem Computer. Um den Lauf mit anderen zu teilen,
-    veröffentliche Bivouac auf einem Webserver oder schicke ihnen den Lauf als Datei.
+share-local = Dieser Link funktioniert nur auf diesem Computer. Damit andere deine Links öffnen
+    können, veröffentliche Bivouac auf einem Webserver.
 share-long = Dieser Link ist { $count } Zeichen lang. Manche Mail- und Chatprogramme schneiden ihn
-    deshalb womöglich ab. Du kannst das Szenario stattdessen als Datei senden.
+    deshalb womöglich ab.
 share-code = Der Link als QR-Code
-share-no-code = Dieser Link ist zu lang für einen QR-Code. Teile stattdessen den Link selbst oder
-    eine Datei.
-share-too-long = Dieser Lauf passt nicht in einen Link mit höchstens { $max } Zeichen. Speichere ihn
-    stattdessen als Datei. Um ihn wieder zu öffnen, ziehe die Datei auf die Seite.
+share-no-code = Dieser Link ist zu lang für einen QR-Code. Teile stattdessen den Link selbst.
+share-too-long = Das passt nicht in einen Link mit höchstens { $max } Zeichen.
+share-as-file = Du kannst den Lauf auch als Datei senden. Sie öffnet sich, wenn man sie auf die Seite
+    zieht.
 share-title = Diesen Zeitpunkt teilen
 
 export-file =
@@ -64,6 +76,10 @@ embed-controls = Bedienung
     .basic = Zeitleiste
     .none = keine
 embed-view = Ansicht
+embed-opens = Beginnt
+    .end = am Ende
+    .start = am Anfang
+embed-caption = Beschriftung
 embed-kind = Rahmen
     .site = lädt schnell
     .strict = streng, eine Datei

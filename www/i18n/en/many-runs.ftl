@@ -50,6 +50,7 @@ runs-strategy = In these runs, “{ $who }” is set to “{ $does }”. Other s
 runs-placement =
     .random = The faulty nodes are chosen at random in each run.
     .last = The faulty nodes are those with the highest numbers.
+runs-title = { $quantity }, depending on { $settings }
 runs-chart = Results. Choose one to see its runs.
 runs-logarithmic = { $label } (logarithmic scale)
 runs-legend =

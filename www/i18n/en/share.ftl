@@ -9,20 +9,31 @@ share-part =
 share-digest = Runs with the same digest have the same events.
 share-copy = Copy
     .done = Copied
-share-copied = The link has been copied. It opens Bivouac at the point where you are now.
-share-not-copied = Copy this link. It opens Bivouac at the point where you are now.
+share-copied = The link has been copied.
+share-not-copied = Copy this link.
+share-opens-here = It opens Bivouac at the point where you are now.
+share-start = Opens at
+    .fresh =
+        the first step{ $hasSeed ->
+            [true] , with new numbers for each student
+           *[false] {""}
+        }
+    .here =
+        step { $step }{ $hasSeed ->
+            [true] , with your numbers for everyone
+           *[false] {""}
+        }
 share-not-run = Your changes in the editor have not been run yet, so the link and the files do not
     include them.
     .run = Run
 share-link = Link
-share-local = This link works only on this computer. To share the run with others, publish Bivouac
-    on a web server or send them the run as a file.
+share-local = This link works only on this computer. For links that others can open, publish Bivouac
+    on a web server.
 share-long = This link is { $count } characters long, so some email and chat apps may cut it off.
-    You can send the scenario as a file instead.
 share-code = The link as a QR code
-share-no-code = This link is too long for a QR code. Share the link itself or a file instead.
-share-too-long = This run does not fit into a link of at most { $max } characters. Save it as a file
-    instead. To open it again, drop the file onto the page.
+share-no-code = This link is too long for a QR code. Share the link itself instead.
+share-too-long = This does not fit into a link of at most { $max } characters.
+share-as-file = You can also send the run as a file, which opens when it is dropped onto the page.
 share-title = Share this moment
 
 export-file =
@@ -62,6 +73,10 @@ embed-controls = Controls
     .basic = timeline
     .none = none
 embed-view = View
+embed-opens = Opens at
+    .end = the end
+    .start = the start
+embed-caption = Caption
 embed-kind = Frame
     .site = loads fast
     .strict = strict, one file

@@ -1,24 +1,38 @@
 // Writes the caption below a chart. It names every setting in which the chart's runs differ from the
 // displayed run, and the limits that can end them early.
 
-import { t } from '../../i18n/index.js';
+import { capitalize, t } from '../../i18n/index.js';
 import { axisKey, variedKeys } from '../../store/chart.js';
 import { RANDOM_GRAPHS } from '../../store/relevant-settings.js';
 import { optionLabel, settingLabel } from '../../store/setting-labels.js';
 import { decodeValue, parseParams, TOLERANCE_KEYS } from '../../scenario/text.js';
 import { joinSentences } from '../../ui/events.js';
 import { comparedKeys } from './plan.js';
+import { quantityName } from './texts.js';
 
 /** These settings can end a run before its result is known, so the caption always states them. */
 const LIMIT_KEYS = ['until', 'rounds', 'blocks'];
+/** A chart without the run beside it also states these settings, and all that the scenario gives. */
+const MAIN_KEYS = ['n', 'graph', 'delay', 'block_time'];
 /** Of a setting that has more values along the axes, only the first and the last are named. */
 const LISTED_VALUES_MAX = 3;
 
 /**
- * Returns the caption of a chart.
+ * Says what a chart shows, where its menus do not.
  * @param {import('./plan.js').Plan} plan
  */
-export function settingsText({ parsed, chart, sweep, points }) {
+export const chartTitle = ({ sweep, axes }) =>
+  t('runs-title', {
+    quantity: capitalize(quantityName(sweep.fact, sweep.marked)),
+    settings: axes.map(({ label }) => label).join(` ${t('runs-choose.and')} `),
+  });
+
+/**
+ * Returns the caption of a chart.
+ * @param {import('./plan.js').Plan} plan
+ * @param {boolean} [standsAlone] true in a saved figure or a frame, where the run's settings are not shown
+ */
+export function settingsText({ parsed, chart, sweep, points }, standsAlone = false) {
   const varied = variedKeys(chart);
   const swept = parseParams(sweep.text);
   const validPoints = points.filter(({ error }) => !error);
@@ -43,12 +57,13 @@ export function settingsText({ parsed, chart, sweep, points }) {
   const adjusted = keys.filter((key) => isResized && TOLERANCE_KEYS.includes(key) && !swept[key]);
   const others = keys.filter((key) => !adjusted.includes(key));
   const leftOut = others.filter((key) => parsed.given.includes(key) && !swept[key] && differs(key));
+  const isMain = (/** @type {string} */ key) => [...MAIN_KEYS, ...parsed.given].includes(key);
   // The default of `until` lies far beyond the other limits.
   const settings = others.filter(
     (key) =>
       valuesOf(key).length > 0 &&
       (key !== 'until' || swept.until) &&
-      (LIMIT_KEYS.includes(key) || differs(key)),
+      (LIMIT_KEYS.includes(key) || differs(key) || (standsAlone && isMain(key))),
   );
   const settingText = (/** @type {string} */ key) =>
     t('runs-result', { fact: label(key), value: valuesText(key) });

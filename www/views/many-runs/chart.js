@@ -9,7 +9,7 @@ import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
 import { paramType } from '../../scenario/text.js';
 import { runCount } from '../../trace/run-count.js';
 import { lineSymbol, withLegend } from '../stage/legend.js';
-import { settingsText } from './caption.js';
+import { chartTitle, settingsText } from './caption.js';
 import {
   radio,
   stepWidth,
@@ -450,8 +450,9 @@ export function chartFigure(plan, results, shortfall) {
         draw: (/** @type {Pen} */ pen) =>
           pen.text(curveSign(curve), -5, 4, 'legend', { fill: curveToken(curve) }),
       }));
-  const settings = [{ text: settingsText(plan) }, { text: shortfall }].filter(({ text }) => text);
-  return withLegend(chartPicture(plotOptions(plan, cells)), [...subject, ...entries, ...settings]);
+  const notes = [settingsText(plan, true), shortfall].filter(Boolean).map((text) => ({ text }));
+  const picture = chartPicture(plotOptions(plan, cells));
+  return { ...withLegend(picture, [...subject, ...entries, ...notes]), title: chartTitle(plan) };
 }
 
 /**

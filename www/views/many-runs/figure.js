@@ -124,7 +124,8 @@ export function selectableChart(options, name, label, rows) {
     html`<div .style=${`flex-grow: ${stepWidth(options.y, y)}`}>${row.map((choice, x) =>
       radio(name, choice, `flex-grow: ${stepWidth(options.x, x)}`),
     )}</div>`;
-  return html`<div class="runs-figure">${chart}
+  const ratio = CHART_DIMENSIONS.width / Number(options.height);
+  return html`<div class="runs-figure" .style=${`--ratio: ${ratio}`}>${chart}
     <div role="radiogroup" aria-label=${label} data-choices=${name}>
       ${rows.map(renderRow)}</div></div>`;
 }

@@ -3,9 +3,10 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { isFramed } from '../../platform/browser.js';
 import { shownChart } from '../../store/chart.js';
 import { defineView } from '../../ui/view.js';
-import { settingsText } from './caption.js';
+import { chartTitle, settingsText } from './caption.js';
 import { chart } from './chart.js';
 import { chartSelectors, createChartDetails } from './form.js';
 import { sweepView } from './job.js';
@@ -52,8 +53,9 @@ export const mount = defineView(({ store, update, persistentState }, { commands 
     const lacksFormula = cells.some((cell) => cell && !cell.formula);
     const runs = cells[selectedIndex];
     const name = runs ? cellName(plan.axes, plan.positions[selectedIndex]) : '';
-    return html`${chart(plan, cells, selectedIndex, (index) => select(String(index)))}
-      <p class="quiet small">${settingsText(plan)} ${lacksFormula ? formulaNote : nothing}</p>
+    return html`${plan.question ? nothing : html`<p class="runs-title">${chartTitle(plan)}</p>`}
+      ${chart(plan, cells, selectedIndex, (index) => select(String(index)))}
+      <p class="quiet small">${settingsText(plan, isFramed())} ${lacksFormula ? formulaNote : nothing}</p>
       ${runs ? runsPart(name, runs, { openedScenario: opened?.text ?? '', open }) : nothing}`;
   }
 
