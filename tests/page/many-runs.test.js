@@ -10,7 +10,7 @@ import { errorText } from '../../www/i18n/core-texts.js';
 import { hasTranslation, t } from '../../www/i18n/index.js';
 import { chartableFacts, shownChart } from '../../www/store/chart.js';
 import { parseParams, scenarioWith, withParams } from '../../www/scenario/text.js';
-import { optionLabel } from '../../www/store/setting-labels.js';
+import { optionLabel, settingLabel } from '../../www/store/setting-labels.js';
 import {
   cellSymbol,
   finishedCells,
@@ -563,4 +563,14 @@ test('different shares on an axis have different labels', () => {
 test('a constant is no axis of a program that does not have it', () => {
   const chart = { show: 'messages', against: 'PATIENCE=1,2', and: '', runs: '5' };
   assert.equal(shownChart(chartState('v=2&alg=floodset&n=4', chart)).unfit, 'PATIENCE');
+});
+
+test('a chart without its run beside it names the miners, the delay and the given settings', () => {
+  const plan = planOf('v=2&alg=lottery&n=5&t=1&strategy=selfish&gamma=0.5&delay=20ms');
+  const named = (standsAlone) =>
+    ['n', 'delay', 'gamma'].filter((key) =>
+      settingsText(plan, standsAlone).includes(`${settingLabel(plan.parsed, key)}:`),
+    );
+  assert.deepEqual(named(true), ['n', 'delay', 'gamma']);
+  assert.deepEqual(named(false), []);
 });
