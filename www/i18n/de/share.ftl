@@ -33,7 +33,8 @@ share-long = Dieser Link ist { $count } Zeichen lang. Manche Mail- und Chatprogr
     deshalb womöglich ab.
 share-code = Der Link als QR-Code
 share-no-code = Dieser Link ist zu lang für einen QR-Code. Teile stattdessen den Link selbst.
-share-too-long = Das passt nicht in einen Link mit höchstens { $max } Zeichen.
+share-too-long = Dieser Lauf oder diese Lektion passt nicht in einen Link mit höchstens { $max }
+    Zeichen.
 share-as-file = Du kannst den Lauf auch als Datei senden. Sie öffnet sich, wenn man sie auf die Seite
     zieht.
 share-title = Diesen Zeitpunkt teilen

@@ -32,7 +32,7 @@ share-local = This link works only on this computer. For links that others can o
 share-long = This link is { $count } characters long, so some email and chat apps may cut it off.
 share-code = The link as a QR code
 share-no-code = This link is too long for a QR code. Share the link itself instead.
-share-too-long = This does not fit into a link of at most { $max } characters.
+share-too-long = This run or lesson does not fit into a link of at most { $max } characters.
 share-as-file = You can also send the run as a file, which opens when it is dropped onto the page.
 share-title = Share this moment
 

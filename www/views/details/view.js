@@ -293,7 +293,7 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
   const underWay = isDropped ? 'dropped' : 'in-transit';
   /** @type {string} */
   let status = finalOutcome(run.trace, id);
-  // A message that the end of the run cuts off may have been waiting in its receiver's queue.
+  // A message can still be waiting in its receiver's queue when the run ends.
   const isUnread =
     outcome === 'cut' ? now < ticks : ARRIVED_OUTCOMES.includes(outcome) && now < handled[id];
   if (isUnread) status = 'unread';
