@@ -193,7 +193,7 @@ function tryDrawCached(context, palette, { key, box }, draw) {
   }
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.drawImage(bitmap, left, top);
-  context.setTransform(matrix);
+  context.setTransform(a, 0, 0, d, e, f);
   return true;
 }
 

@@ -6,6 +6,7 @@ import { group, sort } from 'd3-array';
 import { addShape } from '../../draw/glyphs.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
+import { clamp } from '../../trace/clamp.js';
 import { recordedOutcome } from '../../trace/decode.js';
 import { sentValue } from '../../trace/votes.js';
 import { showsOnlyFollowedNode } from '../../store/followed-node.js';
@@ -63,6 +64,11 @@ import { highlightStyle, isMessageShown } from './scene.js';
  */
 
 const DOTS_MAX = 20_000;
+/**
+ * Without a graphics card, a canvas fills dots fastest in paths of about this many. In a longer path,
+ * it spends the time on keeping the edges sorted.
+ */
+const DOTS_PER_PATH = 32;
 /** A message that is sent over a cut link stops after this fraction of its route. */
 const CUT_LINK_FRACTION = 0.35;
 const WITHHELD_MESSAGES_MAX = 120;
@@ -192,13 +198,16 @@ function locateMessage(scene, layout, placement, id, fraction) {
   const isHighlighted = highlightStyle(scene, 'message', id) !== null;
   const endHighlight =
     highlightStyle(scene, 'node', from[id]) ?? highlightStyle(scene, 'node', to[id]);
+  // Spreading this into the message would take longer than all the rest of the function.
+  const { content, value } = (placement.contentOf ?? defaultContent)(scene, id);
   return {
     id,
     route,
     x,
     y,
     angle,
-    ...(placement.contentOf ?? defaultContent)(scene, id),
+    content,
+    value,
     carriesFalseValue: scene.index.carriesFalseValue(id),
     isHighlighted,
     touchesHighlight: isHighlighted || endHighlight !== null,
@@ -276,7 +285,9 @@ function moveToLane({ trace }, message, isWide) {
  */
 export function drawDots(pen, { messages, form }) {
   const isCrowded = messages.length > UNCROWDED_MESSAGES_MAX;
-  const r = messages.length > 3000 ? 2 : messages.length > 400 ? 3.2 : 4.2;
+  // From about 800 to 3,600 messages, the dots shrink so that together they cover the same area. This also
+  // limits the time that it takes to fill them.
+  const r = clamp(120 / Math.sqrt(messages.length), 2, 4.2);
   const dots = form === 'dots' ? messages : messages.filter(({ box }) => !box);
   for (const { x, y } of dots.filter((dot) => dot.isHighlighted))
     pen.ellipse(x, y, 11).paint('halo');
@@ -287,14 +298,13 @@ export function drawDots(pen, { messages, form }) {
     }
     return;
   }
-  // Dots that look alike are batched into one path. The styles are drawn in a fixed order, so that
+  // Dots that look alike are batched into paths. The styles are drawn in a fixed order, so that
   // overlapping dots do not flicker.
   const styles = group(dots, (dot) => dotStyle(dot, isCrowded));
   for (const [style, dotsWithStyle] of sort(styles, ([style]) => DOT_RANKS[style] ?? 0)) {
     const values = group(dotsWithStyle, (dot) => dot.value);
-    for (const [, alike] of sort(values, ([value]) => value).reverse()) {
-      paintDots(pen, alike, style, r);
-    }
+    for (const [, alike] of sort(values, ([value]) => value).reverse())
+      while (alike.length > 0) paintDots(pen, alike.splice(0, DOTS_PER_PATH), style, r);
   }
 }
 
