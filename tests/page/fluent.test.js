@@ -208,7 +208,8 @@ test('every id is used', () => {
 });
 
 /** The scripts that run only after the second download of translations. */
-const WAITS_FOR_LATER = /^(programs|views.how-it-works|views.many-runs|ui.glossary|i18n.core)/;
+const WAITS_FOR_LATER =
+  /^(programs|views.how-it-works|views.many-runs|ui.glossary|i18n.core|store.commands.edge-list)/;
 
 for (const [part, folders] of Object.entries(FOLDERS_BY_PART)) {
   test(`no other folder needs the translations of ${part}, which are loaded on demand`, () => {
@@ -216,12 +217,17 @@ for (const [part, folders] of Object.entries(FOLDERS_BY_PART)) {
     const isOwn = (/** @type {string} */ id) => own.has(id.split('.')[0]);
     // Shared code asks for a key such as `votes-neutral` only when it shows a run of that family.
     const isNeeded = (/** @type {string} */ id) => isOwn(id) && replaced(id) === id;
-    const isInLater = readCatalogPart('en', 'later').some(({ id }) => own.has(id));
+    const later = new Set(readCatalogPart('en', 'later').map(({ id }) => id));
     const fromCode = scripts
-      .filter(({ file }) => !(isInLater && WAITS_FOR_LATER.test(file)))
       .filter(({ file }) => !folders.some((folder) => file.startsWith(normalize(folder))))
-      .flatMap(({ nodes }) => nodes.flatMap(patternsOf))
-      .filter((pattern) => idsMatching(pattern).length > 0 && idsMatching(pattern).every(isNeeded));
+      .flatMap(({ file, nodes }) => {
+        const isMissing = (/** @type {string} */ id) =>
+          isNeeded(id) && !(WAITS_FOR_LATER.test(file) && later.has(id.split('.')[0]));
+        return nodes
+          .flatMap(patternsOf)
+          .filter((pattern) => idsMatching(pattern).length > 0)
+          .filter((pattern) => idsMatching(pattern).every(isMissing));
+      });
     const fromTranslations = [...catalogs.values()]
       .flatMap((catalog) => [...catalog])
       .flatMap(([id, { references }]) => (isOwn(id) ? [] : references.filter(isOwn)));

@@ -2,7 +2,7 @@
 // which reads the texts from disk. Each language is split into groups that are downloaded
 // separately. The `Part` type in i18n/catalogs.js describes the groups.
 
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { catalogFiles, LANGUAGES, readCatalog } from '../i18n/catalogs.js';
 
 const PREFIX = 'virtual:catalog/';
@@ -30,11 +30,11 @@ const SHARED_KEYS = /^(about|param)-/;
 
 /**
  * Matches the keys of the UI texts that are downloaded after the first render: those for "All
- * settings", "How it works", the glossary and the checker. The first download has only
+ * settings", "How it works", the glossary, the checker and edge lists. The first download has only
  * the main value of each (a title or label), without its Fluent attributes.
  */
 const DEFERRED_KEYS =
-  /^(about-|question-|term-|[\w-]+-help$|core-(units|measures|sweep|check|grade|story)$)/;
+  /^(about-|question-|term-|[\w-]+-help$|core-(units|measures|sweep|check|grade|story|edge-list)$)/;
 
 /**
  * The source code of one dynamic import for each language and each separately downloaded group of
@@ -56,10 +56,12 @@ const BROWSER_MODULE = `
   export const reportBug = (message) => console.error(message);`;
 
 /**
- * The group whose folder has a Fluent file; `first` for the files of all other folders.
+ * The group whose folder has a Fluent file. The files of all other folders are in `first`, except the
+ * one for the charts of "Many runs".
  * @param {string} path
  */
 function partOfFile(path) {
+  if (basename(path) === 'many-runs.ftl') return 'later';
   const hasFile = (/** @type {string} */ folder) =>
     join(import.meta.dirname, '..', folder) === dirname(path);
   return (
@@ -82,11 +84,13 @@ export function readCatalogPart(language, part) {
   const isDeferred = ({ id }) => DEFERRED_KEYS.test(id);
   if (ALGORITHM_PARTS.includes(part))
     return messagesIn(part).filter((message) => !isShared(message) && !isDeferred(message));
+  // A lesson can show the chart of its runs without waiting for the group `later`.
+  if (part === 'lessons') return messagesIn(part, 'later');
   if (part in FOLDERS_BY_PART) return messagesIn(part);
   const ofAlgorithms = messagesIn(...ALGORITHM_PARTS);
   if (part === 'later') {
     const unshared = ofAlgorithms.filter((message) => isDeferred(message) || !isShared(message));
-    return [...messagesIn('first').filter(isDeferred), ...unshared];
+    return [...messagesIn('later'), ...messagesIn('first').filter(isDeferred), ...unshared];
   }
   return [...messagesIn('first'), ...ofAlgorithms.filter(isShared)].map((message) =>
     isDeferred(message) ? { ...message, attributes: {} } : message,

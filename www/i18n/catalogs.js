@@ -9,9 +9,10 @@ import { FluentResource } from '@fluent/bundle';
 
 /**
  * The groups of UI texts that are downloaded separately. `first` is loaded with the page. `later`
- * follows the first run, and has the texts for "All settings", "How it works", the checker and all
- * built-in algorithms. The other groups are loaded with the code that uses them. They are named
- * after a family of algorithms or a feature, such as `votes` or `lessons` (www/build/catalogs.js).
+ * follows the first run, and has the texts for "All settings", "How it works", "Many runs", the
+ * checker and all built-in algorithms. The other groups are loaded with the code that uses them. They
+ * are named after a family of algorithms or a feature, such as `votes` or `lessons`
+ * (www/build/catalogs.js).
  * @typedef {string} Part
  */
 

@@ -11,7 +11,7 @@ import { createQueries } from './queries.js';
 import { createSideRuns } from './side-runs.js';
 import { parseAssignmentAddress, parseLessonAddress, readLook } from '../address.js';
 import { readLink } from '../../platform/link.js';
-import { withRetry } from '../../platform/loading.js';
+import { loadWithTranslations } from '../../i18n/index.js';
 import { createSweep } from '../../worker/sweep.js';
 
 /** @import { Client } from '../../worker/client.js' */
@@ -83,7 +83,10 @@ export function createCommands(dependencies) {
       if (kind === 'scenario') return openLink(readLink(text), 'file');
       if (kind === 'lesson') return openLesson(text);
       if (kind === 'edges') {
-        const { openEdgeList } = await withRetry(() => import('./edge-list.js'));
+        const { openEdgeList } = await loadWithTranslations(
+          () => import('./edge-list.js'),
+          'later',
+        );
         const list = await client.request({ edge_list: { text } });
         return queue.afterEdits((open) => openEdgeList(list, store, client, open));
       }
