@@ -54,6 +54,7 @@ const ZONES = [
       'www/lessons',
     ],
     from: 'www/algorithms',
+    except: ['generals/poster.js'],
     message: 'Only app/algorithms.js imports the UI of an algorithm. Use state.ui.',
   },
   {

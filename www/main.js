@@ -3,15 +3,17 @@
 // only after that, because its modules need the translations as soon as they are imported.
 
 import { startEngine } from './worker/index.js';
-import { pageAddress } from './platform/browser.js';
+import { byId, isFramed, pageAddress } from './platform/browser.js';
+import { createDocuments } from './platform/documents.js';
 import { readLink } from './platform/link.js';
 import { showStartFailure, withRetry } from './platform/loading.js';
+
+const { text, options } = readLink(pageAddress());
 
 /** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
 async function loadPage() {
   const { preferredLanguage, translateMarkup } = await import('./i18n/preference.js');
   const { setLanguage } = await import('./i18n/index.js');
-  const { options } = readLink(pageAddress());
   const language = preferredLanguage(window, options);
   await setLanguage(language);
   document.documentElement.lang = language;
@@ -21,6 +23,16 @@ async function loadPage() {
 }
 
 document.getElementById('not-started')?.remove();
+// A new visitor at the plain URL gets the first lesson, so show its layout and its poster at once.
+// app/lessons.js takes the poster away. Any option but the language may change the layout.
+const isPlain = !text && !isFramed() && [...options.keys()].every((key) => key === 'lang');
+if (isPlain && !history.state && !createDocuments(window).read('visit', 'last')) {
+  Object.assign(document.body.dataset, { poster: '', lesson: 'asking' });
+  import('./algorithms/generals/poster.js').then(
+    ({ showPoster }) => showPoster(/** @type {HTMLCanvasElement} */ (byId('poster'))),
+    console.warn,
+  );
+}
 const engine = startEngine();
 /**
  * A slide deck announces the slide as soon as the frame has loaded, which can be before

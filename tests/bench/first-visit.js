@@ -1,6 +1,6 @@
-// The first visit: how long it takes until the stage is drawn, over loopback and over a slow line,
-// and how long the first answer then waits. Each visit has a new browser with an empty cache, and
-// no debugger, which would make it read every script twice.
+// The first visit: how long it takes until the poster and the stage are drawn, over loopback and over a
+// slow line, and how long the first answer then waits. Each visit has a new browser with an empty
+// cache, and no debugger, which would make it read every script twice.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,6 +17,9 @@ import { slowLine } from './support/slow-line.js';
 const { executablePath = '', args = [] } = LAUNCH;
 const GENERALS = 'v=2&alg=om&n=7&t=2';
 const ROUNDS = { loopback: 7, slow: 3 };
+const SLOW = 'First visit at 1.6 Mbit/s and 150 ms for each request';
+/** The goal for the poster on the slow line, in ms. */
+const POSTER_WAIT = 1200;
 
 /** The addresses that are opened over the slow line. */
 const SLOW_VISITS = {
@@ -24,7 +27,6 @@ const SLOW_VISITS = {
   'a link to the neighbours': '#v=2&alg=neighbours&n=9',
   'a link to the lottery': '#v=2&alg=lottery&n=4',
   'a link to Raft': '#v=2&alg=raft&n=5',
-  'the first lesson': '',
   'a frame of the site': `?controls=basic#${GENERALS}`,
   'embed.html': `embed.html#${GENERALS}`,
 };
@@ -33,9 +35,9 @@ const SLOW_VISITS = {
 const TYPES = { '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
 
 /**
- * In the page: tells the server when the first frame with a picture of the run has ended. With
- * `?answer`, it answers the first question two seconds later instead, and reports the times from
- * then until the run moves, and until the answer is judged.
+ * In the page: tells the server when the first frame with the stage has ended, and the first with
+ * either the stage or the poster. With `?answer`, it answers the first question two seconds later
+ * instead, and reports the times from then until the run moves, and until the answer is judged.
  */
 async function watch() {
   const answers = location.search === '?answer';
@@ -46,10 +48,11 @@ async function watch() {
     while (!holds()) await new Promise((next) => requestAnimationFrame(() => setTimeout(next)));
     return performance.now();
   }
-  const drawn = await timeWhen(
-    () => Number(attribute('.stage-canvas', 'width')) && attribute('[data-digest]', 'data-digest'),
-  );
-  if (!answers) return fetch(`times?${drawn}`);
+  const hasStage = () =>
+    Number(attribute('.stage-canvas', 'width')) && attribute('[data-digest]', 'data-digest');
+  const pictured = await timeWhen(() => hasStage() || attribute('#poster', 'width'));
+  const drawn = await timeWhen(hasStage);
+  if (!answers) return fetch(`times?${drawn},${pictured}`);
   await new Promise((resolve) => setTimeout(resolve, 2000));
   const answered = performance.now();
   /** @type {HTMLElement} */ (document.querySelector('[data-answer]')).click();
@@ -143,12 +146,22 @@ await measure(
 
 for (const [name, address] of Object.entries(SLOW_VISITS)) {
   await measure(
-    [{ what: `First visit at 1.6 Mbit/s and 150 ms for each request: ${name}` }],
+    [{ what: `${SLOW}: ${name}` }],
     (url) => visit(url, address),
     ROUNDS.slow,
     (site) => host({ ...site, isSlow: true }),
   );
 }
+
+await measure(
+  [
+    { what: `${SLOW}: the first lesson` },
+    { what: `${SLOW}: the first picture`, goal: POSTER_WAIT },
+  ],
+  (url) => visit(url, ''),
+  ROUNDS.slow,
+  (site) => host({ ...site, isSlow: true }),
+);
 
 await measure(
   [

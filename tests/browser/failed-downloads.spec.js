@@ -19,10 +19,10 @@ import { FOUR } from './support/embeds.js';
 
 const ASSETS = readdirSync(new URL('../../dist/assets', import.meta.url));
 /**
- * Pictures and fonts, without which the page works, and the script that only the Python package asks
+ * Pictures, fonts and the poster, without which the page works, and the script that only the Python package asks
  * for, which reports a failure itself.
  */
-const NOT_WAITED_FOR = /\.(png|svg|woff2)$|^automation-/;
+const NOT_WAITED_FOR = /\.(png|svg|woff2)$|^(automation|poster)-/;
 
 /**
  * Presses "Try again", and waits until the downloads have started again.

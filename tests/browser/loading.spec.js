@@ -56,7 +56,7 @@ test('the three algorithms load nothing from www/programs or www/lessons', async
   const sources = [];
   page.on('request', (request) => {
     const [path] = request.url().match(/assets\/.*\.js$/) ?? [];
-    if (path) sources.push(...chunks[path].filter((source) => !source.endsWith('.css')));
+    if (path in chunks) sources.push(...chunks[path].filter((source) => !source.endsWith('.css')));
   });
   for (const [address, expected] of [
     [`./#${FOUR}`, []],

@@ -20,14 +20,25 @@ export const lessonToResume = (documents) =>
   (documents.read('visit', 'last') ?? { open: FIRST_LESSON }).open;
 
 /**
+ * Whether the page is still on its way to the run of the first lesson's first step.
+ * @param {import('../store/state.js').State} state
+ */
+const awaitsFirstStep = ({ lesson, opened, phase }) =>
+  ['starting', 'running'].includes(phase) &&
+  (lesson ? lesson.name === FIRST_LESSON && lesson.step === 0 : !opened);
+
+/**
  * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets. `data-still` marks
  * a step that has no timeline, `data-text-only` one that has no picture, and `data-worlds` one that
- * shows runs side by side.
+ * shows runs side by side. While the poster stands in for the stage, the layout that main.js has
+ * chosen for it stays.
  * @param {Store} store
  */
 function syncLessonPhase(store) {
   const { dataset } = document.body;
   store.subscribe(({ lesson, rules }) => {
+    if ('poster' in dataset && awaitsFirstStep(store.state())) return;
+    delete dataset.poster;
     if (lesson) dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
     else delete dataset.lesson;
     document.body.toggleAttribute('data-still', rules.isStill === true);

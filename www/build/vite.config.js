@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { catalogs } from './catalogs.js';
 import { oneFile } from './one-file.js';
 import { pagePolicy } from './policy.js';
+import { posterChunk, preloadPoster } from './poster.js';
 
 /** @import { UserConfig } from 'vite' */
 
@@ -117,7 +118,7 @@ const listChunks = {
  */
 export const page = {
   ...sharedConfig,
-  plugins: [catalogs, preloadPage, pagePolicy, listChunks],
+  plugins: [catalogs, posterChunk, preloadPoster, preloadPage, pagePolicy, listChunks],
   build: {
     emptyOutDir: true,
     target,

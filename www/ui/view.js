@@ -368,9 +368,9 @@ export function watchPixelRatio(browserWindow, onChange, signal) {
  * Calls a function when the size, the colours or the resolution of an element may have changed.
  * @param {HTMLElement} el
  * @param {() => void} onChange
- * @param {AbortSignal} signal ends the watching
+ * @param {AbortSignal} [signal] ends the watching
  */
-function watchAppearance(el, onChange, signal) {
+export function watchAppearance(el, onChange, signal) {
   const resizeObserver = new ResizeObserver(onChange);
   for (const part of [el, ...el.querySelectorAll('canvas')]) resizeObserver.observe(part);
   const themeObserver = new MutationObserver(onChange);
@@ -378,7 +378,7 @@ function watchAppearance(el, onChange, signal) {
   for (const query of ['(prefers-color-scheme: dark)', '(forced-colors: active)'])
     matchMedia(query).addEventListener('change', onChange, { signal });
   watchPixelRatio(window, onChange, signal);
-  signal.addEventListener('abort', () => {
+  signal?.addEventListener('abort', () => {
     resizeObserver.disconnect();
     themeObserver.disconnect();
   });

@@ -3,7 +3,7 @@
 /**
  * Makes the downloads that match a pattern wait.
  * @param {import('@playwright/test').Page} page
- * @param {string} pattern a glob
+ * @param {string | RegExp} pattern a glob, or an expression for the URL
  * @returns {Promise<() => void>} a function that lets them continue
  */
 export async function holdDownloads(page, pattern) {
