@@ -5,6 +5,7 @@
 //! digit in which its tick differs from the present tick, in the list for its value of that digit.
 
 use crate::Tick;
+use std::cell::Cell;
 use std::collections::VecDeque;
 
 /// The timing wheels split a tick into `DIGITS` digits of `DIGIT_BITS` bits each.
@@ -27,13 +28,22 @@ pub(crate) struct Queue<E> {
     /// For each timing wheel, a bit mask that says which of its 64 lists in `buckets` contain
     /// events.
     occupied: [u64; DIGITS],
+    /// The index and length of the list that `peek_tick` searched last, and its first tick. Churn
+    /// peeks many times between two events. `None` if events have left a list since then.
+    peeked: Cell<Option<((usize, usize), Tick)>>,
 }
 
 impl<E> Queue<E> {
     /// A queue without events.
     pub(crate) fn new() -> Self {
         let buckets = (0..DIGITS << DIGIT_BITS).map(|_| Vec::new()).collect();
-        Self { now: 0, due: VecDeque::new(), buckets, occupied: [0; DIGITS] }
+        Self {
+            now: 0,
+            due: VecDeque::new(),
+            buckets,
+            occupied: [0; DIGITS],
+            peeked: Cell::new(None),
+        }
     }
 
     /// Adds an event at `tick`. Events with the same tick come out in insertion order. `tick` must
@@ -63,6 +73,7 @@ impl<E> Queue<E> {
     /// events from the same list are redistributed to lists that cover shorter time spans, in their
     /// order.
     fn advance_wheels(&mut self) -> Option<()> {
+        self.peeked.set(None);
         let Some(index) = self.occupied.iter().position(|&lists| lists != 0) else {
             self.now = 0;
             return None;
@@ -93,7 +104,11 @@ impl<E> Queue<E> {
         }
         let wheel = self.occupied.iter().position(|&lists| lists != 0)?;
         let list = wheel << DIGIT_BITS | self.occupied[wheel].trailing_zeros() as usize;
-        self.buckets[list].iter().map(|&(tick, _)| tick).min()
+        let key = (list, self.buckets[list].len());
+        if self.peeked.get().is_none_or(|(searched, _)| searched != key) {
+            self.peeked.set(Some((key, self.buckets[list].iter().map(|&(tick, _)| tick).min()?)));
+        }
+        self.peeked.get().map(|(_, tick)| tick)
     }
 
     /// Takes the next event.
@@ -115,6 +130,7 @@ impl<E> Queue<E> {
 
     /// Removes the events for which `unwanted` is true.
     pub(crate) fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) {
+        self.peeked.set(None);
         self.due.retain(|event| !unwanted(self.now, event));
         for (wheel, occupied) in self.occupied.iter_mut().enumerate() {
             let mut left = *occupied;
@@ -174,7 +190,13 @@ mod tests {
                     assert_eq!(queue.pop(), next, "seed {seed}, step {step}");
                     now = next.map_or(now, |(tick, _)| tick);
                 }
+                if step % 500 == 0 {
+                    queue.remove(|_, event| event % 3 == 0);
+                    map.retain(|_, event| *event % 3 != 0);
+                }
                 assert_eq!(queue.is_empty(), map.is_empty());
+                let first = map.first_key_value().map(|(&(tick, _), _)| tick);
+                assert_eq!(queue.peek_tick(), first, "seed {seed}, step {step}");
             }
             let rest = map.into_iter().map(|((tick, _), event)| (tick, event));
             assert_eq!(queue.drain(), rest.collect::<Vec<_>>(), "seed {seed}");

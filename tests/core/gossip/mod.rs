@@ -1,3 +1,4 @@
 //! The tests of gossip.
 
+mod listed_ids;
 mod reference_results;

@@ -1,7 +1,9 @@
 //! Payments of clients, and the blocks that contain them.
 
+use super::PaymentSet;
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, SubjectId, Tick, Value};
+use std::rc::Rc;
 
 /// The id of a payment, which combines the client's id and a sequence number. Conflicting versions
 /// of a payment share one id.
@@ -99,6 +101,21 @@ pub struct Block {
     pub height: u32,
     /// The payments in the block, in order.
     pub payments: Vec<Payment>,
+    /// The payments in this block and its ancestors, in any version.
+    pub(crate) chain_payments: Rc<PaymentSet>,
+    /// Whether the block contains no payment twice, and none that its ancestors contain. Every miner
+    /// would get the same answer, so it is computed only once.
+    pub(crate) is_valid: bool,
+}
+
+impl Block {
+    /// Creates a block that extends `parent`, or with `None` the genesis block.
+    pub(crate) fn new(id: BlockId, parent: Option<&Self>, payments: Vec<Payment>) -> Self {
+        let mut chain_payments = parent.map_or_default(|it| Rc::clone(&it.chain_payments));
+        let is_valid = payments.iter().all(|it| Rc::make_mut(&mut chain_payments).insert(it.id));
+        let (parent, height) = parent.map_or((GENESIS_BLOCK, 1), |it| (it.id, it.height + 1));
+        Self { id, parent, height, payments, chain_payments, is_valid }
+    }
 }
 
 bivouac_sim::event_kinds! {

@@ -18,6 +18,7 @@ mod message;
 mod node;
 mod notices;
 mod params;
+mod payment_set;
 pub(crate) mod properties;
 pub(crate) mod report;
 mod store;
@@ -33,6 +34,7 @@ pub(crate) use params::{
     BALANCE, Client, GossipConfig, GossipVariant, PAY_EVERY, PAYMENT_PARAMS, adjust_scenario,
     configure, run_time_limit,
 };
+pub(crate) use payment_set::PaymentSet;
 pub use report::{PaymentReport, PaymentsExtension, Settlement};
 pub(crate) use store::{Store, StoredPayment};
 

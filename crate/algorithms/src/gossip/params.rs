@@ -121,8 +121,7 @@ choice! {
         Push = "push",
         /// Pull: each node regularly asks a few others for payments that it does not have.
         Pull = "pull",
-        /// Pull with ranges: a node lists only the highest payment number of each client, not every
-        /// id.
+        /// Pull with ranges: a node lists only its highest payment number, not every id.
         Ranged = "ranged",
         /// Push and pull.
         PushPull = "push_pull",

@@ -64,7 +64,7 @@ pub(super) struct LotteryConfig {
     pub block_time: Tick,
     /// Each node's mining power, as a relative weight. A node with 0 never wins.
     pub power: Vec<u64>,
-    /// The miners that are Byzantine at the start.
+    /// The miners that are Byzantine at the start, in ascending order.
     pub faulty: Vec<NodeId>,
     /// The number of winners in each slot, with `draw=slots`.
     pub winners: u32,

@@ -18,7 +18,7 @@ impl Miner {
         let chance = || cx.draw(Purpose::LOTTERY, &[u64::from(self.me), u64::from(block.id), 1]);
         block.height == self.chain.height()
             && self.policy == MinerPolicy::Publish
-            && config.faulty.contains(&creator(block.id))
+            && config.faulty.binary_search(&creator(block.id)).is_ok()
             && below(MILLION, chance()) < config.gamma
     }
 }

@@ -1,5 +1,6 @@
 //! Who wins the lottery, and when. Each miner draws the time of its next win and sets a timer.
 
+use super::attacks::pool::Pool;
 use super::miner::Miner;
 use super::params::{DrawMode, LotteryConfig};
 use crate::gossip::ledger::{BlockId, SEQUENCE_MAX};
@@ -26,8 +27,7 @@ pub(super) fn normal_wait(lottery: &LotteryConfig, miners: u64, draws: &mut Draw
 }
 
 /// Draws the `count` distinct miners that win time slot number `slot`, each with a probability
-/// proportional to its power among those not yet drawn. Every node computes the same winners from
-/// the seed.
+/// proportional to its power among those not yet drawn.
 pub(super) fn draw_winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<NodeId> {
     let mut remaining_power = power.to_vec();
     let mut winners = Vec::new();
@@ -124,12 +124,17 @@ impl Miner {
         if self.ticket.due.is_none_or(|due| cx.now > due) {
             return false;
         }
-        self.lottery.config.mining != DrawMode::Slots || {
-            let slot = cx.now / self.lottery.config.block_time;
-            let seed = cx.draw(Purpose::LOTTERY, &[]);
-            let pool = self.lottery.pool.borrow();
-            draw_winners(seed, slot, &pool.power, self.lottery.config.winners).contains(&self.me)
-        }
+        self.lottery.config.mining != DrawMode::Slots || self.wins_slot(cx)
+    }
+
+    /// Whether the miner wins the current slot. The first miner that asks draws the winners for all.
+    fn wins_slot(&self, cx: &Context<GossipMessage>) -> bool {
+        let config = &self.lottery.config;
+        let slot = cx.now / config.block_time;
+        let Pool { power, drawn_slot, .. } = &mut *self.lottery.pool.borrow_mut();
+        drawn_slot.take_if(|(drawn, _)| *drawn != slot);
+        let draw = || draw_winners(cx.draw(Purpose::LOTTERY, &[]), slot, power, config.winners);
+        drawn_slot.get_or_insert_with(|| (slot, draw())).1.contains(&self.me)
     }
 }
 

@@ -11,13 +11,13 @@ use crate::lottery::params::{MinerPolicy, PAYMENTS_PER_BLOCK_MAX};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::node::Context;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// What a double spender knows as the customer, at once and whatever the network does.
 #[derive(Debug, Default)]
 pub(crate) struct Purchases {
-    /// Version B of each payment that the client has made.
+    /// Version B of each payment that the client has made, in the order of their numbers.
     payments: Vec<Payment>,
     /// For each payment for which the merchant has shipped, the height of its chain at that moment.
     pub(crate) shipments: BTreeMap<PaymentId, u32>,
@@ -32,8 +32,7 @@ pub(crate) fn inform_double_spender(lottery: &SharedLottery, engine: &mut Engine
     let is_client = node as usize == lottery.config.power.len();
     if is_client {
         let store = engine.nodes::<GossipNode>()[node as usize].store();
-        let new_payments =
-            store.ids()[purchases.payments.len()..].iter().filter_map(|&id| store.get(id));
+        let new_payments = store.payments()[purchases.payments.len()..].iter();
         purchases.payments.extend(new_payments.map(|it| Payment { version: B, ..it.payment }));
     } else if purchases.announced_count < purchases.shipments.len() {
         purchases.announced_count = purchases.shipments.len();
@@ -49,7 +48,7 @@ impl Attack {
         if !block.payments.is_empty() {
             self.blocks_with_payments.push(Rc::clone(&block));
         }
-        self.private_blocks.push(block);
+        self.private_blocks.push_back(block);
     }
 }
 
@@ -57,18 +56,10 @@ impl Miner {
     /// Version B of the payments that the chain on which this double spender mines does not contain
     /// yet, as many as fit into a block.
     pub(crate) fn conflicting_payments(&self) -> Vec<Payment> {
-        let fork = self.attack.private_blocks.first().map_or(self.tip(), |first| first.parent);
-        let spent: BTreeSet<_> = self
-            .attack
-            .blocks_with_payments
-            .iter()
-            .flat_map(|it| &it.payments)
-            .map(|it| it.id)
-            .collect();
-        let is_missing =
-            |it: &&Payment| !spent.contains(&it.id) && !self.chain.branch_has_payment(fork, it);
-        let purchases = self.lottery.purchases.borrow();
-        purchases.payments.iter().filter(is_missing).take(PAYMENTS_PER_BLOCK_MAX).copied().collect()
+        let payments = &self.lottery.purchases.borrow().payments;
+        let included = self.included_payments();
+        let missing = included.gaps(payments.len()).map(|index| payments[index]);
+        missing.take(PAYMENTS_PER_BLOCK_MAX).collect()
     }
 
     /// Whether the secret chain has version B of a payment, or can still get one. It cannot if it
@@ -90,10 +81,7 @@ impl Miner {
         payments: Vec<Payment>,
         cx: &mut Context<GossipMessage>,
     ) {
-        let parent = self.attack.tip();
-        let last = self.attack.private_blocks.last();
-        let height = last.map_or_else(|| self.chain.height_of(parent), |block| block.height) + 1;
-        let block = self.make_block(parent, height, payments, cx);
+        let block = self.make_block(payments, cx);
         self.attack.keep_secret(block);
     }
 
@@ -125,7 +113,7 @@ impl Miner {
     ) {
         let Some(double_spend) = self.winning_double_spend() else { return };
         self.policy = MinerPolicy::Publish;
-        let blocks = std::mem::take(&mut self.attack.private_blocks);
+        let blocks = Vec::from(std::mem::take(&mut self.attack.private_blocks));
         self.attack.blocks_with_payments.clear();
         self.attack.published_early = None;
         self.publish(node, &blocks, cx);

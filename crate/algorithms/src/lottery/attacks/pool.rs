@@ -39,6 +39,8 @@ pub(crate) struct Pool {
     candidates: Vec<NodeId>,
     /// The ticks at which the schedule corrupts or restores a node. Ascending.
     change_ticks: Vec<Tick>,
+    /// The latest slot whose winners were drawn with the current `power`, and these winners.
+    pub(crate) drawn_slot: Option<(u64, Vec<NodeId>)>,
 }
 
 impl Pool {
@@ -58,6 +60,7 @@ impl Pool {
             changes: Vec::new(),
             candidates: if is_enabled && attackers.len() > 1 { attackers } else { Vec::new() },
             change_ticks: change_ticks.collect(),
+            drawn_slot: None,
         };
         pool.update_power(0);
         pool
@@ -116,5 +119,6 @@ impl Pool {
         }
         self.power = powers;
         self.relays = relays;
+        self.drawn_slot = None;
     }
 }

@@ -15,7 +15,7 @@ impl Miner {
     pub(super) fn release_selfish(&mut self) -> Vec<Rc<Block>> {
         let attack = &mut self.attack;
         let height = self.chain.height();
-        if attack.private_blocks.last().is_none_or(|last| last.id != self.chain.head()) {
+        if attack.last_secret().is_none_or(|last| last.id != self.chain.head()) {
             // The public chain has overtaken the private one, so the miner abandons its secret
             // blocks.
             attack.private_blocks.clear();
