@@ -279,7 +279,7 @@ function chartsOf(text) {
 const presentedScenario = ({ points, stageCell }) => points[stageCell]?.text ?? [];
 
 /** A chart may watch the runs for a different time than the stage does. It names these settings. */
-const DURATIONS = ['until', 'rounds', 'blocks', 'stable', 'deadline'];
+const DURATIONS = ['until', 'rounds', 'blocks', 'early_end', 'stable', 'deadline'];
 
 /**
  * Asserts that all charts present the same runs as the scenario on the stage, and that these differ

@@ -8,7 +8,7 @@ import { controls } from '../../www/algorithms/lottery/controls.js';
 import { loadUi } from '../../www/app/algorithms.js';
 import { errorText } from '../../www/i18n/core-texts.js';
 import { hasTranslation, t } from '../../www/i18n/index.js';
-import { chartableFacts, shownChart } from '../../www/store/chart.js';
+import { chartableFacts, shownChart, sweptScenario } from '../../www/store/chart.js';
 import { parseParams, scenarioWith, withParams } from '../../www/scenario/text.js';
 import { optionLabel, settingLabel } from '../../www/store/setting-labels.js';
 import {
@@ -461,8 +461,8 @@ test('every formula agrees with the runs, over the whole range of the controls a
   const runs = byLevel(3, 10, 400);
   const compared = new Set();
   for (const [strategy, power] of cross(strategies, [...positions('power'), '0.7', '0.9'])) {
-    const { offer } = planOf(`${attack}&strategy=${strategy}&power=${power}`);
-    const text = `${attack}&strategy=${strategy}&power=${power}&blocks=${offer.settings.blocks}`;
+    const { offer, sweep } = planOf(`${attack}&strategy=${strategy}&power=${power}`);
+    const text = `${sweep.text}&power=${power}`;
     const [fact] = offer.show.split('=');
     const { formula } = sample(text, fact, 0);
     if (!formula) continue;
@@ -479,6 +479,14 @@ test('every formula agrees with the runs, over the whole range of the controls a
     compared.add(formula.name);
   }
   assert.deepEqual([...compared].sort(), ['eyal-sirer', 'power', 'rosenfeld']);
+});
+
+test('only the chart of the merchant’s losses ends its runs early, and says so', () => {
+  const text = 'v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4';
+  const plan = planOf(text);
+  assert.match(settingsText(plan), /Early end: once the double spend is decided/);
+  const other = { ...plan.chart, show: 'faulty_pm' };
+  assert.doesNotMatch(sweptScenario(plan.parsed, plan.offer, other), /early_end/);
 });
 
 test('an attacker with most of the power cheats for certain', async () => {

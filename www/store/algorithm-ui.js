@@ -172,6 +172,7 @@
  * @property {Record<string, Axis>} axes the settings that are offered first, by key. Joined keys, as
  *   in `m-n-t`, vary together
  * @property {Changes} [settings] changes to the scenario for all charts
+ * @property {Record<string, Changes>} [settingsFor] further changes for the charts of one quantity
  * @property {Baseline[]} [baselines]
  * @property {Record<string, string>} [formulaNotes] for a quantity that has a formula, when that
  *   applies. The chart says so if some point lacks it

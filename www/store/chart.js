@@ -155,7 +155,8 @@ export function sweptScenario(parsed, offer, chart) {
   const isResized = keys.includes('n') || keys.includes('t');
   const base = isResized ? withoutSizeSettings(parsed.scenario, parsed, keys) : parsed.scenario;
   const changes = [chart.against, chart.and].map((axis) => offer.axes[axisKey(axis)]?.changes);
-  const changed = withParams(base, Object.assign({}, offer.settings, ...changes));
+  const settings = { ...offer.settings, ...offer.settingsFor?.[chart.show] };
+  const changed = withParams(base, Object.assign(settings, ...changes));
   return chart.text ?? withoutParams(changed, [...SINGLE_RUN_KEYS, ...keys]);
 }
 

@@ -2,5 +2,6 @@
 
 mod attack_obstacles;
 mod chosen_winners;
+mod early_end;
 mod ending;
 mod theory;

@@ -123,10 +123,15 @@ fn attackers_spend_twice_as_often_as_theory_says() {
             let scenario = format!(
                 "alg=lottery&n=2&t=1&strategy=private&power={q}&confirmations={k}&blocks=250&delay=1us"
             );
-            let row = cell(&scenario, runs);
-            assert!((mean(&row, "shipped") - 1.0).abs() < 1e-9, "{scenario}");
-            let (robbed, expected) = (mean(&row, "shipped_lost"), rosenfeld(q, k));
-            assert!(near(robbed, expected, runs.into()), "{scenario}: {robbed}, theory {expected}");
+            for scenario in [format!("{scenario}&early_end=on"), scenario] {
+                let row = cell(&scenario, runs);
+                assert!((mean(&row, "shipped") - 1.0).abs() < 1e-9, "{scenario}");
+                let (robbed, expected) = (mean(&row, "shipped_lost"), rosenfeld(q, k));
+                assert!(
+                    near(robbed, expected, runs.into()),
+                    "{scenario}: {robbed}, theory {expected}"
+                );
+            }
         }
     }
 }

@@ -477,6 +477,9 @@ param-leader = Wer schürfen darf
     .honest = nur ehrliche Knoten
 param-confirmations = Bestätigungen
 param-head_start = Vorsprung
+param-early_end = Vorzeitiges Ende
+    .on = sobald der Double Spend entschieden ist
+    .off = nie
 param-gamma = Anteil der Miner, die bei Gleichstand dem Angreifer folgen
 param-blocks = Ende bei Kettenlänge
 

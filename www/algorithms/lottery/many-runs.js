@@ -94,7 +94,7 @@ export function manyRuns(parsed) {
   ];
   const spendsTwice = faulty.length > 0 && values.strategy === 'private';
   const confirmations = confirmationsAxis(Number(attackerPower(parsed)), parsed.safe_confirmations);
-  // All charts of a scenario mine the same number of blocks, so that their results agree.
+  // All charts of a scenario have the same number of blocks, so that their results agree.
   const confirmationsMax = Math.max(
     Number(values.confirmations),
     ...(spendsTwice ? confirmations.values : [USUAL_CONFIRMATIONS]),
@@ -131,6 +131,8 @@ export function manyRuns(parsed) {
     ...common,
     question: hasTheory ? t(spendsTwice ? 'runs-question-merchant' : 'runs-question-attacker') : '',
     show,
+    // Most races are decided long before the last block. Other measures need chains of equal length.
+    settingsFor: spendsTwice ? { [show]: { early_end: 'on' } } : {},
     keys: ['power'],
     measures: [show, 'faulty_pm', ...measures],
     axes: {

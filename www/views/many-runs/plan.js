@@ -39,7 +39,7 @@ export const RUNS_MAX = 100_000;
  * These settings only say how long a run is observed. A sweep may change them and still count as
  * measuring the scenario on the stage.
  */
-const DURATION_KEYS = ['until', 'rounds', 'blocks', 'stable', 'deadline'];
+const DURATION_KEYS = ['until', 'rounds', 'blocks', 'early_end', 'stable', 'deadline'];
 
 /**
  * Returns the sweep that computes a chart.

@@ -8,6 +8,9 @@ lottery-help =
         festen Zeitfenstern oder nur, wenn du einen Gewinner bestimmst.
     .head_start = Wie viele geheime Blöcke der Angreifer bei einem Double Spend zu Beginn schon hat.
         Dieser Vorsprung darf die Anzahl der Bestätigungen nicht übersteigen.
+    .early_end = Ob der Lauf vorzeitig endet, sobald der Double Spend entschieden ist. Dazu müssen
+        alle Zahlungen bestätigt sein, und der Angreifer muss entweder gewonnen haben oder darf
+        höchstens noch eine Chance von 0,1 % haben.
     .block_time = Die mittlere Zeit zwischen zwei Blöcken im ganzen Netz. Mit draw=normal braucht
         jeder einzelne Miner im Mittel so lange für einen Block. Mit draw=slots ist es die Länge
         eines Zeitfensters.

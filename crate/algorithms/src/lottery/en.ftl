@@ -8,6 +8,8 @@ lottery-help =
         intervals, in fixed time slots, or only when you choose a winner.
     .head_start = How many secret blocks the attacker starts with in a double spend. This head start
         cannot exceed the number of confirmations.
+    .early_end = Whether the run ends early once the double spend is decided. That is the case if all
+        payments are confirmed, and the attacker has either won or has at most a 0.1 % chance left.
     .block_time = The average time between blocks in the whole network. With draw=normal, it is the
         average time that each miner needs for a block. With draw=slots, it is the length of a slot.
     .power = The hash power of each node, such as 35,35,30, or the combined share of the faulty

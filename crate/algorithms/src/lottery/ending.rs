@@ -4,6 +4,7 @@
 //! The run ends when every correct node that can receive blocks has a chain of the height `blocks`.
 //! If there were faults, each chain must also be `confirmations` blocks longer than the longest
 //! chain that its node could reach at the last fault. That gives the nodes time to recover.
+//! With `early_end=on`, the run may end sooner, once its double spend is decided.
 
 use super::chain::Chain;
 use super::miner::Miner;
@@ -31,6 +32,8 @@ pub(crate) struct EndCondition {
     applied_faults: Option<u32>,
     /// The nodes that the run waits for, each with the height that it has to reach.
     target_heights: BTreeMap<NodeId, u32>,
+    /// The chain height at which the next check for an early end is due; `u32::MAX` for never.
+    next_check: u32,
 }
 
 impl EndCondition {
@@ -40,6 +43,7 @@ impl EndCondition {
             confirmations: lottery.confirmations,
             applied_faults: None,
             target_heights: BTreeMap::new(),
+            next_check: if lottery.ends_early { lottery.confirmations + 1 } else { u32::MAX },
         }
     }
 
@@ -78,8 +82,16 @@ impl EndCondition {
             if miner.is_exhausted() {
                 return engine.halt();
             }
-            // No target is below `blocks`, so most steps need no lookup.
             let height = miner.chain.height();
+            if height >= self.next_check && self.applied_faults.is_some() && faults.is_correct(node)
+            {
+                if miners.have_decided_double_spend() {
+                    return engine.halt();
+                }
+                // A check reads all blocks, so the checks get rarer as the chain grows.
+                self.next_check = height + 1 + height / 8;
+            }
+            // No target is below `blocks`, so most steps need no lookup.
             if height >= self.blocks
                 && self.target_heights.get(&node).is_some_and(|&it| height >= it)
             {
@@ -208,6 +220,17 @@ impl<'a> Miners<'a> {
             [component] => self.correct_nodes(component).all(|node| receives_blocks[node as usize]),
             _ => false,
         }
+    }
+
+    /// Whether the client has made all its payments, they are final for all correct miners, and no
+    /// attacker has a realistic chance to replace one.
+    fn have_decided_double_spend(self) -> bool {
+        let client = self.nodes().last().expect("a double spend has a client");
+        let paid = client.store().payments().len();
+        let mut correct = self.all_miners().filter(|it| self.engine.faults().is_correct(it.me));
+        paid >= client.gossip_config().client.count as usize
+            && correct.all(|miner| miner.merchant.confirmed_count() == paid)
+            && !self.undecided_races().iter().any(Race::may_double_spend)
     }
 
     /// Lists the attacks that are still undecided. Each attacker whose chain is secret, or not yet

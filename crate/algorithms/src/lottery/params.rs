@@ -6,7 +6,7 @@ use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Size};
 use bivouac_scenario::params::groups::{UNTIL, strategy_param};
 use bivouac_scenario::params::{
-    DURATION, Needs, POSITIVE_COUNT, Param, SHARE, choice, choice_names, param,
+    DURATION, Needs, ON_OFF_CHOICES, POSITIVE_COUNT, Param, SHARE, choice, choice_names, param,
 };
 use bivouac_scenario::units::millionths_text;
 use bivouac_scenario::{Allowed, P2PSIMPY, ParamReader, ParamType, ParamValue, choice};
@@ -83,6 +83,8 @@ pub(super) struct LotteryConfig {
     pub head_start: u32,
     /// The height at which a run without faults ends.
     pub blocks: u32,
+    /// Whether the run ends before that height if its double spend is decided.
+    pub ends_early: bool,
 }
 
 impl LotteryConfig {
@@ -144,7 +146,8 @@ const FANOUT_SERVICES: &[(&str, &[&str])] = &[(
 )];
 
 /// The values of `draw` with which chance chooses the winners.
-const BY_CHANCE: Needs = &[("draw", &["exponential", "normal", "slots"])];
+const RANDOM_DRAWS: &[&str] = &["exponential", "normal", "slots"];
+const BY_CHANCE: Needs = &[("draw", RANDOM_DRAWS)];
 
 /// The lottery's own parameters, in addition to those that it shares with gossip.
 #[rustfmt::skip]
@@ -162,6 +165,8 @@ pub(super) const PARAMS: &[Param] = &[
         .unit("blocks").prominent(),
     param("head_start", Algorithm, ParamType::Int { min: 0, max: 1_000 }, Value("1"))
         .unit("blocks").needs(&[("strategy", &["private"])]).with_misnomers(&["premine"]),
+    param("early_end", Algorithm, choice(ON_OFF_CHOICES), Value("off"))
+        .needs(&[("strategy", &["private"]), ("draw", RANDOM_DRAWS)]),
     param("gamma", Algorithm, SHARE, Value("0"))
         .needs(&[("strategy", &["selfish", "private", "honest"])]),
     param("client", Algorithm, choice(Client::NAMES), Value("none"))
@@ -229,6 +234,7 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         gamma: reader.settings.share("gamma").unwrap_or(0),
         head_start: reader.int("head_start") as u32,
         blocks: blocks as u32,
+        ends_early: is_private && reader.choice("early_end") == "on",
     }
 }
 
