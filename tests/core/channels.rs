@@ -87,9 +87,9 @@ fn only_honest_nodes_go_offline_and_for_the_share_of_the_time_that_is_asked_for(
 
 #[test]
 fn churn_that_would_never_end_stops_the_run_without_a_verdict() {
-    let run =
-        Run::start_from_text(&REGISTRY, "alg=gossip&n=9&churn=0.5&delay=1us&interval=1000s&seed=2");
-    let report = run.expect("a valid scenario").finish().report();
+    // Without the crash, the run's length would be known, and it would be refused.
+    let text = "alg=gossip&n=9&churn=0.5&delay=1us&interval=1000s&schedule=crash-1-at-9s&seed=2";
+    let report = Run::start_from_text(&REGISTRY, text).expect("a valid scenario").finish().report();
     assert_eq!(report.verdict["delivery"], bivouac::Verdict::Open);
     assert_eq!(report.limit, Some(bivouac::Limit::Churn));
     assert_eq!(report.messages.sent, 1, "an ideal network has no greetings");

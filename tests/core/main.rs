@@ -4,6 +4,7 @@
 mod architecture;
 mod channels;
 mod checker;
+mod churn_limit;
 mod cli;
 mod determinism;
 mod faults;

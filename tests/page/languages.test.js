@@ -30,6 +30,8 @@ const WRONG = [
   'alg=om',
   'v=2&alg=om&n=7&faulty=9',
   'v=2&alg=om&n=7&t=8',
+  'v=2&alg=lottery&n=8&block_time=10min&churn=0.1',
+  'v=2&alg=lottery&n=8&block_time=10min&churn=0.1&blocks=144',
   'v=2&alg=om&n=4&m=9',
   'v=2&alg=om&n=4&faulty=1&t=1',
   'v=2&alg=om&n=4&faulty=1&strategy=honest&schedule=alter-0-to-2-round-1-says-a',

@@ -22,6 +22,8 @@ core-errors =
         gesendet, aber Bivouac startet nur Läufe mit schätzungsweise { $allowed }.
     .too_many_edges = Dieser Graph hätte etwa { $got } Kanten, eine Abstimmung erlaubt aber
         { $allowed }.
+    .too_much_churn = { $key }: In einem so langen Lauf würden die Knoten öfter offline gehen, als
+        Bivouac simulieren kann. Setze für einen Lauf mit { $key }={ $got } zusätzlich { $allowed }.
     .program_error = { $key ->
             [properties] Eigenschaften
            *[py] Programm
@@ -61,6 +63,9 @@ core-notices =
         [no_relay] kein Knoten eine Zahlung weitergibt.
        *[no_payment] es keine Zahlung gibt.
     }
+    .MUCH_CHURN = churn: Dieser Lauf endet womöglich vorzeitig, weil die Knoten öfter offline gehen
+        könnten, als Bivouac simulieren kann. Versuche es mit einer dieser Einstellungen:
+        { $remedies }.
     .NO_PAYMENT = Es gibt keine Zahlung, die die Knoten verbreiten könnten. Prüfe die
         Einstellungen „client“ und „payments“.
     .ATTACK_OBSTACLE = { $obstacle ->
@@ -571,7 +576,8 @@ core-help =
     .regions = Die Region jedes Knotens, nach IDs geordnet, etwa „0,0,1“. Standardmäßig werden die
         Regionen zufällig zugewiesen.
     .churn = Der Anteil der Zeit, den ein Knoten offline ist. Die Knoten gehen zu zufälligen
-        Zeitpunkten offline.
+        Zeitpunkten offline, etwa einmal in zehn Nachrichtenlaufzeiten oder mit network=p2psimpy
+        einmal pro Sekunde.
     .seed = Der Seed für alle Zufallsentscheidungen. Derselbe Seed ergibt immer denselben Lauf.
     .disk = Der anfängliche Inhalt von „me.disk“ als Python-Dictionary mit den IDs der Knoten als
         Schlüsseln. Die genannten Knoten rufen beim Start „recover“ auf, wie bei einem Neustart nach
@@ -992,6 +998,7 @@ core-limit =
     .messages = Der Lauf erreicht das Limit von { $max } Nachrichten.
     .changes = Der Lauf erreicht das Limit von { $max } Wertänderungen.
     .churn = Der Lauf endet, weil die Knoten die Höchstzahl an Offline-Phasen erreicht haben.
+        Versuche es mit einem kürzeren Lauf oder mit längeren Nachrichtenlaufzeiten.
     .blocks = Der Lauf erreicht die maximale Anzahl von Blöcken.
     .race = Der Lauf erreicht die maximale Anzahl von Blöcken. Der Angriff ist noch nicht entschieden.
     .draws = Der Lauf endet, weil ein Miner an der maximalen Anzahl von Ziehungen teilgenommen hat.

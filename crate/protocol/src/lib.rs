@@ -35,6 +35,7 @@
 //! ```
 
 mod algorithm;
+pub mod churn;
 pub mod cost;
 pub mod encode;
 pub mod limit;
@@ -62,12 +63,14 @@ pub use run::{BasicSimulatedRun, RunBackend, SimulatedRun};
 pub use scenario::Scenario;
 pub use theorem::Theorem;
 
+use crate::churn::DurationBounds;
 use crate::cost::Cost;
 use crate::monitor::PropertyInfo;
 use crate::run_result::RunResult;
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Allowed, InputError, ParamReader, ValueName};
 use bivouac_sim::message_key::MessageKey;
+use bivouac_sim::schedule;
 use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Value};
 use std::any::Any;
@@ -172,6 +175,12 @@ pub trait Protocol: Sync {
     /// every message. The trace of such a run contains only the changes of the nodes' values.
     fn start_evaluation(&self, _scenario: &Scenario) -> Option<Box<dyn RunBackend>> {
         None
+    }
+
+    /// How long the run takes, which limits its [churn]. Most protocols need only a few message
+    /// delays after the last entry of the schedule.
+    fn duration(&self, scenario: &Scenario) -> DurationBounds {
+        DurationBounds { shortest: 0, longest: schedule::last_tick(&scenario.schedule) }
     }
 
     /// Whether the run is refused if it sends too many messages. That need not be so if both

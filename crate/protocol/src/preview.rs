@@ -6,7 +6,7 @@ use crate::monitor::{Name, PropertyInfo};
 use crate::run::too_many_messages_error;
 use crate::scenario::ParseResult;
 use crate::theorem::{Condition, conditions};
-use crate::{Family, Registry, Scenario};
+use crate::{Family, Registry, Scenario, churn};
 use bivouac_scenario::{Extension, InputError, Notice, ParamValue, ParsedEntry, Source};
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
@@ -203,13 +203,15 @@ fn preview_cost(scenario: &Scenario) -> CostPreview {
     }
 }
 
-/// The warnings that all algorithms share: a disconnected graph, and settings that have no effect.
+/// The warnings that all algorithms share: a disconnected graph, settings that have no effect, and
+/// too much churn.
 fn shared_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     disconnected_notice(scenario)
         .into_iter()
         .chain(unused_notices(scenario))
         .chain(overridden_notices(scenario))
         .chain(shares_notice(scenario))
+        .chain(churn::notice(scenario))
 }
 
 /// A notice if the user has probably given `shares` in place of `counts`.

@@ -7,7 +7,7 @@ use crate::cost::Cost;
 use crate::cost::MESSAGES_MAX;
 use crate::monitor::Name;
 use crate::monitor::PropertyInfo;
-use crate::{Algorithm, Config, Family, Members, Protocol, Registry};
+use crate::{Algorithm, Config, Family, Members, Protocol, Registry, churn};
 use bivouac_scenario::python::Python;
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
@@ -443,6 +443,10 @@ pub fn build_scenario(
         settings,
     };
     protocol.adjust_scenario(&mut scenario);
+    if let Some(error) = churn::error(&scenario) {
+        ParamReader { settings: &mut scenario.settings, errors }.refuse_with("churn", error);
+        scenario.network.churn = None;
+    }
     scenario
 }
 

@@ -57,6 +57,8 @@ pub enum Reason {
     ProbablyTooManyMessages,
     /// The scenario is valid, but its graph would need too much memory.
     TooManyEdges,
+    /// The run is so long that nodes would go offline and come back too often.
+    TooMuchChurn,
 }
 
 impl Reason {
@@ -67,7 +69,8 @@ impl Reason {
             | Self::Unknown
             | Self::NotAllowed
             | Self::ProgramTooLong
-            | Self::TooManyKeys => "E_VALUE",
+            | Self::TooManyKeys
+            | Self::TooMuchChurn => "E_VALUE",
             Self::Unreadable => "E_ESCAPE",
             Self::TooLong => "E_LONG",
             Self::Older => "E_OLDER",
@@ -209,6 +212,11 @@ pub enum Notice {
         /// The reason, which selects the explanation: `one_round`, `no_forgery`, `no_relay` or
         /// `no_payment`.
         reason: &'static str,
+    },
+    /// The run may end early, because nodes go offline and come back too often.
+    MuchChurn {
+        /// Settings that would avoid that, such as `delay=500ms`.
+        remedies: Vec<String>,
     },
     /// Gossip has no payment to spread, so most of its settings have no effect.
     NoPayment,

@@ -1,12 +1,14 @@
-//! Estimates the number of messages in a gossip run. It depends on random choices, so it cannot be
-//! computed exactly in advance.
+//! Estimates the messages and the duration of a gossip run. They depend on random choices, so they
+//! cannot be computed exactly in advance.
 
 use super::params::{
     BALANCE, Client, GossipConfig, GossipVariant, PAY_EVERY, PING_EVERY, run_time_limit,
 };
 use bivouac_protocol::Scenario;
+use bivouac_protocol::churn::DurationBounds;
 use bivouac_protocol::cost::Cost;
 use bivouac_sim::Tick;
+use bivouac_sim::schedule::{self, Action, ScheduleEntry};
 
 /// For the cost estimate, this many timer events count as one message.
 const TIMERS_PER_MESSAGE: u128 = 4;
@@ -19,6 +21,31 @@ pub(super) fn estimate_message_count(scenario: &Scenario) -> u128 {
     let delivered = Tick::from(gossip.client.count) * PAY_EVERY + USUAL_INTERVALS * gossip.interval;
     let duration = if gossip.ends_when_delivered { delivered } else { Tick::MAX };
     payment_messages(scenario, gossip, duration.min(run_time_limit(scenario)))
+}
+
+/// Bounds on the duration of a run of gossip.
+pub(super) fn duration(scenario: &Scenario) -> DurationBounds {
+    let gossip: &GossipConfig = scenario.config();
+    let last_payment = gossip.client.last_periodic_payment();
+    let never_rests = gossip.service.is_periodic() || gossip.is_p2psimpy;
+    // Without pushes, a payment passes the client's neighbours only when a timer fires.
+    let waits_for_timer = gossip.service != GossipVariant::PushPull
+        && scenario.correct_nodes().count() > scenario.client_links as usize;
+    let shortest = match gossip.ends_when_delivered {
+        _ if scenario.schedule.iter().any(may_shorten_run) => 0,
+        true if waits_for_timer => last_payment.max(gossip.interval),
+        false if never_rests => Tick::MAX,
+        _ => last_payment,
+    };
+    let last_entry = schedule::last_tick(&scenario.schedule);
+    let longest = if never_rests { Tick::MAX } else { last_payment.max(last_entry) };
+    DurationBounds { shortest, longest }
+}
+
+/// Whether a schedule entry can stop a node, or make it act before its timer is due.
+fn may_shorten_run(entry: &ScheduleEntry) -> bool {
+    entry.makes_faulty().is_some()
+        || matches!(entry, ScheduleEntry::At(_, Action::Request(..) | Action::Timeout(..)))
 }
 
 /// Wraps an estimated number of `messages` in a [`Cost`]. `u128::MAX` means too many to count.

@@ -31,13 +31,14 @@ pub(crate) use node::{
     create_nodes,
 };
 pub(crate) use params::{
-    BALANCE, Client, GossipConfig, GossipVariant, PAY_EVERY, PAYMENT_PARAMS, adjust_scenario,
-    configure, run_time_limit,
+    BALANCE, Client, GossipConfig, GossipVariant, PAYMENT_PARAMS, adjust_scenario, configure,
+    run_time_limit,
 };
 pub(crate) use payment_set::PaymentSet;
 pub use report::{PaymentReport, PaymentsExtension, Settlement};
 pub(crate) use store::{Store, StoredPayment};
 
+use bivouac_protocol::churn::DurationBounds;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
@@ -89,6 +90,10 @@ impl Protocol for Gossip {
 
     fn cost(&self, scenario: &Scenario) -> Cost {
         cost::cost_from_estimate(cost::estimate_message_count(scenario))
+    }
+
+    fn duration(&self, scenario: &Scenario) -> DurationBounds {
+        cost::duration(scenario)
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {

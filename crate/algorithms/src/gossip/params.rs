@@ -77,6 +77,13 @@ pub(crate) struct ClientConfig {
     pub may_overdraw: bool,
 }
 
+impl ClientConfig {
+    /// The tick at which the client is due to make the last of its `count` payments.
+    pub(crate) fn last_periodic_payment(&self) -> Tick {
+        self.from + Tick::from(self.count.saturating_sub(1)) * PAY_EVERY
+    }
+}
+
 impl GossipVariant {
     /// Whether this is uniform gossip, where payments spread only in rounds, with one random
     /// partner per node.

@@ -32,6 +32,7 @@ pub use theorem::LotteryAssumption;
 
 use crate::gossip::{self, PaymentTerms, PaymentsHeader};
 use attacks::double_spend;
+use bivouac_protocol::churn::DurationBounds;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
@@ -83,6 +84,10 @@ impl Protocol for Lottery {
 
     fn cost(&self, scenario: &Scenario) -> Cost {
         gossip::cost::cost_from_estimate(cost::estimate_message_count(scenario))
+    }
+
+    fn duration(&self, scenario: &Scenario) -> DurationBounds {
+        cost::duration(scenario)
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {

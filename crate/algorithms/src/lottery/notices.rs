@@ -1,7 +1,7 @@
 //! Notices about settings of a lottery that will not do what the user probably expects.
 
 use super::params::{DrawMode, LotteryConfig, MinerPolicy};
-use crate::gossip::{GossipConfig, GossipVariant, PAY_EVERY};
+use crate::gossip::{GossipConfig, GossipVariant};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Notice;
 use bivouac_sim::Tick;
@@ -84,8 +84,7 @@ fn may_bypass_obstacles(entry: &ScheduleEntry) -> bool {
 
 /// The tick at which the client is due to make its last payment, by itself or on a request.
 fn last_payment(scenario: &Scenario, gossip: &GossipConfig) -> Tick {
-    let client = &gossip.client;
-    let periodic = client.from + Tick::from(client.count.saturating_sub(1)) * PAY_EVERY;
+    let periodic = gossip.client.last_periodic_payment();
     action_ticks(scenario, |action| matches!(action, Action::Request(..))).fold(periodic, Tick::max)
 }
 

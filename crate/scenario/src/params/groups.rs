@@ -8,6 +8,9 @@ use super::{
 use crate::network::{GraphKind, P2PSIMPY};
 use crate::param_types::ParamType;
 
+/// The longest `delay`, in ticks.
+pub const DELAY_MAX: u64 = 1_000_000_000;
+
 /// The parameter `n`: the number of nodes.
 pub const N: Param = param("n", Size, NODES, Required)
     .unit("nodes")
@@ -72,7 +75,7 @@ pub(super) const SHARED_PARAMS: &[Param] = &[
         .prominent()
         .with_misnomers(&["traitors", "byzantine"]),
     param("faulty", Faulty, ParamType::IdsOrRandom, Nothing),
-    param("delay", Network, ParamType::Time { min: 1, max: 1_000_000_000 }, Value("10ms"))
+    param("delay", Network, ParamType::Time { min: 1, max: DELAY_MAX }, Value("10ms"))
         .needs(&[("network", &["ideal"])]).overridden_by("latency").prominent(),
     param("jitter", Network, ParamType::Share { max: 900_000, step: 1_000 }, Value("0.2")),
     param("network", Network, choice(&["ideal", P2PSIMPY]), Value("ideal")),
