@@ -9,6 +9,7 @@ import { troubles } from './support/covered-texts.js';
 import { followLink, testInKeptPage as test } from './support/kept-page.js';
 import { LESSON_FRAMES } from './support/lms.js';
 import { outOfView } from './support/out-of-view.js';
+import { pressUntilDone } from './support/present.js';
 import { PHONE } from './support/stage.js';
 import { expect, test as testInNewPage } from './support/test.js';
 import { fillWorksheet, SEED } from './support/worksheets.js';
@@ -90,20 +91,6 @@ function subjectOf({ show: { worlds, parts, view, follow } }, isNarrow) {
   // A step about a lieutenant's votes needs the table of the execution graph, and scrolls to it.
   if (view === 'diagram' && follow !== null) return ['.graph [data-table]'];
   return [SUBJECT_BY_VIEW[view]];
-}
-
-/** Runs in the page, so that no key is pressed after the step is done. */
-function pressUntilDone() {
-  const press = (/** @type {string} */ key) =>
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-  // Any key also makes the page render its pending changes.
-  press('End');
-  const { lesson: phase } = document.body.dataset;
-  // Page Down reveals answers only to a presenter.
-  document.documentElement.dataset.inDeck = '';
-  if (phase === 'asking' || phase === 'trying') press('PageDown');
-  delete document.documentElement.dataset.inDeck;
-  return phase === 'done';
 }
 
 /**

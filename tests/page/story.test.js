@@ -68,7 +68,7 @@ test('a badge is a plain statement, and in a narrow bar one stands for all', () 
   const count = raft.run()?.trace.header.properties.length ?? 0;
   assert.ok(count > 4);
   const shown = markupOf(verdicts(raft.state(), raft.run(), 200));
-  assert.match(shown, new RegExp(`<button.*${count} properties hold</span></button>`, 's'));
+  assert.match(shown, new RegExp(`<button.* and ${count - 1} more hold</span></button>`, 's'));
   const broken = storeAt('v=2&alg=om&n=3&t=1', 1);
   const shownIn = (/** @type {number} */ width) =>
     markupOf(verdicts(broken.state(), broken.run(), width));

@@ -132,15 +132,14 @@ function submitFormsByScript() {
 }
 
 /**
- * Lets the diagram or chart that a link opens fill the screen in full screen, as it fills a frame.
+ * Lets the open diagram or chart fill the screen in full screen, as it fills a frame.
  * @param {Store} store
- * @param {string} view
  */
-function presentInFullScreen(store, view) {
-  if (!['diagram', 'many-runs'].includes(VIEWS[view]?.tab)) return;
+function presentInFullScreen(store) {
   const { dataset } = document.documentElement;
   document.addEventListener('fullscreenchange', () => {
-    const isOpen = store.state().view === view && !store.state().rules.isLesson;
+    const { view, rules } = store.state();
+    const isOpen = ['diagram', 'many-runs'].includes(VIEWS[view]?.tab) && !rules.isLesson;
     if (document.fullscreenElement && isOpen) Object.assign(dataset, { few: '', view });
     else for (const key of ['few', 'view']) delete dataset[key];
   });
@@ -160,7 +159,7 @@ export function applyFrameParameters(store, commands, lessons, query) {
   const { dataset } = document.documentElement;
   const view = query.get('view') ?? 'stage';
   if (hasFewControls) Object.assign(dataset, { few: '', controls, view });
-  else presentInFullScreen(store, view);
+  else presentInFullScreen(store);
   if (query.get('exits') === 'off') dataset.exits = 'off';
   if (query.get('autoplay') === 'on' && !prefersReducedMotion()) {
     const runColumn = /** @type {Element} */ (document.querySelector('.run-column'));

@@ -30,6 +30,10 @@ export function tryOrNull(action) {
 /** Whether the page is in a frame of another page. */
 export const isFramed = () => window.parent !== window;
 
+/** Whether the page is a figure in a text: it has few controls, and is neither a slide nor a lesson. */
+export const isFigure = () =>
+  globalThis.document?.body.matches('[data-controls]:not([data-in-deck]) :not([data-lesson])');
+
 /**
  * Runs a task after the next frame. In an iframe it runs at once, because an off-screen iframe gets
  * no animation frames.

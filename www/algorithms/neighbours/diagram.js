@@ -4,6 +4,7 @@
 import { range } from 'd3-array';
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
+import { isFigure } from '../../platform/browser.js';
 import { selectAction } from '../../store/state.js';
 import { joinSentences } from '../../ui/events.js';
 import { defineView, paint, pointerPosition, measurePictureArea } from '../../ui/view.js';
@@ -32,6 +33,8 @@ import { FIGURE_SIZE } from '../../ui/picture.js';
 /** @import { Table } from './table.js' */
 
 const ROWS_MAX = 20;
+/** The rows that fit into a frame of the usual height, above the note. */
+const FRAME_ROWS_MAX = 9;
 const ROW_HEIGHT = 24;
 /** The height of a node in an upright table, in px. */
 const NODE_HEIGHT = 17;
@@ -71,12 +74,13 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
 
 /**
  * Lays out the table for the tab. With many nodes and few rounds, it would be a thin strip, so then
- * it stands upright.
+ * it stands upright, except in a frame, which cannot be scrolled.
  * @param {Run} run
  * @param {number} width
  * @returns {Table}
  */
 function layOutPanel(run, width) {
+  if (isFigure()) return layOutDiagram(run, width, FRAME_ROWS_MAX);
   const table = layOutDiagram(run, width);
   const { n } = run.trace.header;
   const roundWidth = Math.min(COLUMN_WIDTH_MAX, (width - UPRIGHT.name - 14) / table.rows);
@@ -163,7 +167,7 @@ export const mount = defineView(({ el, store, query }) => {
     responsive: true,
     render: () => html`<svg class="diagram" role="img" aria-label=${t('votes-diagram')}
       @click=${onClick}></svg><p class="quiet small pad">${noteText(store.run(), measurePictureArea(el).width)}
-      ${t('votes-diagram.click')}</p>`,
+      ${isFigure() ? '' : t('votes-diagram.click')}</p>`,
     updated: () =>
       paint(query('svg'), picture(store, measurePictureArea(el)), measurePictureArea(el).scale),
   };

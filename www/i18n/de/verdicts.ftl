@@ -25,7 +25,7 @@ verdict-explained = Verlangt ist: { $definition } In diesem Lauf: { $status }
 verdict-unseen =
     .no_double_spend = Der Händler hat keinen Double Spend gesehen
 verdict-many =
-    .held = { $count } Eigenschaften gelten
+    .held = { $first } und { $more } weitere gelten
     .open = { $count } Eigenschaften
 verdict-here =
     { $verdict ->

@@ -28,7 +28,7 @@ verdict-explained = Required: { $definition } In this run: { $status }
 verdict-unseen =
     .no_double_spend = The merchant has seen no double spend
 verdict-many =
-    .held = { $count } properties hold
+    .held = { $first } and { $more } more hold
     .open = { $count } properties
 verdict-here =
     { $verdict ->

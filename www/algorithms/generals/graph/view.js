@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
+import { isFigure } from '../../../platform/browser.js';
 import { memoizeLast } from '../../../trace/memoize.js';
 import { messageName } from '../../../ui/names.js';
 import { choiceButtons } from '../../../ui/setting-fields.js';
@@ -35,6 +36,8 @@ import { FIGURE_SIZE } from '../../../ui/picture.js';
 
 /** The height of the hint and the switch below the graph, in px. */
 const HINT_HEIGHT = 40;
+/** A narrower figure, in px, shrinks the graph, so that two rounds fit side by side. */
+const FIGURE_WIDTH_MIN = 420;
 
 /** @type {(run: Run, width: number, height: number, isMatrix: boolean, focus: number | null) => Graph['layout']} */
 const layoutFor = memoizeLast((run, width, height, isMatrix, focus) =>
@@ -155,7 +158,9 @@ export const mount = defineView((host) => {
   trackHover(host);
   function graphSpace() {
     const { width, height, scale } = measurePictureArea(el);
-    return { width, height: height - HINT_HEIGHT, scale };
+    if (!isFigure()) return { width, height: height - HINT_HEIGHT, scale };
+    const shrink = Math.min(1, width / FIGURE_WIDTH_MIN);
+    return { width: width / shrink, height: height / shrink, scale: scale * shrink };
   }
   /** Keeps the graph limited to the same lieutenant when one of its messages is selected. */
   function keepFocus() {
@@ -197,12 +202,19 @@ export const mount = defineView((host) => {
         @click=${(/** @type {Event} */ event) => targetOfEvent(event) && selectClicked(store, event)}
         >${messageList(currentGraph(store, graphSpace()), store)}</div>`,
     updated({ rules, now }, previous) {
-      paint(query('svg'), picture(store, graphSpace()), graphSpace().scale);
-      // When the Story ends, scroll down to the table of results, which may be out of view on
-      // a small stage.
+      const space = graphSpace();
+      paint(query('svg'), picture(store, space), space.scale);
+      // A figure cannot be scrolled, so it shows the round at the playhead. A lesson scrolls once, to
+      // the table of results, which may be out of view on a small stage.
       const end = store.run()?.trace.header.ticks ?? Infinity;
-      if (rules.isLesson && now >= end && (previous?.now ?? 0) < end)
-        el.scrollTop = el.scrollHeight;
+      const layout = currentGraph(store, space)?.layout;
+      const panel = layout?.panels.find(({ round }) => !round || now < round.end);
+      if (
+        layout &&
+        panel &&
+        (isFigure() || (rules.isLesson && now >= end && (previous?.now ?? 0) < end))
+      )
+        el.scrollTop = (panel.y - layout.headingHeight) * space.scale;
     },
   };
 });

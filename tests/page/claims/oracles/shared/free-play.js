@@ -65,7 +65,7 @@ export const oracles = [
     const [first, ...more] = having(worst).map(({ text }) => text.split(':')[0]);
     const several = {
       open: `${badges.length} properties`,
-      held: `${more.length + 1} properties hold`,
+      held: `${first} and ${more.length} more hold`,
     }[worst];
     const isSeveral = worst === 'open' ? badges.length > 1 : more.length > 0;
     const doubleSpend = more.find((label) => label === 'A coin was spent twice');
