@@ -3,6 +3,7 @@
 
 import { deckPage } from '../../www/build/decks.js';
 import { DECKS, deckOfRuns } from '../page/support/decks.js';
+import { lessonOf } from '../page/support/lessons.js';
 import { IS_LONG } from '../page/support/level.js';
 import { expect, test } from './support/test.js';
 
@@ -107,26 +108,78 @@ const FAILURES = {
   'never compute': (page) => page.addInitScript(() => (Worker.prototype.postMessage = () => {})),
 };
 
-for (const [name, fail] of Object.entries(FAILURES))
-  test(`→ leads past frames that ${name}, but only after a notice`, async ({ page }) => {
+const SAMPLE_DECK = {
+  file: 'decks/sample.html',
+  slides: [{ fragment: 'run' }, { fragment: 'lesson' }, {}],
+};
+
+for (const { file, slides } of [SAMPLE_DECK, ...(IS_LONG ? DECKS : [])])
+  for (const [name, fail] of Object.entries(FAILURES))
+    test(`→ leads past frames of ${file} that ${name}, but only after a notice`, async ({
+      page,
+    }) => {
+      await page.addInitScript(() => {
+        const { setTimeout } = window;
+        if (parent === window) window.setTimeout = (task, ms) => setTimeout(task, ms / 100);
+      });
+      await fail(page);
+      await page.goto(`./${file}`);
+      await page.locator('.reveal.ready').waitFor();
+      for (const [i, { fragment }] of [{}, ...slides.slice(0, -1)].entries()) {
+        if (fragment) {
+          if (name === 'never compute')
+            await page
+              .frameLocator(FRAME)
+              .locator('[data-in-deck] .tool-play')
+              .waitFor({ state: 'attached' });
+          await page.keyboard.press('ArrowRight');
+          await expect(page.locator('.slide-notice')).toContainText('go on without it');
+          expect(await slideNumber(page)).toBe(i);
+        }
+        await page.keyboard.press('ArrowRight');
+        await expect.poll(() => slideNumber(page)).toBe(i + 1);
+      }
+    });
+
+/** Runs in a frame: notes the steps of its lesson that have shown their end, or that its run has. */
+function noteSeenEnds() {
+  window.seen = new Set();
+  new MutationObserver(() => {
+    const has = (selector) => document.querySelector(selector);
+    const { ariaValueNow, ariaValueMax } = has('body:has([data-digest]) .track') ?? {};
+    if (has('[data-lesson=done] [data-done]')) seen.add(has('#lesson h2').textContent);
+    else if (has('[data-sweep=done]') || (ariaValueMax && ariaValueNow === ariaValueMax))
+      seen.add('end');
+  }).observe(document, { subtree: true, attributes: true, childList: true });
+}
+
+for (const { file, slides } of IS_LONG ? DECKS : [])
+  test(`→ alone shows all of ${file} while its frames load slowly`, async ({ page }) => {
+    test.setTimeout(900_000);
+    await page.addInitScript(noteSeenEnds);
     await page.addInitScript(() => {
       const { setTimeout } = window;
-      if (parent === window) window.setTimeout = (task, ms) => setTimeout(task, ms / 100);
+      const { postMessage } = Worker.prototype;
+      // The deck never gives up on a frame, and each answer of a worker is late.
+      if (parent === window)
+        window.setTimeout = (task, ms) => setTimeout(task, ms > 10_000 ? 1e6 : ms);
+      Worker.prototype.postMessage = function (...args) {
+        setTimeout(() => postMessage.apply(this, args), 300);
+      };
     });
-    await fail(page);
-    await page.goto('./decks/sample.html#/1');
+    await page.goto(`./${file}`);
     await page.locator('.reveal.ready').waitFor();
-    for (const slide of [1, 2]) {
-      if (name === 'never compute')
-        await page
-          .frameLocator(FRAME)
-          .locator('[data-in-deck] .tool-play')
-          .waitFor({ state: 'attached' });
-      await page.keyboard.press('ArrowRight');
-      await expect(page.locator('.slide-notice')).toContainText('go on without it');
-      expect(await slideNumber(page)).toBe(slide);
-      await page.keyboard.press('ArrowRight');
-      await expect.poll(() => slideNumber(page)).toBe(slide + 1);
+    const press = () => page.keyboard.press('ArrowRight').then(() => slideNumber(page));
+    for (const [i, { fragment, title }] of [{}, ...slides.slice(0, -1)].entries()) {
+      // The presenter is impatient, and presses again and again from the moment that a slide appears.
+      await expect.poll(press, { message: title, intervals: [250], timeout: 0 }).not.toBe(i);
+      expect(await slideNumber(page), title).toBe(i + 1);
+      if (!fragment) continue;
+      const html = page.locator('.slides > section').nth(i).frameLocator('iframe').locator('html');
+      const [name, step] = new URLSearchParams(fragment).get('lesson')?.split('.') ?? [];
+      const steps = name && lessonOf(name).steps.map(({ heading }) => heading);
+      const expected = step ? [steps[step - 1]] : (steps ?? ['end']);
+      expect(await html.evaluate(() => [...seen]), title).toEqual(expect.arrayContaining(expected));
     }
   });
 

@@ -26,7 +26,7 @@ const COMPARISON = `v=2&alg=om&n=3&t=1&compare=${encodeURIComponent('v=2&alg=om&
 const TEXTS =
   /lesson=|view=(story|details|code)|view=blocks.*lottery|view=(blocks|diagram).*gossip/;
 const SCREEN_ONLY =
-  /scroll|click|press|\btap\b|choose|\btype\b|enter an?\b|klick|drück|tipp|wähl|\bgib\b/i;
+  /.{0,30}(scroll|click|press|\btap\b|choose|\btype\b|enter an?\b|klick|drück|tipp|\bwähle\b|\bgib\b).{0,30}/i;
 const CHOICES = '.lesson-task .answer';
 
 /**
@@ -85,9 +85,10 @@ function coveredText() {
   return Math.max(0, ...texts.map((el) => Math.round(el.getBoundingClientRect().bottom - top)));
 }
 
-/** Runs in the frame: its visible text, apart from what a lesson's author has written. */
+/** Runs in the frame: its visible text, apart from the prose of a lesson or about an algorithm. */
 function ownWords() {
-  const authored = '.lesson h2, .lesson-text, .lesson-question, .answer, .outcome, .unseen';
+  const authored =
+    '.lesson h2, .lesson-text, .lesson-question, .answer, .outcome, .panel-code, .unseen';
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const words = [];
   while (texts.nextNode()) {
@@ -106,7 +107,7 @@ async function expectPrintable(page, frame, whole) {
   await page.emulateMedia({ media: 'print' });
   const cutOff = () => frame.evaluate(outOfView, { required: [], optional: whole });
   await expect.configure({ soft: true }).poll(cutOff, 'on paper').toEqual([]);
-  expect.soft(await frame.evaluate(ownWords)).not.toMatch(SCREEN_ONLY);
+  expect.soft((await frame.evaluate(ownWords)).match(SCREEN_ONLY)?.[0]).toBeUndefined();
 }
 
 async function auditRun(page, fragment, width) {

@@ -3,6 +3,7 @@
 import { lessonNames, lessonOf } from '../page/support/lessons.js';
 import { goToEnd } from './support/panel.js';
 import { present } from './support/present.js';
+import { followLink } from './support/kept-page.js';
 import { expect, test } from './support/test.js';
 import { IS_LONG } from '../page/support/level.js';
 
@@ -298,12 +299,40 @@ test('the arrows of the deck cover no button of a frame', async ({ page }) => {
   }
 });
 
-test('the view of a link fills the full screen, and then gives the page back', async ({ page }) => {
-  await page.goto(`./#view=diagram&${GENERALS}`);
+test('the open diagram fills the full screen, and then gives the page back', async ({ page }) => {
+  await page.goto(`./#${GENERALS}`);
+  await page.locator('#tab-diagram').click();
   await page.locator('.graph').waitFor();
   for (const visible of [false, true]) {
     await page.keyboard.press('f');
     await expect(page.locator('#stage')).toBeVisible({ visible });
     await expect(page.locator('#header')).toBeVisible({ visible });
+    await expect(page.locator('#controls')).toBeVisible();
   }
 });
+
+/** The height that a browser's tabs and address bar take from the screen, in px. */
+const BROWSER_BARS = 130;
+
+for (const [width, height] of [
+  [1366, 768],
+  [2560, 1440],
+  [1920, 1080],
+].slice(IS_LONG ? 0 : -1))
+  test(`F does not make the picture smaller on a screen of ${width}x${height}`, async ({
+    page,
+  }) => {
+    const canvas = page.locator('.stage-canvas');
+    /** The height of the largest picture of 4:3 that fits. */
+    const room = (el) => Math.min(el.clientHeight, (3 / 4) * el.clientWidth);
+    for (const address of [GENERALS, 'lesson=three-generals.1']) {
+      await page.setViewportSize({ width, height: height - BROWSER_BARS });
+      await followLink(page, address);
+      const before = await canvas.evaluate(room);
+      await page.setViewportSize({ width, height });
+      await page.keyboard.press('f');
+      await expect(page.locator('#header')).toBeHidden();
+      expect(await canvas.evaluate(room), address).toBeGreaterThanOrEqual(before);
+      await page.evaluate(() => document.exitFullscreen());
+    }
+  });

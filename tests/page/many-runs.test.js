@@ -576,7 +576,7 @@ test('a constant is no axis of a program that does not have it', () => {
 test('a chart without its run beside it names the miners, the delay and the given settings', () => {
   const plan = planOf('v=2&alg=lottery&n=5&t=1&strategy=selfish&gamma=0.5&delay=20ms');
   const named = (standsAlone) =>
-    ['n', 'delay', 'gamma'].filter((key) =>
+    ['v', 'alg', 'n', 'delay', 'gamma'].filter((key) =>
       settingsText(plan, standsAlone).includes(`${settingLabel(plan.parsed, key)}:`),
     );
   assert.deepEqual(named(true), ['n', 'delay', 'gamma']);

@@ -63,6 +63,7 @@ const embedHtml = ({
  */
 function proposedCaption(state, view) {
   const title = state.lesson?.title || runTitle(state);
+  if (state.comparison && view === 'stage') return t('markup-worlds');
   if (state.lesson || view === 'stage') return title;
   const panel = document.getElementById('panel-body');
   const chart = view === 'many-runs' && panel ? mountedFigureCallback(panel)?.() : null;

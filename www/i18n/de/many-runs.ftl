@@ -162,4 +162,4 @@ runs-none =
 runs-formula = laut Formel
 runs-program =
     .faults = Diese Läufe suchen nicht nach dem schlimmsten Fall, etwa einem Absturz mitten in einem
-        Broadcast. Wähle dafür „Prüfen“ im Tab „Code“.
+        Broadcast. Danach sucht „Prüfen“ im Tab „Code“.

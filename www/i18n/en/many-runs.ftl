@@ -159,4 +159,4 @@ runs-none =
 runs-formula = according to the formula
 runs-program =
     .faults = These runs do not search for the worst case, such as a crash in the middle of a
-        broadcast. To search for it, choose “Check” in the “Code” tab.
+        broadcast. “Check” in the “Code” tab searches for it.

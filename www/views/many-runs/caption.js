@@ -57,7 +57,8 @@ export function settingsText({ parsed, chart, sweep, points }, standsAlone = fal
   const adjusted = keys.filter((key) => isResized && TOLERANCE_KEYS.includes(key) && !swept[key]);
   const others = keys.filter((key) => !adjusted.includes(key));
   const leftOut = others.filter((key) => parsed.given.includes(key) && !swept[key] && differs(key));
-  const isMain = (/** @type {string} */ key) => [...MAIN_KEYS, ...parsed.given].includes(key);
+  const given = parsed.given.filter((key) => key !== 'v' && key !== 'alg');
+  const isMain = (/** @type {string} */ key) => [...MAIN_KEYS, ...given].includes(key);
   // The default of `until` lies far beyond the other limits.
   const settings = others.filter(
     (key) =>
