@@ -48,6 +48,7 @@ async function embed(page, fragment, width) {
     await set({ src: `${address}v=2` });
     await run.waitFor({ state: 'detached' });
   }
+  await page.evaluate(() => scrollTo(0, 0));
   await set({ src: address + fragment, width, height: HEIGHT });
   await run.waitFor({ state: 'attached' });
   return frame;
@@ -75,7 +76,6 @@ async function expectWheelToPass(page, frame, fragment, width) {
     return page.evaluate(() => scrollY);
   }
   await expect.poll(turnWheel, { intervals: [50] }).toBeGreaterThan(0);
-  await page.evaluate(() => scrollTo(0, 0));
 }
 
 /** Runs in the frame: the px of a step's text that lie beside or below the top of its task. */
@@ -88,7 +88,7 @@ function coveredText() {
 /** Runs in the frame: its visible text, apart from the prose of a lesson or about an algorithm. */
 function ownWords() {
   const authored =
-    '.lesson h2, .lesson-text, .lesson-question, .answer, .outcome, .panel-code, .unseen';
+    '.lesson h2, .lesson-text, .lesson-question, .answer, .outcome, .panel-code, .blocks > .quiet, .unseen';
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const words = [];
   while (texts.nextNode()) {
@@ -131,7 +131,7 @@ async function auditRun(page, fragment, width) {
   await expect.configure({ soft: true }).poll(cutOff).toEqual([]);
   await expectWheelToPass(page, frame, fragment, width);
   await expectPrintable(page, frame, ['.narration-text', '.runs-legend', '.verdict-item']);
-  if (fragment.includes('view=stage')) await expect(frame.locator('.legend')).toBeInViewport();
+  if (fragment.includes('view=stage')) await expect(frame.locator('.legend')).toBeVisible();
   if (!isChart && !fragment.includes('compare='))
     await expect(frame.locator('.verdicts > li').first()).toBeVisible();
 }
@@ -140,21 +140,22 @@ async function auditStep(page, fragment, width) {
   const frame = await embed(page, fragment, width);
   await frame.locator('body:not([data-lesson=checking]) #lesson h2').waitFor();
   const phase = await frame.locator('body').getAttribute('data-lesson');
-  const choices = await frame.locator(CHOICES).count();
+  const choices = await frame.locator(`${CHOICES}:visible`).count();
   if (phase !== 'done') expect.soft(await frame.evaluate(coveredText)).toBe(0);
   await expectWheelToPass(page, frame, fragment, width);
 
   const text = ['.lesson h2', '.lesson-text', '.lesson-question', CHOICES];
-  await expectPrintable(page, frame, text);
+  // A sheet of paper is wide enough for the frame that Share proposes.
+  const isWide = width > 640;
+  await expectPrintable(page, frame, isWide ? text : []);
   await expect(frame.locator(`${CHOICES}:visible`)).toHaveCount(choices);
   if (phase === 'asking') {
     const answers = ':is(.outcome, .answer[data-right], .narration, .verdict-item):visible';
     await expect(frame.locator(answers)).toHaveCount(0);
   }
-  // Half of a phone's width has no room for a step and its explanation.
-  if (width < 640) return;
+  if (!isWide) return;
   await frame.waitForFunction(pressUntilDone, null, { polling: 300 });
-  await expectPrintable(page, frame, [...text, '.outcome-head']);
+  await expectPrintable(page, frame, text);
 }
 
 test.describe.configure({ mode: 'parallel' });

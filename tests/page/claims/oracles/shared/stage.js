@@ -145,7 +145,7 @@ export const oracles = [
   sentence('offline[,|]', ({ run, tick, node }) =>
     node === undefined ? run.all('offline').length > 0 : run.isDown(tick, node),
   ),
-  ...labels('press one to change it'),
+  ...labels('yours to change'),
   sentence('too late', (context) => isLabelled(context, ({ isLate }) => isLate)),
   sentence('{\\w+(?: › \\d+)+}{:|}', (context, text, hasMore) => {
     const stops = String(stopsIn(text, context.run));
