@@ -186,6 +186,8 @@ async function auditLink(frame, fragment) {
  */
 async function visit(page, fragment, isHomework) {
   await followLink(page, fragment, isHomework ? 'controls=basic&exits=off&' : '');
+  // The parameter `counted` applies only inside an iframe.
+  if (isHomework) await page.evaluate(() => (document.documentElement.dataset.counted = ''));
   const fullScreen = page.locator('html:fullscreen');
   if (page.viewportSize()?.width === PROJECTOR.viewport.width && (await fullScreen.count()) === 0) {
     await page.keyboard.press('f');

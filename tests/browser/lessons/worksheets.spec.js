@@ -97,6 +97,9 @@ test.describe('on a phone', () => {
         if (step > 1) await page.locator(NEXT).tap();
         await exerciseAt(page, step);
         await fillWorksheet(page, async (answer) => {
+          // In a frame, the question follows its text.
+          if (file.includes('controls'))
+            await page.locator('.lesson-task').evaluate((el) => el.scrollIntoView(false));
           await expectInView(page, ...QUESTION);
           await (/\d/.test(answer) ? tapNumber : tapLetters)(page, answer);
           await expectInView(page, VERDICT);
