@@ -143,7 +143,7 @@ for (const { file, slides } of [SAMPLE_DECK, ...(IS_LONG ? DECKS : [])])
 
 /** Runs in a frame: notes the steps of its lesson that have shown their end, or that its run has. */
 function noteSeenEnds() {
-  window.seen = new Set();
+  const seen = (window.seen = new Set());
   new MutationObserver(() => {
     const has = (selector) => document.querySelector(selector);
     const { ariaValueNow, ariaValueMax } = has('body:has([data-digest]) .track') ?? {};
@@ -172,14 +172,14 @@ for (const { file, slides } of IS_LONG ? DECKS : [])
     const press = () => page.keyboard.press('ArrowRight').then(() => slideNumber(page));
     for (const [i, { fragment, title }] of [{}, ...slides.slice(0, -1)].entries()) {
       // The presenter is impatient, and presses again and again from the moment that a slide appears.
-      await expect.poll(press, { message: title, intervals: [250], timeout: 0 }).not.toBe(i);
+      await expect.poll(press, { message: title, intervals: [250], timeout: 300_000 }).not.toBe(i);
       expect(await slideNumber(page), title).toBe(i + 1);
       if (!fragment) continue;
       const html = page.locator('.slides > section').nth(i).frameLocator('iframe').locator('html');
       const [name, step] = new URLSearchParams(fragment).get('lesson')?.split('.') ?? [];
       const steps = name && lessonOf(name).steps.map(({ heading }) => heading);
       const expected = step ? [steps[step - 1]] : (steps ?? ['end']);
-      expect(await html.evaluate(() => [...seen]), title).toEqual(expect.arrayContaining(expected));
+      expect(await html.evaluate(() => [...window.seen]), title).toEqual(expect.arrayContaining(expected));
     }
   });
 

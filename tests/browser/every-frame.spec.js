@@ -155,7 +155,8 @@ async function auditStep(page, fragment, width) {
   }
   if (!isWide) return;
   await frame.waitForFunction(pressUntilDone, null, { polling: 300 });
-  await expectPrintable(page, frame, text);
+  // The working of a solved worksheet is longer than a frame.
+  await expectPrintable(page, frame, fragment.includes('practice') ? ['.lesson-text'] : text);
 }
 
 test.describe.configure({ mode: 'parallel' });

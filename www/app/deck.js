@@ -127,9 +127,13 @@ export function connectToSlideDeck(store, commands, lessons, waitsForClicker) {
     store.dispatch({ type: 'play', on: true });
   });
 
-  const reportReady = () => window.parent.postMessage('slide:ready', '*');
+  const reportReady = () => dataset.inDeck && window.parent.postMessage('slide:ready', '*');
+  new MutationObserver(reportReady).observe(document, {
+    subtree: true,
+    attributeFilter: ['data-sweep'],
+  });
   store.subscribe((state, before) => {
-    if (dataset.inDeck && isLoading(before) && !isLoading(state)) reportReady();
+    if (isLoading(before) && !isLoading(state)) reportReady();
   });
 
   /** @param {'shown' | 'stopped' | 'copy'} status */

@@ -100,12 +100,14 @@ function handleClickerKey(store, commands, lessons, direction) {
     window.parent.focus();
     callDeck(direction === 1 ? 'next' : 'prev');
   }
+  const isChart =
+    document.documentElement.dataset.view === 'many-runs' && !store.state().rules.isLesson;
+  const isComputing = isChart && !document.querySelector('[data-sweep]:not([data-sweep=running])');
   // A key that waited for the run would reveal or skip what the audience has not seen yet.
-  if (isInDeck() && isLoading(store.state()))
+  if (isInDeck() && (isLoading(store.state()) || isComputing))
     return direction === 1 ? window.parent.postMessage('slide:loading', '*') : turnSlide();
   // A chart of many runs has no playhead.
-  if (document.documentElement.dataset.view === 'many-runs' && !store.state().rules.isLesson)
-    return turnSlide();
+  if (isChart) return turnSlide();
   // A lesson bypasses the edit queue, because opening a step drops all input that waits there.
   if (!store.state().lesson) commands.afterRun(() => goToStop(store, direction) || turnSlide());
   else if (!lessons.advance(direction)) turnSlide();

@@ -51,6 +51,19 @@ test('Page Down shows how a rule ends before it tries the next one', async () =>
   assert.notEqual(rule(), firstRule);
 });
 
+test('a further press does not restart the rule that is being computed', async () => {
+  const { store, control } = lessonPage();
+  await control.open('three-generals', 2);
+  await control.reveal();
+  handleClickerPress(store, control, 1);
+  const tried = () => Object.keys(control.state().taskState).length;
+  const [triedAfterFirstPress] = await Promise.all([
+    control.reveal().then(tried),
+    control.reveal(),
+  ]);
+  assert.equal(triedAfterFirstPress, 2);
+});
+
 test('a reveal has the same effect before and after the run has arrived, as a speaker view needs', async () => {
   const sheets = [];
   for (const isEarly of [false, true]) {

@@ -45,7 +45,8 @@ export const trial = {
   async reveal(task, control) {
     if (isPlayingChoice(control)) return playToNextRemark(control.store);
     const next = task.choices.find(({ value }) => !resultsOf(control)[value]);
-    return next && tryChoice(task, control, next);
+    // A presenter who keeps pressing must not restart the choice that is being computed.
+    return next && next.value !== control.state().guess && tryChoice(task, control, next);
   },
   countsAfterReveal: isPlayingChoice,
 };
