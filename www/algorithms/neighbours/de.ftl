@@ -190,7 +190,7 @@ neighbours-resting =
     }
 neighbours-sole-receiver = nur die Stimmen für { $node } sind zu sehen
 neighbours-travelling = unterwegs
-neighbours-border = Werte ungleich
+neighbours-border = fett: Werte ungleich
 neighbours-turn = Runde { $round }, Zug { $turn }
 neighbours-skipped = hat nicht abgestimmt
 neighbours-sample = wurde gefragt

@@ -189,7 +189,7 @@ neighbours-resting =
     }
 neighbours-sole-receiver = only the votes for { $node } are shown
 neighbours-travelling = on its way
-neighbours-border = values differ
+neighbours-border = bold: values differ
 neighbours-turn = round { $round }, turn { $turn }
 neighbours-skipped = node did not vote
 neighbours-sample = was asked

@@ -95,6 +95,7 @@ stage-tally =
             [true] { $count } noch laufenden ehrlichen Knoten
            *[false] { stage-honest-nodes }
         }
+    .end = am Anfang { $counts }, und am Ende:
     .none = keine { $count }
 
 ## The control for the graph

@@ -94,6 +94,7 @@ stage-tally =
             [true] { " " }still running
            *[false] { "" }
         }
+    .end = at the start { $counts }, and at the end:
     .none = none { $count }
 
 ## The control for the graph

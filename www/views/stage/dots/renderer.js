@@ -4,7 +4,7 @@
 import { drawFlag, FLAG_LEGIBLE_SCALE, addRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { boxAround, boxCenter, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
-import { messageLabel } from '../../../draw/values.js';
+import { messageLabel, valueCountText } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { programMessageKind, valueFieldText } from '../../../trace/fields.js';
 import { literalOf, runningHonestNodes } from '../../../trace/votes.js';
@@ -38,16 +38,24 @@ export const discBoxes = ({ layout: { nodes, names, r } }) => [
   ...names.filter(({ fits }) => fits),
 ];
 
+/** The title of the bar has room for this many initial values. */
+const INITIAL_VALUES_MAX = 4;
+
 /**
- * The bar that shows how many honest nodes hold each value.
+ * The bar that shows how many honest nodes hold each value. The end of a vote alone does not show
+ * what was disputed, so there the title counts the initial values.
  * @type {Layer<DotFrame>}
  */
 export const valueTally = tallyLayer((frame) => {
-  const values = runningHonestNodes(frame, frame.now).map((id) => heldValueName(frame, id));
-  const title = t('stage-tally.honest', {
-    count: values.length,
-    hasCrash: frame.index.faults.hasCrash,
-  });
+  const valuesAt = (/** @type {number} */ now) =>
+    runningHonestNodes(frame, now).map((id) => heldValueName({ ...frame, now }, id));
+  const values = valuesAt(frame.now);
+  const { algorithm, ticks } = frame.trace.header;
+  const initial = algorithm === 'neighbours' && frame.now >= ticks ? countValues(valuesAt(0)) : [];
+  const title =
+    initial.length > 1 && initial.length <= INITIAL_VALUES_MAX
+      ? t('stage-tally.end', { counts: initial.map((pair) => valueCountText(...pair)).join(' · ') })
+      : t('stage-tally.honest', { count: values.length, hasCrash: frame.index.faults.hasCrash });
   return { title, segments: toSegments(countValues(values), values.length) };
 });
 

@@ -22,7 +22,7 @@ import {
 const SAID = String.raw`(?:\d+ nodes|nodes? \d+(?:(?:,| and) \d+)*) says? [a-h]`;
 
 /** @param {Moment} moment */
-const hasBorders = ({ passages }) => passages.some(({ text }) => text === 'values differ');
+const hasBorders = ({ passages }) => passages.some(({ text }) => text === 'bold: values differ');
 
 /**
  * The nodes at the ends of some drawn links. A link of a torus may be interrupted at the borders.
@@ -138,7 +138,7 @@ export const oracles = [
   }),
   borders,
   sampled,
-  ...labels('values differ'),
+  ...labels('bold: values differ'),
   sentence('received vote', ({ run }) => !countsOwnVote(run)),
   sentence('received or own vote', ({ run }) => countsOwnVote(run)),
   sentence('was asked', ({ run }) => run.settings.sample),

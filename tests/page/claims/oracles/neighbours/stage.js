@@ -237,6 +237,11 @@ export const oracles = [
   sentence('decided', ({ run, view }) => view === 'legend' && run.all('decide').length > 0),
   sentence('Byzantine', ({ run, tick }) => run.nodes.some((node) => run.isByzantine(tick, node))),
   ...labels('on its way', 'what a liar last said (≠: different values)'),
+  sentence(
+    'at the start {counts}, and at the end:',
+    ({ run, tick }, counts) =>
+      tick >= run.end && areCounts(counts, valuesAt(run, 0, runningAt(run, 0))),
+  ),
   sentence('values of the {number} honest node[s|][ still running|]', ({ run, tick }, count) => {
     return count === runningAt(run, tick).length;
   }),
