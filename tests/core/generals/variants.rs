@@ -328,7 +328,6 @@ fn what_a_variant_does_not_support_is_refused_with_the_reason() {
     }
     for text in ["alg=om-all&n=4&t=1", "alg=om&n=4&t=1&values=x,y"] {
         let scenario: Scenario = parse(text);
-        assert!(scenario.protocol.evaluate(&scenario).is_none(), "{text}");
         assert!(bivouac::generals::exercises::messages(&scenario).is_none(), "{text}");
     }
 }

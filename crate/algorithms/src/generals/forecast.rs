@@ -68,8 +68,9 @@ impl GeneralsPreview {
         let om: &OmConfig = scenario.config();
         let is_too_large = too_many_messages_error(scenario, Record::Everything).is_some();
         let generals = forecast_generals(scenario);
-        let evaluated =
-            is_too_large.then(|| fast_evaluation::decisions(scenario, PATHS_MAX)).flatten();
+        let evaluated = (is_too_large && om.is_classic())
+            .then(|| fast_evaluation::decisions(scenario, PATHS_MAX))
+            .flatten();
         let loyal_decisions = evaluated.as_ref().and_then(|it| LoyalDecisions::new(scenario, it));
         let decisions = match &generals {
             Some(generals) => Some(decisions_under(om.rule, generals)),

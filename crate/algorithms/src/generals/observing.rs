@@ -8,10 +8,11 @@
 
 use super::params::{self, OmConfig};
 use super::report_tree::final_trees;
-use super::{OralMessages, message_count, start_run};
+use super::{OralMessages, fast_evaluation, message_count, report, round_count, start_run};
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, property_infos};
-use bivouac_protocol::properties::{FaultStatus, Nodes, Replay, value_changes};
+use bivouac_protocol::properties::{FaultStatus, Nodes, Replay, judge_final_state, value_changes};
+use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_protocol::{
     Algorithm, Config, Members, Protocol, ProtocolHeader, ProtocolPreview, Scenario, SimulatedRun,
@@ -22,7 +23,7 @@ use bivouac_scenario::{Allowed, ParamReader, ValueName};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::message_key::MessageKey;
 use bivouac_sim::trace::{EventKind, Record, Trace};
-use bivouac_sim::{NodeId, Value};
+use bivouac_sim::{NodeId, Tick, Value};
 use serde::Serialize;
 use std::rc::Rc;
 
@@ -48,6 +49,11 @@ pub(super) fn vectors(scenario: &Scenario, trace: &Trace) -> Vec<Vec<Value>> {
 /// The state that the properties judge. The value of a general is the first index at which its
 /// vector occurs in the list of all vectors, so equal vectors have equal values.
 type VectorIndices = Nodes<usize>;
+
+/// The value of general `node` in [`VectorIndices`].
+fn index_of(vectors: &[Vec<Value>], node: NodeId) -> Option<usize> {
+    vectors.iter().position(|it| *it == vectors[node as usize])
+}
 
 fn properties(scenario: &Scenario, vectors: Rc<[Vec<Value>]>) -> Vec<Property<VectorIndices>> {
     let names = scenario.value_names();
@@ -92,9 +98,9 @@ fn properties(scenario: &Scenario, vectors: Rc<[Vec<Value>]>) -> Vec<Property<Ve
 fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let trace = engine.trace();
     let vectors: Rc<[_]> = vectors(scenario, trace).into();
-    let index_of = |node: NodeId| vectors.iter().position(|it| *it == vectors[node as usize]);
     let decisions = value_changes(trace, EventKind::DECIDE).into_iter();
-    let changes = decisions.map(|(event, node, _)| (event, node, index_of(node))).collect();
+    let changes =
+        decisions.map(|(event, node, _)| (event, node, index_of(&vectors, node))).collect();
     let replay = Replay::new(scenario, trace, Some(RunEnd::Quiescent));
     replay.judge(properties(scenario, vectors), Nodes::of(scenario), changes)
 }
@@ -157,5 +163,18 @@ impl Protocol for AllObserve {
 
     fn header(&self, scenario: &Scenario, trace: &Trace) -> ProtocolHeader {
         OralMessages.header(scenario, trace)
+    }
+
+    /// The result has a duration, because the generals decide when the last round of the lockstep
+    /// ends.
+    fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
+        let evaluation = fast_evaluation::evaluate(scenario)?;
+        let vectors: Rc<[_]> = evaluation.vectors(&scenario.inputs).into();
+        let generals = Nodes::of(scenario).with((0..scenario.n).map(|id| index_of(&vectors, id)));
+        let end = Some(RunEnd::Quiescent);
+        let judgement = judge_final_state(properties(scenario, vectors), &generals, end);
+        let duration = scenario.network.round_ticks()? * Tick::from(round_count(scenario));
+        let result = report::run_result(scenario, &evaluation, judgement);
+        Some(RunResult { duration: Some(duration), ..result })
     }
 }

@@ -6,7 +6,7 @@ use super::eig_tree::{EigTree, Votes};
 use super::fast_evaluation::OmEvaluation;
 use super::observing::{NodeVector, vectors};
 use super::params::{OmConfig, commander_order};
-use super::properties::{judge_decisions, rule_outcome};
+use super::properties::rule_outcome;
 use super::report_tree::final_trees;
 use bivouac_protocol::monitor::{Judgement, Verdict};
 use bivouac_protocol::report::{Measures, RunReport, ValueLabel};
@@ -101,14 +101,20 @@ pub(super) fn common_report(scenario: &Scenario, trace: &Trace) -> ProtocolRepor
     let heard = &trace.tally().heard_counts;
     let total =
         |value: Value| heard.iter().map(|counts| u64::from(counts[usize::from(value.0)])).sum();
-    if scenario.alphabet() == Alphabet::ORDERS {
-        report.measures = compute_measures(total(ATTACK), total(RETREAT));
-    }
+    report.measures = compute_measures(scenario, &total);
     report
 }
 
-fn compute_measures(heard_attack: u64, heard_retreat: u64) -> Measures {
-    Measures::from([("heard_attack".into(), heard_attack), ("heard_retreat".into(), heard_retreat)])
+/// The measures of a run, given how many messages with an order were `heard`. There are none if the
+/// values are named.
+fn compute_measures(scenario: &Scenario, heard: &dyn Fn(Value) -> u64) -> Measures {
+    if scenario.alphabet() != Alphabet::ORDERS {
+        return Measures::new();
+    }
+    Measures::from([
+        ("heard_attack".into(), heard(ATTACK)),
+        ("heard_retreat".into(), heard(RETREAT)),
+    ])
 }
 
 fn build_extension(
@@ -144,12 +150,18 @@ pub(super) fn common_decision(scenario: &Scenario, decisions: &[Option<Value>]) 
 
 /// Converts an `evaluation` of OM(m), computed without simulating messages, into the summary of a
 /// run that sweeps use.
-pub(super) fn run_result(scenario: &Scenario, evaluation: &OmEvaluation) -> RunResult {
-    let judgement =
-        judge_decisions(scenario, evaluation.decisions(scenario.config::<OmConfig>().rule));
+pub(super) fn run_result(
+    scenario: &Scenario,
+    evaluation: &OmEvaluation,
+    judgement: Judgement,
+) -> RunResult {
     let heard = |value: Value| {
         evaluation.heard_counts.iter().map(|counts| counts[usize::from(value.0)]).sum()
     };
-    let measures = compute_measures(heard(ATTACK), heard(RETREAT));
-    RunResult::new(judgement, evaluation.rounds, evaluation.sent, measures)
+    RunResult::new(
+        judgement,
+        evaluation.rounds,
+        evaluation.sent,
+        compute_measures(scenario, &heard),
+    )
 }

@@ -1,6 +1,6 @@
 //! Takes the majority of the generals' votes, and defines the result of a tie.
-//! [`super::fast_evaluation`] repeats this rule with bit masks, so any change must be made there as
-//! well.
+//! [`super::fast_evaluation`] repeats the recursive rule with bit masks, so any change to it must be
+//! made there as well.
 
 use bivouac_scenario::{RETREAT, choice};
 use bivouac_sim::Value;

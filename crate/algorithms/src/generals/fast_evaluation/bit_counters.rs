@@ -1,28 +1,31 @@
-//! Bit-sliced counters: 64 small counters stored in a few words. Word d holds binary digit d of
-//! every counter, so adding one mask increments up to 64 counters at once.
+//! Bit-sliced counters: one small counter for each general, stored in a few sets. Set d holds binary
+//! digit d of every counter, so adding one set increments 64 counters with each machine word.
 
-/// 64 counters of `P` bits each, with the word of the least significant bits first.
+use super::id_set::IdSet;
+use bivouac_sim::NodeId;
+
+/// 64 × `W` counters of `P` bits each, with the set of the least significant bits first.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct BitCounters<const P: usize>([u64; P]);
+pub(super) struct BitCounters<const W: usize, const P: usize>([IdSet<W>; P]);
 
-impl<const P: usize> BitCounters<P> {
+impl<const W: usize, const P: usize> BitCounters<W, P> {
     /// The threshold at which a counter's top bit is set. Such a counter is called full.
     const FULL_THRESHOLD: u64 = 1 << (P - 1);
 
     /// Creates counters that all have the value `count`.
     pub(super) fn splat(count: u64) -> Self {
-        Self(std::array::from_fn(|digit| (count >> digit & 1).wrapping_neg()))
+        Self(std::array::from_fn(|digit| IdSet::ALL.only_if(count >> digit & 1 == 1)))
     }
 
-    /// Creates counters whose top bit becomes set after `threshold` increments. At most `HALF - 1`
-    /// further increments may follow, or the counters overflow.
+    /// Creates counters whose top bit becomes set after `threshold` increments. Fewer than
+    /// `FULL_THRESHOLD` further increments may follow, or the counters overflow.
     pub(super) fn with_threshold(threshold: u32) -> Self {
         Self::splat(Self::FULL_THRESHOLD - u64::from(threshold).min(Self::FULL_THRESHOLD))
     }
 
     /// Adds one to the counters in the mask.
     #[inline]
-    pub(super) fn add(&mut self, mask: u64) {
+    pub(super) fn add(&mut self, mask: IdSet<W>) {
         let mut carry = mask;
         for digit in &mut self.0 {
             (*digit, carry) = (*digit ^ carry, *digit & carry);
@@ -32,10 +35,10 @@ impl<const P: usize> BitCounters<P> {
     /// Adds one to the counters in `mask`, like [`Self::add`], but stops as soon as no counter
     /// carries into the next bit. That is faster for wide counters.
     #[inline]
-    pub(super) fn add_sparse(&mut self, mask: u64) {
+    pub(super) fn add_sparse(&mut self, mask: IdSet<W>) {
         let mut carry = mask;
         for digit in &mut self.0 {
-            if carry == 0 {
+            if carry.is_empty() {
                 return;
             }
             (*digit, carry) = (*digit ^ carry, *digit & carry);
@@ -44,44 +47,34 @@ impl<const P: usize> BitCounters<P> {
 
     /// The mask of the counters that are full, which means that they have reached `FULL_THRESHOLD`.
     #[inline]
-    pub(super) fn full_mask(&self) -> u64 {
+    pub(super) fn full_mask(&self) -> IdSet<W> {
         self.0[P - 1]
     }
 
     /// The mask of the counters that have not reached `FULL_THRESHOLD`, but could reach it with
     /// `votes` more increments.
     #[inline]
-    pub(super) fn can_still_fill(&self, votes: u32) -> u64 {
-        self.at_least(Self::FULL_THRESHOLD as u32 - votes) & !self.full_mask()
+    pub(super) fn can_still_fill(&self, votes: u32) -> IdSet<W> {
+        self.at_least(Self::FULL_THRESHOLD as u32 - votes) - self.full_mask()
     }
 
-    /// The mask of the counters whose value is at least `threshold`, which must be below `2 *
-    /// HALF`.
+    /// The mask of the counters whose value is at least `threshold`, which must fit into `P`
+    /// bits.
     #[inline]
-    fn at_least(&self, threshold: u32) -> u64 {
+    fn at_least(&self, threshold: u32) -> IdSet<W> {
         let digits = self.0.iter().enumerate();
         // Written without a branch, because `threshold` changes from path to path and would be
         // mispredicted.
-        digits.fold(u64::MAX, |reached, (index, digit)| {
-            let zero = u64::from(threshold >> index & 1).wrapping_sub(1);
-            (reached & digit) | ((reached | digit) & zero)
+        digits.fold(IdSet::ALL, |reached, (index, &digit)| {
+            (reached & digit) | (reached | digit).only_if(threshold >> index & 1 == 0)
         })
     }
 
-    /// The value of one counter.
-    pub(super) fn count(&self, index: u32) -> u64 {
-        let digits = self.0.iter().enumerate();
-        digits.map(|(digit, word)| (word >> index & 1) << digit).sum()
+    /// The value of the counter of general `id`, which must fit into so many `digits`.
+    pub(super) fn count(&self, id: NodeId, digits: usize) -> u64 {
+        let digits = self.0[..digits].iter().enumerate();
+        digits.map(|(digit, set)| u64::from(set.contains(id)) << digit).sum()
     }
-}
-
-/// The indices of the bits that are set, ascending.
-pub(super) fn set_bits(mut mask: u64) -> impl Iterator<Item = u32> {
-    std::iter::from_fn(move || {
-        let index = (mask != 0).then(|| mask.trailing_zeros())?;
-        mask &= mask - 1;
-        Some(index)
-    })
 }
 
 #[cfg(test)]
@@ -90,34 +83,33 @@ mod tests {
 
     #[test]
     fn each_counter_counts_its_own_votes() {
-        let masks = [0b1011_u64, 0b0110, u64::MAX, 1 << 63, 0b1010];
-        let mut counters = BitCounters::<4>::splat(2);
+        let masks = [0b1011_u128, 0b0110 << 62, u128::MAX, 1 << 127, 0b1010];
+        let mut counters = BitCounters::<2, 4>::splat(2);
         for mask in masks {
-            counters.add(mask);
+            counters.add(IdSet::ALL.filter(|id| mask >> id & 1 == 1));
         }
-        for index in 0..64 {
-            let votes = masks.iter().filter(|&mask| mask >> index & 1 == 1).count() as u64;
-            assert_eq!(counters.count(index), 2 + votes);
-            assert_eq!(counters.full_mask() >> index & 1 == 1, 2 + votes >= 8);
+        for id in 0..128 {
+            let votes = masks.iter().filter(|&mask| mask >> id & 1 == 1).count() as u64;
+            assert_eq!(counters.count(id, 4), 2 + votes);
+            assert_eq!(counters.full_mask().contains(id), 2 + votes >= 8);
             for threshold in 0..16 {
-                let reached = counters.at_least(threshold) >> index & 1 == 1;
+                let reached = counters.at_least(threshold).contains(id);
                 assert_eq!(reached, 2 + votes >= u64::from(threshold));
             }
         }
-        assert_eq!(set_bits(0b1001_0010).collect::<Vec<_>>(), [1, 4, 7]);
     }
 
     #[test]
     fn a_counter_is_full_after_as_many_votes_as_it_needs() {
         for threshold in 0..=9 {
-            let mut counters = BitCounters::<4>::with_threshold(threshold);
+            let mut counters = BitCounters::<1, 4>::with_threshold(threshold);
             for votes in 0..=7 {
                 assert_eq!(
-                    counters.full_mask() & 1 == 1,
+                    counters.full_mask().contains(0),
                     votes >= threshold,
                     "{votes} of {threshold}"
                 );
-                counters.add(1);
+                counters.add(IdSet::of(0));
             }
         }
     }
