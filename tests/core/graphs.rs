@@ -1,12 +1,12 @@
-//! The graphs `torus`, `scale_free` and `small_world`. The tests of the Python package compare them
-//! with those of networkx.
+//! The graphs `random`, `torus`, `scale_free` and `small_world`. The tests of the Python package
+//! compare the last three with those of networkx.
 
 use bivouac::scenario::Allowed;
-use bivouac::{NodeId, REGISTRY, Scenario, Verdict};
+use bivouac::{NodeId, Purpose, REGISTRY, Scenario, Verdict, below, draw};
 use std::collections::BTreeMap;
 
 use crate::support::level;
-use crate::support::scenarios::{finish, parse, refusal};
+use crate::support::scenarios::{Pick, finish, parse, refusal};
 
 /// The neighbours of each node. They must be sorted and mutual, without loops or double edges.
 fn graph(settings: &str) -> Vec<Vec<NodeId>> {
@@ -21,6 +21,21 @@ fn graph(settings: &str) -> Vec<Vec<NodeId>> {
 
 fn edge_count(settings: &str) -> usize {
     graph(settings).concat().len() / 2
+}
+
+#[test]
+fn a_random_graph_links_each_pair_by_a_draw_of_its_own() {
+    for seed in level::seeds(1_000) {
+        let pick = &mut Pick::new(seed);
+        let (n, p) = (pick.between(1, 120), pick.between(0, 999_999) >> pick.between(0, 8));
+        let is_linked = |one: NodeId, other: NodeId| {
+            let pair = [one.min(other), one.max(other)].map(u64::from);
+            one != other && below(1_000_000, draw(seed, Purpose::TOPOLOGY, &pair)) < p.into()
+        };
+        let linked = |one| Vec::from_iter((0..n).filter(|&other| is_linked(one, other)));
+        let settings = format!("n={n}&graph=random&p=0.{p:06}&seed={seed}");
+        assert_eq!(graph(&settings), Vec::from_iter((0..n).map(linked)), "{settings}");
+    }
 }
 
 #[test]

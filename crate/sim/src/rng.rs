@@ -105,6 +105,12 @@ pub fn below(limit: u64, bits: u64) -> u64 {
     ((u128::from(bits) * u128::from(limit)) >> 64) as u64
 }
 
+/// How many of the 2^64 possible draws [`below`] maps to less than `bound`, for this `limit`. They are
+/// the smallest draws, so a loop can compare with this number instead of calling `below`.
+pub fn draws_below(limit: u64, bound: u64) -> u128 {
+    (u128::from(bound) << 64).div_ceil(limit.into())
+}
+
 /// A sequence of draws that differ in their last counter, for samplers that need an unknown number
 /// of them.
 #[derive(Clone, Debug)]
@@ -276,6 +282,17 @@ mod tests {
             assert_eq!(below(limit, bits), (product >> 64) as u64, "{bits} below {limit}");
         }
         assert_eq!(below(u32::MAX.into(), u64::MAX), u64::from(u32::MAX) - 1);
+    }
+
+    #[test]
+    fn the_draws_below_a_bound_end_where_below_reaches_it() {
+        for limit in [2, 3, 7, 9, 1_000_000] {
+            assert_eq!((draws_below(limit, 0), draws_below(limit, limit)), (0, 1 << 64));
+            for bound in [1, limit / 2, limit - 1] {
+                let first = draws_below(limit, bound) as u64;
+                assert_eq!([below(limit, first - 1), below(limit, first)], [bound - 1, bound]);
+            }
+        }
     }
 
     #[test]

@@ -4,7 +4,7 @@
 //! changing the other random choices of a run. Each node's neighbours are in ascending order.
 
 use super::Neighbourhood;
-use crate::rng::{Draws, Purpose, Stream, below, draw};
+use crate::rng::{Counter, Draws, Purpose, Stream, below, draw, draws_below, start_draw};
 use crate::{MILLION, NodeId};
 
 /// Adjacency lists: for each node id, the ids of its neighbours in ascending order.
@@ -54,6 +54,13 @@ impl GraphBuilder {
         self.neighbours[one as usize].insert(in_one, other);
         self.neighbours[other as usize].insert(in_other, one);
         true
+    }
+
+    /// Adds an edge without searching the lists. Each of its nodes must have a greater id than the
+    /// other's neighbours so far.
+    fn append(&mut self, (one, other): Edge) {
+        self.neighbours[one as usize].push(other);
+        self.neighbours[other as usize].push(one);
     }
 
     /// Removes an edge, if it exists.
@@ -153,17 +160,32 @@ fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
         Graph::Random { p } if n > PAIRWISE_NODES_MAX => {
             build_sparse_random(n, *p, &mut Stream::new(seed, Purpose::TOPOLOGY))
         }
-        Graph::Random { p } => {
-            let edge =
-                |one, other| draw(seed, Purpose::TOPOLOGY, &[u64::from(one), u64::from(other)]);
-            let chosen = |&(one, other): &Edge| below(MILLION, edge(one, other)) < *p;
-            GraphBuilder::from_edges(n, &mut all_pairs(n).filter(chosen))
-        }
+        Graph::Random { p } => build_pairwise_random(n, *p, seed),
         Graph::Regular { degree } => {
             build_random_regular(n, *degree, &mut Stream::new(seed, Purpose::TOPOLOGY))
         }
         Graph::Listed(edges) => GraphBuilder::from_edges(n, &mut edges.iter().copied()),
     }
+}
+
+/// Builds a graph in which each pair is linked with probability `p`, given in millionths, with one
+/// draw for each pair. The draws share all their hashing except the last step.
+fn build_pairwise_random(n: u32, p: u64, seed: u64) -> GraphBuilder {
+    let mut graph = GraphBuilder::empty(n);
+    let Some(last_linked) = draws_below(MILLION, p).checked_sub(1) else { return graph };
+    let last_linked = last_linked as u64;
+    let start = start_draw(seed, Purpose::TOPOLOGY);
+    let ids: Vec<_> = (0..u64::from(n)).map(Counter::new).collect();
+    for one in 0..ids.len() {
+        let draw = start.then(ids[one]);
+        let is_linked = |&id: &Counter| draw.then(id).bits() <= last_linked;
+        let mut other = one;
+        while let Some(skipped) = ids[other + 1..].iter().position(is_linked) {
+            other += 1 + skipped;
+            graph.append((one as NodeId, other as NodeId));
+        }
+    }
+    graph
 }
 
 /// Builds a graph in which each pair is linked with probability `p`, given in millionths. Instead of
@@ -183,7 +205,7 @@ fn build_sparse_random(n: u32, p: u64, stream: &mut Stream) -> GraphBuilder {
             higher += 1;
         }
         if higher < n {
-            graph.connect((lower as NodeId, higher));
+            graph.append((lower as NodeId, higher));
         }
         lower += 1;
     }
@@ -220,12 +242,19 @@ fn build_scale_free(n: u32, links: u32, stream: &mut Stream) -> GraphBuilder {
     let mut ends: Vec<NodeId> = (1..=links).flat_map(|leaf| [0, leaf]).collect();
     for node in links + 1..n {
         let earlier_ends = ends.len() as u64;
-        while graph.neighbours[node as usize].len() < links as usize {
+        let targets = &mut graph.neighbours[node as usize];
+        while targets.len() < links as usize {
             let target = ends[stream.below(earlier_ends) as usize];
-            if graph.connect((target, node)) {
+            if let Err(index) = targets.binary_search(&target) {
+                targets.insert(index, target);
                 ends.extend([target, node]);
             }
         }
+    }
+    // The targets are scattered in memory. In a loop of its own, the processor waits for several of
+    // them at once.
+    for &[target, node] in &ends.as_chunks().0[links as usize..] {
+        graph.neighbours[target as usize].push(node);
     }
     graph
 }
