@@ -1,6 +1,6 @@
 // How the processor time and the memory of the command grow with the number of nodes.
 
-import { run, sweep } from './support/command.js';
+import { run, seedsFor, sweep } from './support/command.js';
 import { add, median } from './support/rows.js';
 
 const ALGORITHMS = [
@@ -35,8 +35,7 @@ const cost = (results, runs) => ({
 for (const { algorithm, base, sizes } of ALGORITHMS) {
   for (const size of sizes) {
     const scenario = `${base}&${size}`;
-    let seeds = 1;
-    while (sweep(scenario, seeds).ms < SWEEP_MS) seeds *= 3;
+    const seeds = seedsFor(scenario, SWEEP_MS);
     const runs = Array.from({ length: 3 }, () => run(scenario));
     const sweeps = Array.from({ length: 3 }, () => sweep(scenario, seeds));
     const messages = runs[0].report.messages.sent;

@@ -1,7 +1,7 @@
 // Multiplies each size of each algorithm by ten. Time and memory should grow no faster than the work,
 // which is the number of messages, or of turns in a vote whose messages are only counted.
 
-import { run, sweep } from './support/command.js';
+import { run, seedsFor, sweep } from './support/command.js';
 import { add, inTurns, median } from './support/rows.js';
 
 /** A program with a function that it never calls, so many times. */
@@ -80,12 +80,11 @@ const SWEEP_MS = 100;
 for (const [what, size, scenarioOf, workOf] of SIZES) {
   const ways = [size, 10 * size].map((size) => {
     const scenario = scenarioOf(size);
-    let seeds = 1;
-    while (sweep(scenario, seeds).ms < SWEEP_MS) seeds *= 4;
+    const seeds = seedsFor(scenario, SWEEP_MS);
     return () => {
       const [swept, single] = [sweep(scenario, seeds), run(scenario)];
-      const { messages, rounds } = single.report;
-      const work = workOf?.(size, rounds) ?? messages.sent;
+      // The work of one run is not typical if its number of rounds is random, as in Ben-Or.
+      const work = workOf?.(size, single.report.rounds) ?? swept.messages;
       return {
         work,
         sweep: swept.ms / seeds,

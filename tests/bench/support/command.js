@@ -47,3 +47,17 @@ export function sweep(scenario, seeds, threads = 1) {
   assert.equal(column('messages_n'), seeds, `not all runs of ${scenario} have a result`);
   return { ...result, column, messages: column('messages_mean') };
 }
+
+/**
+ * Returns a number of seeds with which a sweep takes at least `ms` of processor time, but not much
+ * longer.
+ * @param {string} scenario
+ * @param {number} ms
+ */
+export function seedsFor(scenario, ms) {
+  for (let seeds = 1; ;) {
+    const taken = sweep(scenario, seeds).ms;
+    if (taken >= ms) return seeds;
+    seeds = Math.ceil((1.2 * seeds * ms) / Math.max(taken, 1));
+  }
+}

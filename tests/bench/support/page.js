@@ -1,5 +1,6 @@
 // Writes docs/speed.md, and the picture at its top, from the rows that the benches left:
-// node tests/bench/support/page.js ROWS FOLDER
+// node tests/bench/support/page.js ROWS FOLDER [HEADING…]
+// With headings, it rewrites only these sections, so ROWS needs only the rows of their tables.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -11,7 +12,7 @@ import { BIVOUAC, PYTHON } from './command.js';
 
 /** @import { Cost, Row } from './rows.js' */
 
-const [, , from, folder] = process.argv;
+const [, , from, folder, ...headings] = process.argv;
 /** @type {Row[]} */
 const all = readFileSync(from, 'utf8')
   .trim()
@@ -20,6 +21,7 @@ const all = readFileSync(from, 'utf8')
 const peers = all.filter((row) => row.table === 'peers');
 const growth = all.filter((row) => row.table === 'growth');
 const tenfold = all.filter((row) => row.table === 'tenfold');
+const cliffs = all.filter((row) => row.table === 'cliffs');
 const waits = all.filter((row) => row.table === 'page');
 const checks = all.filter((row) => row.table === 'checks');
 const ratios = all.filter((row) => row.table === 'ratios');
@@ -40,6 +42,18 @@ function factor({ ours, theirs }) {
   const times = short(Math.max(ours / theirs, theirs / ours), 2);
   return times === '1' ? 'as fast' : `${times} × ${ours > theirs ? 'slower' : 'faster'}`;
 }
+/** @param {string} settings */
+const code = (settings) => (settings ? `\`${settings.replaceAll('&', ' ')}\`` : '');
+/**
+ * The cell for a goal, which says whether the `figure` misses it.
+ * @param {number} figure
+ * @param {number | undefined} goal
+ * @param {(goal: number) => string} format
+ */
+const goalCell = (figure, goal, format) =>
+  goal ? `${format(goal)}${figure > goal ? ', **missed**' : ''}` : '';
+/** @param {string} heading */
+const isRewritten = (heading) => headings.length === 0 || headings.includes(heading);
 /** @param {string[][]} rows */
 const lines = (rows) => rows.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 /**
@@ -130,9 +144,8 @@ const PUBLISHED = {
 
 const published = Object.entries(PUBLISHED).map(([what, [label, method]]) => {
   const row = waits.find((it) => it.what === what);
-  assert.ok(row, `no bench has measured "${what}"`);
-  const { ms, goal } = row;
-  return [label, method, time(ms), goal ? `${time(goal)}${ms > goal ? ', **missed**' : ''}` : ''];
+  assert.ok(row || !isRewritten('In the browser'), `no bench has measured "${what}"`);
+  return row ? [label, method, time(row.ms), goalCell(row.ms, row.goal, time)] : [];
 });
 
 const page = `# Speed
@@ -172,7 +185,7 @@ ${[...new Set(growth.map(({ algorithm }) => algorithm))]
   .map((name) => growth.filter(({ algorithm }) => algorithm === name))
   .map(
     (rows) => `
-**${rows[0].algorithm}**: \`${rows[0].base.replaceAll('&', ' ')}\`
+**${rows[0].algorithm}**: ${code(rows[0].base)}
 
 | size | messages | time of \`run\` | its memory | time in \`sweep\` | its memory |
 |---|--:|--:|--:|--:|--:|
@@ -188,17 +201,34 @@ ${lines(
   .join('\n')}
 
 The next table shows what happens if you multiply one size by ten. Each of the last four columns gives the factor by which that quantity
-grows. *Work* is the number of messages, except that it counts turns in 3-majority, and functions in the last row.
+grows. *Work* is the mean number of messages in the sweep, except that it counts turns in 3-majority, and functions in the last row.
 
 | size | from | work | time of \`run\` | time in \`sweep\` | memory |
 |---|--:|--:|--:|--:|--:|
 ${lines(tenfold.map(({ what, size, work, run, sweep, memory }) => [what, short(size), ...[work, run, sweep, memory].map((it) => short(it, 2))]))}
 
-In some rows, time grows faster than the work:
+In some rows, time grows faster than the work. Profiles show these causes:
 
-* **Sweeps of OM(m)** compute the decisions directly for up to 64 generals, but simulate every message for more.
-* **Random graphs** of up to 10,000 nodes draw a random number for every pair of nodes.
-* **Large votes, gossip and Ben-Or** probably slow down because their data no longer fits into the processor's caches.
+* **Random graphs** of up to 10,000 nodes draw a random number for every pair of nodes, so ten times the nodes need a hundred times the
+  draws. Larger graphs need only one draw for each edge.
+* **Large votes** spend their extra time waiting for memory. The nodes take turns in a random order, so each turn reads a node and its
+  neighbours from unrelated places, and with 100,000 nodes or more these no longer fit into the processor's faster caches. The same
+  happens while a scale-free graph is built, because each new node links to random earlier ones.
+* **Ben-Or** needs up to a quarter longer for each message among 200 nodes, because it also waits for memory. About 40,000 messages
+  are in transit at once, and they arrive in a random order.
+* **A program's functions** are looked up in a list while the program is loaded, so ten times the functions need a hundred times the
+  comparisons. This shows only in sweeps with few runs.
+
+## Similar scenarios
+
+A small change to a scenario should not make a sweep far slower. This table shows how many times as much processor time a run of a sweep
+takes after each change. For the generals, it gives the highest ratio among the strategies \`flip\`, \`equivocate\`, \`random\` and \`silent\`.
+
+| scenario | before | after | ratio | goal |
+|---|---|---|--:|--:|
+${lines(cliffs.map(({ scenario, before, after, ratio, goal }) => [...[scenario, before, after].map(code), short(ratio, 2), goalCell(ratio, goal, short)]))}
+
+Sweeps of OM(m) are much slower with \`loss\`, \`churn\`, \`until\` or a \`schedule\`, because they must then simulate every message.
 
 ## The checker
 
@@ -241,6 +271,24 @@ five minutes of the benchmarks. We used ${version(BIVOUAC)}, ${version('rustc')}
 ${version(PYTHON)} and ${version(String(find('chromium')))}.
 `;
 
-writeFileSync(join(folder, 'pictures/speed.svg'), picture());
-writeFileSync(join(folder, 'speed.md'), page);
-console.log(`\nThe results are in ${join(folder, 'speed.md')}.`);
+/**
+ * Splits a page into its sections, by their headings.
+ * @param {string} text
+ */
+const sectionsOf = (text) =>
+  new Map(text.split(/^(?=## )/m).map((it) => [it.split('\n', 1)[0].replace(/^#+ /, ''), it]));
+
+const file = join(folder, 'speed.md');
+const sections = sectionsOf(page);
+for (const heading of headings) assert.ok(sections.has(heading), `no section "${heading}"`);
+if (headings.length > 0) {
+  const kept = sectionsOf(readFileSync(file, 'utf8'));
+  const note = `These figures were measured separately from the others, with ${version(BIVOUAC)}.\n\n`;
+  for (const [heading, text] of sections) {
+    sections.set(heading, isRewritten(heading) ? text + note : (kept.get(heading) ?? ''));
+  }
+}
+if (isRewritten('Against other tools'))
+  writeFileSync(join(folder, 'pictures/speed.svg'), picture());
+writeFileSync(file, [...sections.values()].join(''));
+console.log(`\nThe results are in ${file}.`);

@@ -15,6 +15,8 @@ export const [FRAME, CLICK, WAIT] = [17, 100, 1000];
  *   | { table: 'peers', work: string, peer: string, ours: number, theirs: number }
  *   | { table: 'tenfold', what: string, size: number, work: number, run: number, sweep: number,
  *       memory: number }
+ *   | { table: 'cliffs', scenario: string, before: string, after: string, ratio: number,
+ *       goal?: number }
  *   | { table: 'growth', algorithm: string, base: string, size: string, messages: number,
  *       run: Cost, sweep: Cost }
  * } Row
