@@ -71,7 +71,9 @@ pub(crate) fn compile(profile: Profile, features: &[&str]) -> Result<PathBuf> {
         Profile::Full if features.contains(&"small") => "wasm-small",
         Profile::Full => "wasm",
     };
-    let flags = [remaps(), vec![format!("-Clink-arg=--max-memory={MEMORY_MAX}")]].concat();
+    let mut flags = [remaps(), vec![format!("-Clink-arg=--max-memory={MEMORY_MAX}")]].concat();
+    // A preview goes without this flag, so that its two modules can share their compiled crates.
+    flags.extend((profile == "wasm-small").then(|| "--cfg=small_core".into()));
     let flags = format!("target.{}.rustflags={flags:?}", setup::TARGET);
     let words = ["cargo", "build", "--package", "bivouac-wasm", "--target", setup::TARGET];
     shell::run(&[&words[..], &["--profile", profile, "--config", &flags], features].concat())

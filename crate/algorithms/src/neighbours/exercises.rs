@@ -4,6 +4,7 @@
 use super::{Tie, Update, VoteCounts, VotingConfig};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::solution::{AnswerKind, Solution, joined, tally};
+use bivouac_sim::sorting::sort_by_number;
 use bivouac_sim::{NodeId, Value};
 
 /// With more nodes, the graph would be hard to read on a phone.
@@ -99,7 +100,7 @@ pub fn changes_for_a(scenario: &Scenario) -> Option<Solution> {
     if 2 * own >= total {
         return None;
     }
-    degrees.with_b.sort_by_key(|&(_, degree)| std::cmp::Reverse(degree));
+    sort_by_number(&mut degrees.with_b, |&(_, degree)| u64::MAX - degree);
     let share_after = |count: usize| own + degree_sum(&degrees.with_b[..count]);
     let needed = (1..=degrees.with_b.len()).find(|&count| 2 * share_after(count) > total)?;
     let row = |count: usize| {
