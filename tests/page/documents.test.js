@@ -71,6 +71,16 @@ test('every link leads to a file, and to a heading in it', () => {
   );
 });
 
+test('the guides keep their released URLs and anchors', () => {
+  const released = JSON.parse(read(new URL('tests/data/released-anchors.json', ROOT)));
+  const lost = Object.entries(released).flatMap(([path, anchors]) => {
+    const url = new URL(path, ROOT);
+    const isKept = (id) => headings(url).includes(id) || read(url).includes(`id="${id}"`);
+    return anchors.filter((id) => !isKept(id)).map((id) => `${path}#${id}`);
+  });
+  assert.deepEqual(lost, []);
+});
+
 test('the table of contents lists every guide by its title', () => {
   const listed = [...guide('SUMMARY').matchAll(/\[(.*)\]\((.*)\)/g)];
   const guides = documents.filter(({ path }) => /^docs\/(?!decks|SUMMARY)/.test(path));

@@ -3,6 +3,7 @@
 //! A Byzantine node runs the honest algorithm, and the engine asks the adversary what each of its
 //! messages says instead. The adversary sees only the key, the receiver and the true value, so each
 //! strategy is written once for all algorithms. [`Adversary::strategy_value`] defines the lies.
+//! A strategy that does not use the key belongs in `ignores_message_key`, which makes sweeps faster.
 //! Each algorithm lists the strategies that it offers, with their names in links, as `STRATEGIES`.
 //! Attacks that withhold blocks are not lies, and are in the lottery's module `attacks`.
 

@@ -1,4 +1,7 @@
-// The interface between the lesson player and a kind of task.
+// The interface between the lesson player and a kind of task. trial.js is a short example.
+//
+// A new kind is listed in index.js, and described in docs/lessons.md and in the translation
+// `lesson-problem-unknown`. It starts each attempt with `control.begin`, which aborts the previous one.
 
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { RootContent } from 'mdast' */
