@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { runnerImport } from 'vite';
 import { namesIn } from './support/folders.js';
+import { withAbsolutePreview } from '../../www/build/link-preview.js';
 
 /** @import * as Parser from '@actions/workflow-parser' */
 
@@ -138,4 +139,11 @@ test('one command moves every link to a run, and can move it back', (context) =>
   assert.doesNotMatch(readme(), /\[!\[/);
   assert.equal(moveTo(JSON.parse(read('../../package.json')).homepage), 0);
   assert.ok(texts() === before);
+});
+
+test('the picture for link previews has an absolute URL once the site is public', () => {
+  const html = read('../../www/index.html');
+  const picture = (site) => withAbsolutePreview(html, site).match(/og:image" content="(.*?)"/)[1];
+  assert.equal(picture('https://example.net/course/'), 'https://example.net/course/preview.png');
+  assert.equal(picture('http://127.0.0.1:5173/'), './preview.png');
 });

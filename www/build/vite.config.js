@@ -4,6 +4,7 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { catalogs } from './catalogs.js';
+import { linkPreview } from './link-preview.js';
 import { oneFile } from './one-file.js';
 import { pagePolicy } from './policy.js';
 import { posterChunk, preloadPoster } from './poster.js';
@@ -118,7 +119,7 @@ const listChunks = {
  */
 export const page = {
   ...sharedConfig,
-  plugins: [catalogs, posterChunk, preloadPoster, preloadPage, pagePolicy, listChunks],
+  plugins: [catalogs, posterChunk, preloadPoster, preloadPage, linkPreview, pagePolicy, listChunks],
   build: {
     emptyOutDir: true,
     target,

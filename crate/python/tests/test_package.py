@@ -10,6 +10,7 @@ import runpy
 import signal
 import subprocess
 import sys
+import tarfile
 import tempfile
 import tomllib
 import unittest
@@ -919,6 +920,18 @@ class FromSources(unittest.TestCase):
                 self.assertRaisesRegex(SystemExit, f"install: {name}[^,]*$"),
             ):
                 backend["build_wheel"]("nowhere")
+
+    @unittest.skipUnless((README.parents[2] / ".git").exists(), "needs a clone")
+    def test_a_source_distribution_has_the_page_the_core_and_its_backend(self):
+        backend = runpy.run_path(README.with_name("build_backend.py"))
+        with tempfile.TemporaryDirectory() as folder:
+            name = backend["build_sdist"](folder)
+            with tarfile.open(Path(folder) / name) as archive:
+                files = {path.partition("/")[2]: path for path in archive.getnames()}
+                project = tomllib.load(archive.extractfile(files["pyproject.toml"]))["build-system"]
+        self.assertEqual(name, f"bivouac-{bivouac.__version__}.tar.gz")
+        module = f"{project['backend-path'][0]}/{project['build-backend']}.py"
+        self.assertLessEqual({module, "PKG-INFO", "Cargo.lock", "www/index.html"}, files.keys())
 
 
 if __name__ == "__main__":
