@@ -220,6 +220,30 @@ test('a package continues where the same lesson’s package from Bivouac 5.4 was
   }
 });
 
+/** Runs in the LMS's page: fills the database in which a package keeps its copies. */
+function storeAttempts(attempts) {
+  const request = indexedDB.open('bivouac-homework');
+  request.onupgradeneeded = () => {
+    const store = request.result.createObjectStore('attempts');
+    for (const [key, value] of Object.entries(attempts)) store.put(value, key);
+  };
+  return new Promise((resolve) => (request.onsuccess = () => resolve()));
+}
+
+// In Practice, the student drew another exercise for step 4, and answered the first blank of step 3.
+test('a package continues the exercises that a package from Bivouac 5.5.0 stored', async ({
+  page,
+}) => {
+  const file = new URL('../../data/storage/lessons-5.5.0.json', import.meta.url);
+  const { record, attempts, digestOfStep4 } = JSON.parse(readFileSync(file, 'utf8')).homework;
+  await page.goto('./hosts/empty.html');
+  await page.evaluate(storeAttempts, attempts);
+  const { lesson } = await launch(page, await packageOf(page, PRACTICE), 'moodle', { record });
+  expect(await exerciseAt(lesson, 4)).toBe(digestOfStep4);
+  await exerciseAt(lesson, 3);
+  await expect(lesson.locator('.lesson-guess')).toHaveText('Your answer: 4321');
+});
+
 test('Share keeps its place when the run arrives, so that no click is lost', async ({ page }) => {
   let release = () => {};
   const released = new Promise((resolve) => (release = () => resolve(null)));

@@ -109,6 +109,18 @@ for (const formats of [[2], [1, 2], [3]]) {
   });
 }
 
+// The user answered the first step of Three generals, went on, and then typed an answer in Practice.
+test('the storage of Bivouac 5.5.0 keeps its step, its credit and its typed answer', async () => {
+  const { localStorage } = JSON.parse(read('lessons-5.5.0.json'));
+  const documents = createDocuments(tabWith(Object.assign(createStorage(), localStorage)));
+  const page = lessonPage({ documents });
+  await page.control.open('three-generals');
+  assert.deepEqual(creditIn(page, 'three-generals'), { step: 2, counted: [1], finished: false });
+  await page.control.open('practice');
+  const { step, seed, taskState } = page.control.state();
+  assert.deepEqual([step + 1, seed, taskState], [3, '7', ['1234']]);
+});
+
 // The user answered two blanks of the tree.
 test('format 3 keeps the choices in a tree', async () => {
   const { control } = pageWith([3]);
