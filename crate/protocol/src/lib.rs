@@ -194,7 +194,7 @@ pub trait Protocol: Sync {
     }
 
     /// Computes the result of a run without the engine, as a shortcut for sweeps. It must equal the
-    /// engine's result, except that it has no duration. Return `None` if the scenario needs the
+    /// engine's result, except that it may lack the duration. Return `None` if the scenario needs the
     /// engine.
     fn evaluate(&self, _scenario: &Scenario) -> Option<RunResult> {
         None

@@ -1,6 +1,6 @@
 //! The summary of one run that a sweep needs. If the protocol can compute it without the engine,
-//! that faster way is used. Both ways give the same result, except that only the engine gives a
-//! duration.
+//! that faster way is used. Both ways give the same result, except that the faster one may lack
+//! the duration.
 
 use crate::Scenario;
 use crate::limit::Limit;
@@ -25,7 +25,7 @@ pub struct RunResult {
     pub rounds: Round,
     /// How many messages were sent.
     pub sent: u64,
-    /// The tick of the last event, or `None` if the result was computed without the engine.
+    /// The tick of the last event, or `None` if a fast evaluation has left it out.
     pub duration: Option<Tick>,
     /// Named numbers that the algorithm reports about the run, such as the count of forks in a
     /// lottery.

@@ -106,11 +106,9 @@ const PUBLISHED = {
     'first visit',
   ],
   [`${SLOW}: a link to the generals`]: ['The same on a slow connection', 'slow visit'],
-  [`${SLOW}: embed.html`]: [
-    'The same with `embed.html`, which loads everything at once',
-    'slow visit',
-  ],
-  [`${SLOW}: a link to Raft`]: ['Open a link to Raft on a slow connection', 'slow visit'],
+  [`${SLOW}: the first picture`]: ['Show the first lesson’s picture there', 'slow visit'],
+  [`${SLOW}: embed.html`]: ['Open `embed.html` there', 'slow visit'],
+  [`${SLOW}: a link to Raft`]: ['Open a link to Raft there', 'slow visit'],
   'Open 13 generals with OM(4)': [
     'Open 13 generals with OM(4), which send 108,384 messages',
     'link',
@@ -150,9 +148,8 @@ const published = Object.entries(PUBLISHED).map(([what, [label, method]]) => {
 
 const page = `# Speed
 
-This page shows how long runs, sweeps and checks take, so that you can estimate what is feasible. \`cargo xtask bench\` measures all
-these figures and writes the page. Times are medians, unless they are marked p95 for the 95th percentile. They are only a rough guide,
-because on our shared virtual machine they can vary by a factor of two.
+\`cargo xtask bench\` measures these figures and writes this page. Times are medians, unless they are marked p95 for the 95th percentile.
+On our shared virtual machine, they can vary by a factor of two.
 
 ## Against other tools
 
@@ -165,7 +162,7 @@ speed by a factor of 1.5, so treat smaller differences as a tie.
 |---|---|--:|--:|--:|
 ${lines(peers.map((row) => [row.work, row.peer, time(row.ours), time(row.theirs), factor(row)]))}
 
-The other tools usually do less work than Bivouac, so keep these differences in mind:
+The other tools, in \`tests/bench/peers\` and \`tests/bench/loops\`, usually do less work than Bivouac:
 
 * **OM(4)** is run with 12 generals and 4 traitors. The other tools and Bivouac's [sweeps](sweeps.md) only compute the decisions, whereas
   a run with a trace also simulates and records every message.
@@ -173,8 +170,6 @@ The other tools usually do less work than Bivouac, so keep these differences in 
   so the plain loop shows only the least time that such a simulation could take.
 * **Handlers** are the same Python programs in both tools. Bivouac also counts their steps and memory, and simulates the network.
 * **Votes** in the other tools are written for one rule, while Bivouac supports all its rules and graphs.
-
-You can find the code for the other tools in \`tests/bench/peers\` and \`tests/bench/loops\`.
 
 ## How time and memory grow
 
@@ -209,19 +204,15 @@ ${lines(tenfold.map(({ what, size, work, run, sweep, memory }) => [what, short(s
 
 In some rows, time grows faster than the work. Profiles show these causes:
 
-* **Random graphs** of up to 10,000 nodes draw a random number for every pair of nodes, so ten times the nodes need a hundred times the
-  draws. Larger graphs need only one draw for each edge.
-* **Large votes** spend their extra time waiting for memory. The nodes take turns in a random order, so each turn reads a node and its
-  neighbours from unrelated places, and with 100,000 nodes or more these no longer fit into the processor's faster caches. The same
-  happens while a scale-free graph is built, because each new node links to random earlier ones.
-* **Ben-Or** needs up to a quarter longer for each message among 200 nodes, because it also waits for memory. About 40,000 messages
-  are in transit at once, and they arrive in a random order.
-* **A program's functions** are looked up in a list while the program is loaded, so ten times the functions need a hundred times the
-  comparisons. This shows only in sweeps with few runs.
+* **Random graphs** of up to 10,000 nodes draw a random number for every pair of nodes.
+* **Large votes, gossip and Ben-Or** wait for memory. Turns and messages come in a random order, and the nodes no longer fit into the
+  processor's faster caches. In gossip, a message takes the same number of instructions at both sizes, but causes 36 cache misses instead
+  of 14. A scale-free graph is slow to build for the same reason.
+* **A program's functions** are looked up in a list while the program is loaded, which shows only in sweeps with few runs.
 
 ## Similar scenarios
 
-A small change to a scenario should not make a sweep far slower. This table shows how many times as much processor time a run of a sweep
+This table shows how many times as much processor time a run of a sweep
 takes after each change. For the generals, it gives the highest ratio among the strategies \`flip\`, \`equivocate\`, \`random\` and \`silent\`.
 
 | scenario | before | after | ratio | goal |
@@ -241,7 +232,7 @@ ${lines(checks.map(({ program, rate }) => [`\`${program}\``, short(rate, 2)]))}
 ## In the browser
 
 These times were measured in Chromium without a graphics card, in a window of 1440 by 900 pixels, with the site served from the same
-machine. We aim to draw 60 frames per second and to respond to a click within 100 ms. For some links, we also aim to show the run within a second.
+machine.
 
 | task | method | time | goal |
 |---|---|--:|--:|
@@ -283,7 +274,7 @@ const sections = sectionsOf(page);
 for (const heading of headings) assert.ok(sections.has(heading), `no section "${heading}"`);
 if (headings.length > 0) {
   const kept = sectionsOf(readFileSync(file, 'utf8'));
-  const note = `These figures were measured separately from the others, with ${version(BIVOUAC)}.\n\n`;
+  const note = `This section was measured separately, at a load of ${short(loadavg()[1], 2)}.\n\n`;
   for (const [heading, text] of sections) {
     sections.set(heading, isRewritten(heading) ? text + note : (kept.get(heading) ?? ''));
   }

@@ -26,8 +26,6 @@ export function manyRuns({ algorithm, n, m, faulty, values }) {
   // Unless the scenario sets a different depth, m equals the number of traitors (at most n - 2),
   // and so changes along with that number during the sweep.
   const hasOwnDepth = m !== Math.max(0, Math.min(faulty.length, n - 2));
-  // The variants have no fast evaluation.
-  const isVariant = algorithm === 'om-all' || 'values' in values;
   return {
     ...common,
     question: t(hasOwnDepth ? 'runs-question-generals.depth' : 'runs-question-generals', {
@@ -40,7 +38,8 @@ export function manyRuns({ algorithm, n, m, faulty, values }) {
       n: { values: [3, 4, 5, 6, 7, 8, 9, 10] },
       t: { values: [0, 1, 2, 3] },
       'm-n-t': {
-        values: ['1-4-1', '2-7-2', '3-10-3', ...(isVariant ? [] : ['4-13-4'])],
+        // If all 13 generals observe, a run has too many messages.
+        values: ['1-4-1', '2-7-2', '3-10-3', ...(algorithm === 'om-all' ? [] : ['4-13-4'])],
         changes: { rule: null },
       },
       loss,
