@@ -179,7 +179,9 @@ for (const { file, slides } of IS_LONG ? DECKS : [])
       const [name, step] = new URLSearchParams(fragment).get('lesson')?.split('.') ?? [];
       const steps = name && lessonOf(name).steps.map(({ heading }) => heading);
       const expected = step ? [steps[step - 1]] : (steps ?? ['end']);
-      expect(await html.evaluate(() => [...window.seen]), title).toEqual(expect.arrayContaining(expected));
+      expect(await html.evaluate(() => [...window.seen]), title).toEqual(
+        expect.arrayContaining(expected),
+      );
     }
   });
 
