@@ -11,7 +11,7 @@ import { t } from '../../i18n/index.js';
  * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */
-export function manyRuns({ algorithm, n, m, faulty, values }) {
+export function manyRuns({ algorithm, n, m, faulty }) {
   const loss = { values: [0, 0.1, 0.2, 0.3, 0.4, 0.5] };
   const common = { show: 'all=held', runs: 100, measures: ['messages'] };
   if (m === undefined)
