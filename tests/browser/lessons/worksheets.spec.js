@@ -52,19 +52,21 @@ async function tabTo(target) {
 }
 
 /**
- * Enters letters with the page's own keys, which leave the picture in view for the first blank.
+ * Enters letters with the page's own keys, which leave the picture in view for the first blank. In a
+ * frame, the text stands between them, so the picture may have scrolled away.
  * @param {Page} page
  * @param {string} letters
  */
 async function tapLetters(page, letters) {
   const isFirst = (await page.locator('.solutions').count()) === 0;
+  const picture = isFirst && !page.url().includes('controls') ? ['.stage-canvas'] : [];
   const keys = page.locator('.letter-keys button');
   await expect(page.locator('.typed-answer input')).toHaveAttribute('inputmode', 'none');
   await keys.nth(1).tap();
   await keys.last().tap();
   for (const letter of letters) await keys.getByText(letter).tap();
   await expect(page.locator('.typed-answer input')).toHaveValue(letters);
-  await expectInView(page, ...QUESTION, '.letter-keys', ...(isFirst ? ['.stage-canvas'] : []));
+  await expectInView(page, ...QUESTION, '.letter-keys', ...picture);
   await page.locator('[data-action=send-answer]').tap();
 }
 
