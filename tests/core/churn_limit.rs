@@ -72,7 +72,8 @@ fn slow_scenario(seed: u64) -> String {
             ]),
         ),
     };
-    let (n, churn) = (pick.between(3, 9), pick.one_of(&["0.01", "0.2", "0.5"]));
+    let n = pick.between(3, 9);
+    let churn = pick.one_of(&["0.01", "0.2", "0.5"]);
     let delay = pick.one_of(&["10us", "1ms", "10ms"]);
     format!("alg={keys}&n={n}&churn={churn}&delay={delay}&seed={seed}")
 }

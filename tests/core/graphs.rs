@@ -27,7 +27,8 @@ fn edge_count(settings: &str) -> usize {
 fn a_random_graph_links_each_pair_by_a_draw_of_its_own() {
     for seed in level::seeds(1_000) {
         let pick = &mut Pick::new(seed);
-        let (n, p) = (pick.between(1, 120), pick.between(0, 999_999) >> pick.between(0, 8));
+        let n = pick.between(1, 120);
+        let p = pick.between(0, 999_999) >> pick.between(0, 8);
         let is_linked = |one: NodeId, other: NodeId| {
             let pair = [one.min(other), one.max(other)].map(u64::from);
             one != other && below(1_000_000, draw(seed, Purpose::TOPOLOGY, &pair)) < p.into()

@@ -30,8 +30,8 @@ const awaitsFirstStep = ({ lesson, opened, phase }) =>
 /**
  * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets. `data-still` marks
  * a step that has no timeline, `data-text-only` one that has no picture, and `data-worlds` one that
- * shows runs side by side. While the poster stands in for the stage, the layout that main.js has
- * chosen for it stays.
+ * shows runs side by side. While the poster is shown instead of the stage, the attributes keep the
+ * values that main.js has set.
  * @param {Store} store
  */
 function syncLessonPhase(store) {

@@ -99,7 +99,7 @@ test.describe('on a phone', () => {
         if (step > 1) await page.locator(NEXT).tap();
         await exerciseAt(page, step);
         await fillWorksheet(page, async (answer) => {
-          // In a frame, the question follows its text.
+          // In a frame, the question is not pinned, so the student has to scroll to it.
           if (file.includes('controls'))
             await page.locator('.lesson-task').evaluate((el) => el.scrollIntoView(false));
           await expectInView(page, ...QUESTION);

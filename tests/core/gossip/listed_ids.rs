@@ -18,7 +18,8 @@ fn each_pull_lists_what_its_sender_has_stored_so_far() {
             pick.one_of(&["loss=0.3", "churn=0.2", "delay=900ms&jitter=0.9", "network=p2psimpy"]),
         );
         let run = finish(&text);
-        let (trace, events) = (run.trace(), run.trace().events());
+        let trace = run.trace();
+        let events = trace.events();
         let details = &trace.messages().details;
         let mut stored = vec![Vec::new(); run.scenario().n as usize + 1];
         for (kind, event) in trace.events_of(&[ledger::STORE, EventKind::SEND]) {

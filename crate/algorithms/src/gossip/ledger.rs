@@ -109,7 +109,7 @@ pub struct Block {
 }
 
 impl Block {
-    /// Creates a block that extends `parent`, or with `None` the genesis block.
+    /// Creates a block that extends `parent`. If `parent` is `None`, it extends the genesis block.
     pub(crate) fn new(id: BlockId, parent: Option<&Self>, payments: Vec<Payment>) -> Self {
         let mut chain_payments = parent.map_or_default(|it| Rc::clone(&it.chain_payments));
         let is_valid = payments.iter().all(|it| Rc::make_mut(&mut chain_payments).insert(it.id));

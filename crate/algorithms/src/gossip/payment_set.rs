@@ -22,7 +22,8 @@ impl PaymentSet {
     /// Adds the payment `id`, and returns whether it is new.
     pub(crate) fn insert(&mut self, id: PaymentId) -> bool {
         let index = payment_index(id);
-        let (word, bit) = (index / WORD_BITS, 1 << (index % WORD_BITS));
+        let word = index / WORD_BITS;
+        let bit = 1 << (index % WORD_BITS);
         self.words.resize(self.words.len().max(word + 1), 0);
         let is_new = self.words[word] & bit == 0;
         self.words[word] |= bit;
@@ -37,7 +38,7 @@ impl PaymentSet {
         other.lacking(self.words.len(), |word| self.words[word])
     }
 
-    /// Those of the client's first `count` payments that this set lacks.
+    /// Returns the indices below `count` of the payments that are missing from this set.
     pub(crate) fn gaps(&self, count: usize) -> impl Iterator<Item = usize> {
         let all = self.lacking(count.div_ceil(WORD_BITS), |_| u64::MAX);
         all.take_while(move |&index| index < count)

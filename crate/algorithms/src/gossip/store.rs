@@ -168,7 +168,8 @@ impl KnownIds {
 
     /// The ids of this list that `other` lacks, in the order of this list.
     pub(crate) fn without(&self, other: &Self) -> Vec<PaymentId> {
-        let (own, others) = (self.list.borrow(), other.list.borrow());
+        let own = self.list.borrow();
+        let others = other.list.borrow();
         let added_later = others.ids[other.size().count.into()..].iter().copied();
         let lacking = own.set.without(&others.set).chain(added_later.map(payment_index));
         let ids = self.ids();
@@ -207,7 +208,8 @@ mod tests {
                 let without = |all: &[PaymentId], other: &[PaymentId]| -> Vec<_> {
                     all.iter().copied().filter(|id| !other.contains(id)).collect()
                 };
-                let (own, own_plain) = (stores[side].live_ids(), &plain[side]);
+                let own = stores[side].live_ids();
+                let own_plain = &plain[side];
                 assert_eq!(own.without(earlier), without(own_plain, listed), "seed {seed}");
                 assert_eq!(earlier.without(&own), without(listed, own_plain), "seed {seed}");
                 assert_eq!(earlier.bytes(), listed.iter().copied().map(id_bytes).sum::<u32>());

@@ -25,7 +25,8 @@ impl Contents {
     }
 
     /// Returns the rows of a list of `ids` that `owner` sends again and again, and only ever extends.
-    /// Its messages share these rows, because a copy for each would take quadratic memory.
+    /// All messages with this list share its rows, because copying it each time would take quadratic
+    /// memory.
     pub fn add_growing(&mut self, owner: NodeId, ids: &[SubjectId]) -> Range<usize> {
         let held = self.growing.entry(owner).or_default();
         let capacity = ids.len().next_power_of_two();

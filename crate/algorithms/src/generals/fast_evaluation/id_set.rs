@@ -53,7 +53,8 @@ impl<const W: usize> IdSet<W> {
         Some(index as u32 * u64::BITS + self.0[index].trailing_zeros())
     }
 
-    /// This set if `condition` holds, and otherwise the empty set. It needs no branch.
+    /// Returns this set if `condition` holds, and otherwise the empty set. It uses a bit mask, because
+    /// a branch would be slower.
     #[inline]
     pub(super) fn only_if(self, condition: bool) -> Self {
         self & Self([u64::from(condition).wrapping_neg(); W])

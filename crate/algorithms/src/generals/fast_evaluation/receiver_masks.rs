@@ -18,7 +18,7 @@ pub(super) struct ReceiverMasks<const W: usize> {
 }
 
 impl<const W: usize> ReceiverMasks<W> {
-    /// The masks of a sender that withholds nothing.
+    /// Returns the masks for a sender that sends a message to every receiver.
     pub(super) fn without_silence(value: IdSet<W>) -> Self {
         Self { value, silence: IdSet::EMPTY }
     }

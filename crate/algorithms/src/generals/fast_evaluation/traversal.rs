@@ -1,5 +1,5 @@
-//! One depth-first traversal of the relay paths of OM(m), which finds out which generals resolve one
-//! value.
+//! Traverses the relay paths of OM(m) depth first, to find the generals whose recursive majority is
+//! a given value.
 
 use super::bit_counters::BitCounters;
 use super::id_set::IdSet;
