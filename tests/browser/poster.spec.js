@@ -20,16 +20,23 @@ function watchPicture(poster) {
   const places = new Set();
   const pixels = poster.getContext('2d')?.getImageData(0, 0, poster.width, poster.height);
   Object.assign(window, { places, pixels });
-  const channel = new MessageChannel();
-  // A message that is posted in an animation frame arrives after the page has painted that frame.
-  const awaitFrame = () => requestAnimationFrame(() => channel.port2.postMessage(null));
-  channel.port1.onmessage = () => {
+  const notePlaces = () => {
     const shown = [...document.querySelectorAll('canvas')]
       .filter((canvas) => canvas.matches('.poster, .stage-canvas') && canvas.width > 1)
       .filter((canvas) => canvas.checkVisibility({ visibilityProperty: true }));
     places.add(JSON.stringify(shown.map((canvas) => canvas.getBoundingClientRect())));
-    awaitFrame();
   };
+  // The newest observer is called after those of the page, just before the frame is painted. A task
+  // between two frames could see a canvas that the next frame has yet to fill or empty.
+  const awaitFrame = () =>
+    requestAnimationFrame(() => {
+      const observer = new ResizeObserver(() => {
+        observer.disconnect();
+        notePlaces();
+        awaitFrame();
+      });
+      observer.observe(document.body);
+    });
   awaitFrame();
 }
 
