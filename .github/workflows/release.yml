@@ -1,4 +1,4 @@
-# A tag such as v5.5.0 makes a release with the files that `cargo xtask release` packs on each system
+# A tag such as v5.6.0 makes a release with the files that `cargo xtask release` packs on each system
 # whose tests pass. Linux is required, because the site and embed.html are built there.
 name: Release
 
