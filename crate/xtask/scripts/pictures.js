@@ -19,9 +19,8 @@ import { serve } from '../../../tests/browser/support/site.js';
 
 const WINDOW = { width: 1200, height: 720 };
 const README = readFileSync('README.md', 'utf8');
-const [check, lottery, seven] = ['check', 'lottery', 'seven'].map(
-  (name) => new URL(README.split(`\n[${name}]: `)[1].split('\n')[0]),
-);
+/** @type {(name: string) => URL} */
+const readmeLink = (name) => new URL(README.split(`\n[${name}]: `)[1].split('\n')[0]);
 
 /**
  * Opens a guide's first code block in the given language, as if the user had saved it as a file.
@@ -58,11 +57,12 @@ function numberParts(selectors) {
     const box = document.body.appendChild(document.createElement('div'));
     box.style.cssText = `position: fixed; z-index: 9; border: 2px solid #0d6b62; border-radius: 8px;
       left: ${left + gap}px; top: ${top + gap}px; width: ${width - 2 * gap}px; height: ${height - 2 * gap}px`;
-    const isBand = width === innerWidth;
+    // The header and the controls have room for their numbers at these fractions of their width.
+    const room = [0.64, 0.78][index];
     const number = document.body.appendChild(document.createElement('div'));
     number.textContent = String(index + 1);
     number.style.cssText = `position: fixed; z-index: 10; width: 32px; border-radius: 50%;
-      left: ${isBand ? 0.66 * width : right - 84}px; top: ${top + Math.max(height - 40, (height - 32) / 2)}px;
+      left: ${room ? room * width : right - 84}px; top: ${top + Math.max(height - 40, (height - 32) / 2)}px;
       background: #0d6b62; color: white; font: bold 20px/32px Inter; text-align: center`;
   });
 }
@@ -71,20 +71,15 @@ function numberParts(selectors) {
 const SCREENSHOTS = [
   {
     path: 'docs/pictures/check.png',
-    address: check.search + check.hash,
+    address: readmeLink('check').search + readmeLink('check').hash,
     viewport: { width: 1440, height: 900 },
     prepare: findCounterexample,
   },
-  {
-    path: 'docs/pictures/lottery.png',
-    address: `?controls=none${lottery.hash}`,
+  ...['conflict', 'lottery', 'seven'].map((name) => ({
+    path: `docs/pictures/${name}.png`,
+    address: `?controls=none${readmeLink(name).hash}`,
     viewport: { width: 900, height: 620 },
-  },
-  {
-    path: 'docs/pictures/seven.png',
-    address: `?controls=none${seven.hash}`,
-    viewport: { width: 900, height: 620 },
-  },
+  })),
   {
     path: 'docs/pictures/tour.png',
     address: '#v=2&alg=om&n=4&t=1&messengers=lockstep&at=9s',
