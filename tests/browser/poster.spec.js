@@ -26,8 +26,9 @@ function watchPicture(poster) {
       .filter((canvas) => canvas.checkVisibility({ visibilityProperty: true }));
     places.add(JSON.stringify(shown.map((canvas) => canvas.getBoundingClientRect())));
   };
-  // The newest observer is called after those of the page, just before the frame is painted. A task
-  // between two frames could see a canvas that the next frame has yet to fill or empty.
+  // Resize observers run in the order of their creation, just before a frame is painted. So a new one
+  // sees what the page's own observers have drawn. A timer or a message could see a state that is
+  // never painted.
   const awaitFrame = () =>
     requestAnimationFrame(() => {
       const observer = new ResizeObserver(() => {

@@ -57,7 +57,7 @@ function numberParts(selectors) {
     const box = document.body.appendChild(document.createElement('div'));
     box.style.cssText = `position: fixed; z-index: 9; border: 2px solid #0d6b62; border-radius: 8px;
       left: ${left + gap}px; top: ${top + gap}px; width: ${width - 2 * gap}px; height: ${height - 2 * gap}px`;
-    // The header and the controls have room for their numbers at these fractions of their width.
+    // The first two numbers go into gaps between buttons, at these fractions of the part's width.
     const room = [0.64, 0.78][index];
     const number = document.body.appendChild(document.createElement('div'));
     number.textContent = String(index + 1);

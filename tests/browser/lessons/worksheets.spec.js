@@ -52,8 +52,8 @@ async function tabTo(target) {
 }
 
 /**
- * Enters letters with the page's own keys, which leave the picture in view for the first blank. In a
- * frame, the text stands between them, so the picture may have scrolled away.
+ * Enters letters with the worksheet's on-screen keys. The picture must stay in view for the first
+ * blank, except in a frame, where the lesson's text lies between the picture and the keys.
  * @param {Page} page
  * @param {string} letters
  */
